@@ -8,23 +8,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Appends lines to a file, each by one write, so that a kill cuts off none. Grown to its limit, it
- * becomes {@code node1.log.1} and what was that {@code .2}; logback's own file appenders do the
- * same and much more, with seventy classes to load before the first line.
+ * Appends each line to a file with one write, so that a kill never cuts a line. A full file is
+ * rotated to {@code node1.log.1}, and that one to {@code .2}. Logback's own file appenders can do
+ * the same, but load seventy classes before the first line.
  */
 final class AppendOnlyAppender extends AppenderBase<ILoggingEvent> {
   private final Path file;
   private final boolean keep;
   private final long maxBytes;
   private final LogLine line = new LogLine();
-  private @Nullable OutputStream out;
+  private OutputStream out = OutputStream.nullOutputStream();
   private long bytes;
 
   /**
-   * @param keep goes on in the file and keeps two older ones; else begins anew and never rolls
+   * @param keep true appends to the file and keeps two older files; false truncates it and never
+   *     rotates
    */
   AppendOnlyAppender(Path file, boolean keep, long maxBytes) {
     this.file = file;
@@ -42,47 +42,37 @@ final class AppendOnlyAppender extends AppenderBase<ILoggingEvent> {
     }
   }
 
-  private OutputStream open(boolean append) throws IOException {
+  private void open(boolean append) throws IOException {
     Path folder = file.getParent();
     if (folder != null) {
       Files.createDirectories(folder);
     }
-    OutputStream opened =
-        Files.newOutputStream(
-            file,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            append ? StandardOpenOption.APPEND : StandardOpenOption.TRUNCATE_EXISTING);
-    out = opened;
+    var mode = append ? StandardOpenOption.APPEND : StandardOpenOption.TRUNCATE_EXISTING;
+    out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, mode);
     bytes = append ? Files.size(file) : 0;
-    return opened;
   }
 
   @Override
   protected void append(ILoggingEvent event) {
-    OutputStream to = out;
-    if (to == null) {
-      return;
-    }
     byte[] text = line.of(event);
     try {
       if (keep && bytes > 0 && bytes + text.length > maxBytes) {
-        to = roll(to);
+        rotate();
       }
-      to.write(text);
+      out.write(text);
       bytes += text.length;
     } catch (IOException e) {
       addError("cannot write to " + file, e);
     }
   }
 
-  private OutputStream roll(OutputStream full) throws IOException {
-    full.close();
+  private void rotate() throws IOException {
+    out.close();
     if (Files.exists(older(1))) {
       Files.move(older(1), older(2), StandardCopyOption.REPLACE_EXISTING);
     }
     Files.move(file, older(1), StandardCopyOption.REPLACE_EXISTING);
-    return open(false);
+    open(false);
   }
 
   private Path older(int generation) {
@@ -91,13 +81,9 @@ final class AppendOnlyAppender extends AppenderBase<ILoggingEvent> {
 
   @Override
   public void stop() {
-    super.stop();
-    OutputStream open = out;
-    out = null;
+    super.stop(); // the base class appends nothing after this
     try {
-      if (open != null) {
-        open.close();
-      }
+      out.close();
     } catch (IOException e) {
       addError("cannot close " + file, e);
     }

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/** Where this process logs to, and how much. */
+/** The log file and the log levels of this process. */
 public final class LogFile {
   private static final String APPENDER = "sandstore";
   private static final long MAX_BYTES = 4 << 20;
 
-  private static volatile @Nullable LogFile ours;
+  private static volatile @Nullable LogFile current;
 
   private final Path file;
   private final boolean keep;
@@ -27,32 +27,32 @@ public final class LogFile {
   }
 
   /**
-   * To be called before any logger is made; what is logged by java.util.logging goes there too.
+   * Sets up logging, also for java.util.logging. Call it before the first logger is created.
    *
-   * @param keep goes on in the file, and keeps two older ones of 4 MiB; else begins it anew
-   * @param root the least level that is written, such as {@code INFO}
-   * @param others levels of the loggers whose names begin with the key
+   * @param keep true appends to the file and keeps two older files of 4 MiB; false truncates it
+   * @param root the lowest level that is written, such as {@code INFO}
+   * @param others levels by prefix of the logger name
    */
   public static void open(Path file, boolean keep, String root, Map<String, String> others) {
     Map<String, String> levels = new TreeMap<>(others);
     levels.put(org.slf4j.Logger.ROOT_LOGGER_NAME, root);
-    LogFile asked = new LogFile(file, keep, levels);
-    ours = asked;
+    LogFile configured = new LogFile(file, keep, levels);
+    current = configured;
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
         && context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).getAppender(APPENDER) == null) {
       context.reset(); // logback has found a configuration of its own
-      asked.configure(context);
+      configured.configure(context);
     }
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
   }
 
   /**
-   * Sets the least level that a logger, and all whose names begin with its own, write from now on.
+   * Sets the level of a logger and of its descendants.
    *
-   * @param logger empty: the root of all
+   * @param logger empty for the root logger
    * @param level such as {@code DEBUG}
-   * @return the level that was in force; empty where the log is not ours
+   * @return the previous level; empty if the process does not use Logback
    */
   public static String level(String logger, String level) {
     if (!(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
@@ -65,9 +65,9 @@ public final class LogFile {
     return before;
   }
 
-  /** What {@link #open} asked for, if it did. */
-  static @Nullable LogFile asked() {
-    return ours;
+  /** Returns the configuration from {@link #open}; null before that call. */
+  static @Nullable LogFile configured() {
+    return current;
   }
 
   void configure(LoggerContext context) {

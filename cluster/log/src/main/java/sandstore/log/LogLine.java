@@ -9,12 +9,12 @@ import java.time.ZoneOffset;
 import java.time.zone.ZoneRules;
 
 /**
- * One event as {@code 13:05:09.042 INFO [thread] RaftJournal: message}, local time, and below it
- * what was thrown.
+ * Formats an event as {@code 13:05:09.042 INFO [thread] RaftJournal: message}, in local time. The
+ * stack trace follows, if there is one.
  */
 final class LogLine {
   private static final int WIDEST_LEVEL = 5;
-  private static final int MILLIS_A_DAY = 86_400_000;
+  private static final int MILLIS_PER_DAY = 86_400_000;
 
   private final ZoneRules zone = ZoneId.systemDefault().getRules();
 
@@ -36,7 +36,8 @@ final class LogLine {
 
   private void time(StringBuilder line, long epochMillis) {
     ZoneOffset offset = zone.getOffset(java.time.Instant.ofEpochMilli(epochMillis));
-    int millis = (int) Math.floorMod(epochMillis + offset.getTotalSeconds() * 1000L, MILLIS_A_DAY);
+    int millis =
+        (int) Math.floorMod(epochMillis + offset.getTotalSeconds() * 1000L, MILLIS_PER_DAY);
     int seconds = millis / 1000;
     padded(line, seconds / 3600, 2).append(':');
     padded(line, seconds / 60 % 60, 2).append(':');

@@ -9,8 +9,9 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Logback without its search for a configuration: what {@link LogFile#open} asked for is the whole
- * of it. The jar from which labs and nodes run names this class to SLF4J instead of logback's own.
+ * Starts Logback with only the configuration from {@link LogFile#open}, without a search for
+ * others. The jar of the lab and the nodes registers this provider with SLF4J instead of Logback's
+ * own.
  */
 public final class LogProvider implements SLF4JServiceProvider {
   private static final String API = "2.0.99";
@@ -23,9 +24,9 @@ public final class LogProvider implements SLF4JServiceProvider {
   public void initialize() {
     context.setName("default");
     context.setMDCAdapter(mdc);
-    LogFile asked = LogFile.asked();
-    if (asked != null) {
-      asked.configure(context);
+    LogFile configured = LogFile.configured();
+    if (configured != null) {
+      configured.configure(context);
     }
   }
 
@@ -44,7 +45,7 @@ public final class LogProvider implements SLF4JServiceProvider {
     return mdc;
   }
 
-  /** The versions of SLF4J that this goes with: all of 2.0. */
+  /** Supports all 2.0 versions of SLF4J. */
   @Override
   public String getRequestedApiVersion() {
     return API;

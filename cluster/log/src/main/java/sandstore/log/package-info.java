@@ -1,10 +1,10 @@
 /**
- * The log of a process of ours: one file, nothing on the terminal.
+ * Writes the log of a process to one file, and nothing to the terminal.
  *
- * <p>Logback is told in Java what to do, before the first logger is asked for. Left to itself it
- * looks for its configuration in every jar, and parses a pattern with two hundred classes: a sixth
- * of a node's start, to arrive at one file with four columns. A program that embeds the client and
- * never calls {@link sandstore.log.LogFile#open} keeps the configuration it has.
+ * <p>Java code configures Logback before the first logger is created. By default, Logback searches
+ * every jar for a configuration and loads two hundred classes to parse a pattern. That takes a
+ * sixth of a node's start time. A program that embeds the client and never calls {@link
+ * LogFile#open} keeps its own configuration.
  */
 @NullMarked
 package sandstore.log;

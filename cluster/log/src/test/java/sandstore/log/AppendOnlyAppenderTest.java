@@ -47,7 +47,7 @@ class AppendOnlyAppenderTest {
   }
 
   @Test
-  void aFullFileMakesRoomForANewOneAndTwoAreKept() throws IOException {
+  void rotatesAFullFileAndKeepsTwo() throws IOException {
     open(true, 2 * LINE);
 
     for (int i = 1; i <= 9; i++) {
@@ -61,7 +61,7 @@ class AppendOnlyAppenderTest {
   }
 
   @Test
-  void goesOnInTheFileOrBeginsAnew() throws IOException {
+  void appendsOrTruncates() throws IOException {
     open(true, 1000);
     logger.info("first");
     open(true, 1000);
