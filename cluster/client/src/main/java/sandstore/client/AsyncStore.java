@@ -18,27 +18,26 @@ import sandstore.wire.DaemonThreads;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * A {@link StoreClient} whose operations answer later. An operation runs on a thread of its own,
- * which is what its streams need anyway; so many at a time, and who asks for one more waits for a
- * place: nothing queues up unseen.
+ * An asynchronous {@link StoreClient}. Each operation runs on its own thread, since its streams
+ * block. When the limit of running operations is reached, the caller waits. There is no queue.
  *
  * <p>A future fails with the {@link sandstore.wire.StoreException} that the blocking method throws.
- * {@code cancel(true)} interrupts the operation: its calls are cancelled, nothing more is sent;
- * what was proposed before that may have happened, as {@link StoreClient#openQuestions} then tells.
+ * {@code cancel(true)} interrupts the operation and cancels its calls. If it was proposed before,
+ * it may have happened, and {@link StoreClient#openQuestions} lists it.
  */
 public final class AsyncStore implements AutoCloseable {
   private final StoreClient store;
-  private final Semaphore places;
+  private final Semaphore permits;
   private final ExecutorService threads =
       Executors.newCachedThreadPool(new DaemonThreads("client-async"));
 
   /**
-   * @param store remains the caller's to close
-   * @param most operations at a time
+   * @param store the caller must close it
+   * @param maxRunning the maximum number of running operations
    */
-  public AsyncStore(StoreClient store, int most) {
+  public AsyncStore(StoreClient store, int maxRunning) {
     this.store = store;
-    this.places = new Semaphore(most);
+    this.permits = new Semaphore(maxRunning);
   }
 
   /** See {@link StoreClient#put}. */
@@ -50,41 +49,41 @@ public final class AsyncStore implements AutoCloseable {
       Call call,
       Progress progress)
       throws InterruptedException {
-    return begin(() -> store.put(from, length, path, ifEtag, call, progress));
+    return submit(() -> store.put(from, length, path, ifEtag, call, progress));
   }
 
   /** See {@link StoreClient#get}. */
   public CompletableFuture<FileInfo> get(String path, OutputStream to, Call call, Progress progress)
       throws InterruptedException {
-    return begin(() -> store.get(path, to, Optional.empty(), call, progress));
+    return submit(() -> store.get(path, to, Optional.empty(), call, progress));
   }
 
   /** See {@link StoreClient#append}. */
   public CompletableFuture<FileInfo> append(
       InputStream from, String path, Call call, Progress progress) throws InterruptedException {
-    return begin(() -> store.append(from, path, call, progress));
+    return submit(() -> store.append(from, path, call, progress));
   }
 
   /** See {@link StoreClient#makeFolder}. */
   public CompletableFuture<FileInfo> makeFolder(String path, boolean parents, Call call)
       throws InterruptedException {
-    return begin(() -> store.makeFolder(path, parents, call));
+    return submit(() -> store.makeFolder(path, parents, call));
   }
 
-  /** See {@link StoreClient#remove}; answers the path. */
+  /** See {@link StoreClient#remove}. The result is the path. */
   public CompletableFuture<String> remove(String path, boolean recursive, Call call)
       throws InterruptedException {
-    return begin(
+    return submit(
         () -> {
           store.remove(path, recursive, call);
           return path;
         });
   }
 
-  /** See {@link StoreClient#rename}; answers the new path. */
+  /** See {@link StoreClient#rename}. The result is the new path. */
   public CompletableFuture<String> rename(String from, String to, boolean replace, Call call)
       throws InterruptedException {
-    return begin(
+    return submit(
         () -> {
           store.rename(from, to, replace, call);
           return to;
@@ -93,20 +92,20 @@ public final class AsyncStore implements AutoCloseable {
 
   /** See {@link StoreClient#stat}. */
   public CompletableFuture<StatResponse> stat(String path, Call call) throws InterruptedException {
-    return begin(() -> store.stat(path, call));
+    return submit(() -> store.stat(path, call));
   }
 
   /** See {@link StoreClient#list}. */
   public CompletableFuture<ListResponse> list(String path, String after, int limit, Call call)
       throws InterruptedException {
-    return begin(() -> store.list(path, after, limit, call));
+    return submit(() -> store.list(path, after, limit, call));
   }
 
   private interface Operation<T> {
     T run() throws InterruptedException;
   }
 
-  /** A future that takes its thread along when it is cancelled. */
+  /** A future that also cancels its task. */
   private static final class Pending<T> extends CompletableFuture<T> {
     private volatile @Nullable Future<?> running;
 
@@ -121,11 +120,11 @@ public final class AsyncStore implements AutoCloseable {
     }
   }
 
-  private <T> CompletableFuture<T> begin(Operation<T> operation) throws InterruptedException {
-    places.acquire();
+  private <T> CompletableFuture<T> submit(Operation<T> operation) throws InterruptedException {
+    permits.acquire();
     Pending<T> pending = new Pending<>();
-    // Also when it was cancelled before its thread began.
-    var unused = pending.whenComplete((done, failure) -> places.release());
+    // Releases the permit even if the future is cancelled before its task starts.
+    var unused = pending.whenComplete((done, failure) -> permits.release());
     try {
       pending.running =
           threads.submit(
@@ -145,7 +144,7 @@ public final class AsyncStore implements AutoCloseable {
     return pending;
   }
 
-  /** Interrupts what still runs. */
+  /** Interrupts the running operations. */
   @Override
   public void close() {
     threads.shutdownNow();

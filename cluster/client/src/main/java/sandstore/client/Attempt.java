@@ -1,8 +1,11 @@
 package sandstore.client;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import java.time.Duration;
@@ -10,60 +13,63 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import sandstore.wire.Failures;
 import sandstore.wire.HeldTime;
-import sandstore.wire.NodeId;
 
-/** One call to one node. */
-final class Attempt {
-  private final NodeId node;
-  private final Channel channel;
-  private final Duration limit;
-  private final SendTracker watch = new SendTracker();
-  private final HeldTime held = new HeldTime();
-
-  Attempt(NodeId node, Channel channel, Duration limit) {
-    this.node = node;
-    this.channel = channel;
-    this.limit = limit;
-  }
-
-  NodeId node() {
-    return node;
-  }
+/**
+ * One call to one node. It also traces whether the call ever got a connection. A call that never
+ * got one was not sent. Any other call may have been sent.
+ */
+final class Attempt extends ClientStreamTracer.Factory {
+  private volatile boolean maybeSent;
 
   /** Whether the request may have left this process. */
   boolean maybeSent() {
-    return watch.maybeSent();
+    return maybeSent;
   }
 
-  /** How long its request was held by the lab; its own limit has not counted that. */
-  Duration held() {
-    return held.whole();
+  @Override
+  public ClientStreamTracer newClientStreamTracer(
+      ClientStreamTracer.StreamInfo info, Metadata headers) {
+    return new ClientStreamTracer() {
+      @Override
+      public void streamCreated(Attributes transport, Metadata sent) {
+        maybeSent = true;
+      }
+    };
   }
 
   /**
-   * @throws sandstore.wire.StoreException if it failed; definite if it was certainly never sent or
-   *     if the node said so
-   * @throws InterruptedException after the call was cancelled
+   * Sends the request and waits for the reply. Time in which the lab holds the request counts
+   * neither for the limit nor for the deadline.
+   *
+   * @param limit the timeout of this attempt
+   * @throws sandstore.wire.StoreException definite if the request was never sent, or if the node
+   *     reports a definite failure
+   * @throws InterruptedException after it has cancelled the call
    */
-  <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) throws InterruptedException {
+  <Q, A> A send(
+      Channel channel, MethodDescriptor<Q, A> method, Q request, Deadline deadline, Duration limit)
+      throws InterruptedException {
+    HeldTime held = new HeldTime();
     CallOptions options =
-        held.notedBy(CallOptions.DEFAULT)
-            .withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)
-            .withStreamTracerFactory(watch);
+        held.attachTo(CallOptions.DEFAULT)
+            .withDeadlineAfter(deadline.remaining(limit).toNanos(), TimeUnit.NANOSECONDS)
+            .withStreamTracerFactory(this);
     ListenableFuture<A> answer;
     try {
       answer = ClientCalls.futureUnaryCall(channel.newCall(method, options), request);
     } catch (RuntimeException e) {
-      throw Failures.fromStatus(e, watch.maybeSent());
+      throw Failures.fromStatus(e, maybeSent);
     }
     try {
       return answer.get();
     } catch (ExecutionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      throw Failures.fromStatus(cause, watch.maybeSent());
+      throw Failures.fromStatus(cause, maybeSent);
     } catch (InterruptedException e) {
       answer.cancel(true);
       throw e;
+    } finally {
+      deadline.extend(held.total());
     }
   }
 }

@@ -1,6 +1,7 @@
 package sandstore.client;
 
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
@@ -8,66 +9,64 @@ import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
 /**
- * What the attempts of one operation have taught so far, and what follows from it. Pure: no clock,
- * no network; a trace of failures goes in, decisions come out.
+ * Decides from the failed attempts of one operation what to do next. Pure: it uses no clock and no
+ * network.
  *
- * <p><b>Joining outcomes.</b> Each attempt is definite or unknown; the operation is unknown as soon
- * as one of them was. A later refusal ({@code NOT_LEADER}, {@code NO_LEADER}) says only that
- * <em>that</em> attempt proposed nothing, so it changes nothing about the earlier one. Only an
- * answer that the state machine computed settles it, and such an answer never comes here: it is a
- * success of the call.
+ * <p><b>Outcome.</b> If one attempt has an unknown outcome, so has the operation. A later refusal
+ * ({@code NOT_LEADER}, {@code NO_LEADER}) says only that the later attempt proposed nothing. Only a
+ * result of the state machine settles the outcome. Such a result is a successful call, so this
+ * class never sees it.
  *
- * <p><b>Budget.</b> There is no fixed number of attempts: the caller's timeout ends them, and
- * {@link RetryBudget} bounds those of all operations together. Pauses double from 50 ms to 1 s (100
- * ms while nodes answer that they do not lead, since an election takes about a second and the
- * question is cheap), each cut by up to half at random so that clients spread. Three redirects in a
- * row are followed without a pause. A failure that nobody planned for ({@code INTERNAL}, {@code
- * UNSUPPORTED}) is tried three times.
+ * <p><b>Retries.</b> The number of attempts is not fixed. The caller's timeout ends them, and
+ * {@link RetryBudget} limits them over all operations. The backoff doubles from 50 ms to 1 s.
+ * During an election it stops at 100 ms, because an election takes about a second and a refusal is
+ * cheap. Jitter shortens each backoff by up to half. Three redirects in a row need no backoff. An
+ * unexpected failure ({@code INTERNAL}, {@code UNSUPPORTED}) gets three attempts.
  */
 final class AttemptHistory {
   private static final int FREE_REDIRECTS = 3;
-  private static final int PUZZLES = 3;
+  private static final int MAX_UNEXPECTED = 3;
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long LONGEST_PAUSE_MILLIS = 1000;
   private static final long LONGEST_PAUSE_WITHOUT_LEADER_MILLIS = 100;
 
-  /** Where to go next. */
+  /** What to do next. */
   enum Next {
-    /** To the leader that the answer named, at once. */
+    /** Follow the redirect to the leader at once. */
     FOLLOW,
-    /** To another node, after a pause. */
+    /** Try another node after a backoff. */
     ANOTHER,
-    /** Nowhere: {@link #verdict} says how it ended. */
+    /** Stop, and throw {@link #finalFailure}. */
     STOP
   }
 
-  private final boolean effectful;
+  private final boolean mutates;
   private final boolean oneNode;
   private boolean mayHaveHappened;
 
   /**
-   * A node has said that it does not lead. That another one is gone does not speak against an
-   * election: whoever still names it as the leader has not missed it yet.
+   * Whether an election seems to run. An unreachable node does not reset this: it may be the old
+   * leader, to which followers still redirect.
    */
   private boolean electing;
 
   private int redirects;
   private int pauses;
-  private int puzzles;
+  private int unexpected;
   private @Nullable StoreException last;
 
   /**
-   * @param effectful whether the operation changes anything; reads are always definite
+   * @param mutates whether the operation changes anything; reads are always definite
    * @param oneNode whether the caller named the only node to ask
    */
-  AttemptHistory(boolean effectful, boolean oneNode) {
-    this.effectful = effectful;
+  AttemptHistory(boolean mutates, boolean oneNode) {
+    this.mutates = mutates;
     this.oneNode = oneNode;
   }
 
   Next failed(StoreException failure) {
     last = failure;
-    mayHaveHappened |= effectful && failure instanceof UnknownOutcome;
+    mayHaveHappened |= mutates && failure instanceof UnknownOutcome;
     if (oneNode) {
       return Next.STOP;
     }
@@ -75,31 +74,21 @@ final class AttemptHistory {
         failure.code() == Failure.Code.NO_LEADER
             || failure.code() == Failure.Code.NOT_LEADER
             || (electing && failure.code() == Failure.Code.UNREACHABLE);
-    switch (failure.code()) {
-      case NOT_LEADER:
-        if (!failure.failure().getLeader().isEmpty() && ++redirects <= FREE_REDIRECTS) {
-          return Next.FOLLOW;
-        }
-        return pause();
-      case NO_LEADER:
-      case LEADER_STEPPED_DOWN:
-      case UNREACHABLE:
-      case TIMEOUT:
-      case CANCELLED:
-      case QUARANTINED:
-        return pause();
-      case INTERNAL:
-      case UNSUPPORTED:
-      case INSUFFICIENT_REPLICAS:
-        return ++puzzles < PUZZLES ? pause() : Next.STOP;
-      default:
-        // A refusal before anything was proposed. It ends the operation, unless an earlier attempt
-        // may have succeeded: then only the state machine's answer can tell.
-        return mayHaveHappened ? pause() : Next.STOP;
-    }
+    return switch (failure.code()) {
+      case NOT_LEADER -> {
+        boolean namesLeader = !failure.failure().getLeader().isEmpty();
+        yield namesLeader && ++redirects <= FREE_REDIRECTS ? Next.FOLLOW : retry();
+      }
+      case NO_LEADER, LEADER_STEPPED_DOWN, UNREACHABLE, TIMEOUT, CANCELLED, QUARANTINED -> retry();
+      case INTERNAL, UNSUPPORTED, INSUFFICIENT_REPLICAS ->
+          ++unexpected < MAX_UNEXPECTED ? retry() : Next.STOP;
+      // The node refused before it proposed anything. If an earlier attempt may have succeeded,
+      // only a result of the state machine settles the outcome.
+      default -> mayHaveHappened ? retry() : Next.STOP;
+    };
   }
 
-  private Next pause() {
+  private Next retry() {
     redirects = 0;
     pauses++;
     return Next.ANOTHER;
@@ -109,9 +98,9 @@ final class AttemptHistory {
     return mayHaveHappened;
   }
 
-  /** An attempt was under way when the caller stopped waiting for it. */
+  /** Records an attempt whose reply the caller did not wait for. */
   void abandoned(boolean maybeSent) {
-    mayHaveHappened |= effectful && maybeSent;
+    mayHaveHappened |= mutates && maybeSent;
   }
 
   /**
@@ -125,12 +114,9 @@ final class AttemptHistory {
     return Duration.ofNanos((long) (full * 1e6 * (1 - chance / 2)));
   }
 
-  /** After {@link Next#STOP}. */
-  StoreException verdict() {
-    StoreException end = last;
-    if (end == null) {
-      throw new IllegalStateException("nothing has failed");
-    }
+  /** Returns the failure of the operation after {@link Next#STOP}. */
+  StoreException finalFailure() {
+    StoreException end = Objects.requireNonNull(last, "no attempt has failed");
     if (!mayHaveHappened) {
       return end instanceof DefiniteFailure ? end : new DefiniteFailure(end.failure());
     }
@@ -140,17 +126,15 @@ final class AttemptHistory {
             end.code(), "an earlier attempt may have succeeded; then: " + end.getMessage(), end);
   }
 
-  /** After the caller's time was up. */
+  /** Returns the failure of the operation after its deadline. */
   StoreException timedOut(String timeout) {
     String after = last == null ? "" : "; the last answer: " + last.getMessage();
+    String late = "no answer within " + timeout;
     if (mayHaveHappened) {
       return new UnknownOutcome(
-          Failure.Code.TIMEOUT,
-          "no answer within " + timeout + "; it may have happened" + after,
-          last);
+          Failure.Code.TIMEOUT, late + "; it may have happened" + after, last);
     }
-    String nothing = effectful ? "; nothing was proposed" : "";
-    return new DefiniteFailure(
-        Failure.Code.TIMEOUT, "no answer within " + timeout + nothing + after, last);
+    String nothing = mutates ? "; nothing was proposed" : "";
+    return new DefiniteFailure(Failure.Code.TIMEOUT, late + nothing + after, last);
   }
 }

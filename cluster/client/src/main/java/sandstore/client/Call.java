@@ -5,13 +5,13 @@ import java.util.Optional;
 import sandstore.wire.NodeId;
 
 /**
- * How an operation is to be carried out.
+ * The options of an operation.
  *
- * @param at only this node is asked for metadata, once, and no redirect followed: what it says is
- *     the outcome
- * @param timeout of the whole operation, retries and transfer included
- * @param stale reads: whatever the node has applied
- * @param hashed gets: the SHA-256 of a large file is verified, too
+ * @param at if present, the client sends each metadata request once to this node and follows no
+ *     redirect
+ * @param timeout for the whole operation, including retries and transfer
+ * @param stale lets a read return what the node has applied, which may be out of date
+ * @param hashed makes a get verify the SHA-256 also of a file above 4 MiB
  */
 public record Call(Optional<NodeId> at, Duration timeout, boolean stale, boolean hashed) {
   public static final Call DEFAULT = new Call(Optional.empty(), Duration.ofSeconds(10), false);
@@ -20,7 +20,7 @@ public record Call(Optional<NodeId> at, Duration timeout, boolean stale, boolean
     this(at, timeout, stale, false);
   }
 
-  /** The same, with the SHA-256 of a large file. */
+  /** Returns these options with {@code hashed} set. */
   public Call withHash() {
     return new Call(at, timeout, stale, true);
   }

@@ -4,10 +4,10 @@ import java.util.Optional;
 import sandstore.proto.Consistency;
 import sandstore.wire.NodeId;
 
-/** How one operation under way is to be carried out: {@link Call} with its clock running. */
+/** The options of a running operation: a {@link Call} whose timeout has started. */
 record CallContext(Optional<NodeId> at, Deadline deadline, boolean stale, boolean hashed) {
-  static CallContext start(Call wish) {
-    return new CallContext(wish.at(), Deadline.after(wish.timeout()), wish.stale(), wish.hashed());
+  static CallContext start(Call call) {
+    return new CallContext(call.at(), new Deadline(call.timeout()), call.stale(), call.hashed());
   }
 
   boolean oneNode() {

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkServiceGrpc;
@@ -25,168 +26,163 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.checksum.Crc32c;
 
-/** One piece of a chunk from one node into a buffer, each frame verified as it comes. */
+/** Downloads one piece of a chunk from one node into a buffer, and verifies each frame. */
 final class ChunkDownload extends ClientCall.Listener<DataFrame> {
-  /** A node that sends nothing for so long is left for another replica. */
-  static final Duration PATIENCE = Duration.ofSeconds(3);
+  /** If a node sends nothing for this long, the client tries another replica. */
+  static final Duration IDLE_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Duration LIMIT = Duration.ofSeconds(30);
-  private static final Duration LAST_WORDS = Duration.ofMillis(500);
+  private static final Duration STATUS_WAIT = Duration.ofMillis(500);
   private static final int FRAMES_AHEAD = 4;
   private static final int SLICE_BYTES = 256 << 10;
 
-  /** Of less, a node looks at each byte before it leaves: that costs it nothing. */
-  private static final int UNREAD_BYTES = 1 << 20;
+  /** The node always verifies a smaller piece itself, because that is cheap. */
+  private static final int MIN_ZERO_COPY_BYTES = 1 << 20;
 
-  private final byte[] to;
+  private final byte[] buffer;
   private final int length;
-  private final long base;
   private final ClientCall<ReadChunkRequest, DataFrame> call;
   private final NodeId node;
-  private final Turn turn;
-  private final @Nullable DataConnection dataConnection;
+  private final Race race;
+  private final @Nullable DataConnection connection;
   private final Deque<DataFrame> announced = new ArrayDeque<>();
-  private final long begunNanos = System.nanoTime();
+  private final long begunNanos;
   private long answeredNanos;
   private boolean answered;
   private int filled;
   private int crc32c;
   private boolean damaged;
   private boolean closed;
-  private boolean over;
+  private boolean released;
   private @Nullable StoreException failure;
 
-  /** Of several downloads into one buffer, the one that answered first has it. */
-  static final class Turn {
-    private @Nullable ChunkDownload taken;
-  }
+  /**
+   * The downloads of a hedged read share one buffer. The first to get a reply wins it. This object
+   * is also their lock.
+   */
+  static final class Race {
+    private final Piece piece;
+    private final byte[] buffer;
+    private final boolean zeroCopy;
+    private @Nullable ChunkDownload winner;
 
-  private ChunkDownload(
-      NodeId node,
-      @Nullable DataConnection dataConnection,
-      ClientCall<ReadChunkRequest, DataFrame> call,
-      Turn turn,
-      byte[] to,
-      int length,
-      long base) {
-    this.node = node;
-    this.dataConnection = dataConnection;
-    this.call = call;
-    this.turn = turn;
-    this.to = to;
-    this.length = length;
-    this.base = base;
+    /**
+     * @param zeroCopy lets the node send the bytes without verifying them, since the client does
+     */
+    Race(Piece piece, byte[] buffer, boolean zeroCopy) {
+      this.piece = piece;
+      this.buffer = buffer;
+      this.zeroCopy = zeroCopy;
+    }
+
+    /** Waits for a condition. Returns false after the timeout. */
+    private synchronized boolean await(Duration timeout, BooleanSupplier condition)
+        throws InterruptedException {
+      long until = System.nanoTime() + timeout.toNanos();
+      while (!condition.getAsBoolean()) {
+        long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
+        if (left <= 0) {
+          return false;
+        }
+        wait(left);
+      }
+      return true;
+    }
+
+    /** Returns the winner; the first download if all have failed; null after the timeout. */
+    synchronized @Nullable ChunkDownload awaitWinner(List<ChunkDownload> all, Duration timeout)
+        throws InterruptedException {
+      boolean decided =
+          await(timeout, () -> winner != null || all.stream().allMatch(d -> d.closed));
+      return decided && winner == null ? all.get(0) : winner;
+    }
   }
 
   /**
-   * Begins to fill {@code to} from 0, unless another one takes the turn.
+   * Prepares the call. {@link #start} sends it.
    *
-   * @param unread the node need not look at the bytes, since they are compared here
-   * @throws StoreException if the node cannot be asked
+   * @throws StoreException if the node has no address
    */
-  static ChunkDownload begin(
-      Channels channels,
-      NodeId node,
-      ReadChunkRequest request,
-      Turn turn,
-      byte[] to,
-      Deadline deadline,
-      boolean unread) {
-    CallOptions options =
-        CallOptions.DEFAULT.withDeadlineAfter(
-            deadline.remaining(LIMIT).toNanos(), TimeUnit.NANOSECONDS);
-    DataConnection dataConnection = channels.conduit(node);
-    ClientCall<ReadChunkRequest, DataFrame> call;
+  ChunkDownload(Channels channels, NodeId node, Race race, Deadline deadline) {
+    this.node = node;
+    this.race = race;
+    this.buffer = race.buffer;
+    this.length = race.piece.length();
+    long nanos = deadline.remaining(LIMIT).toNanos();
+    CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
+    this.connection = channels.conduit(node);
     try {
-      call = channels.to(node).newCall(ChunkServiceGrpc.getReadMethod(), options);
+      this.call = channels.to(node).newCall(ChunkServiceGrpc.getReadMethod(), options);
     } catch (RuntimeException e) {
-      if (dataConnection != null) {
-        dataConnection.close();
+      if (connection != null) {
+        connection.close();
       }
       throw Failures.fromStatus(e, false);
     }
-    int length = Math.toIntExact(request.getLength());
-    ChunkDownload download =
-        new ChunkDownload(node, dataConnection, call, turn, to, length, request.getOffset());
-    call.start(download, new Metadata());
+    this.begunNanos = System.nanoTime();
+  }
+
+  ChunkDownload start() {
+    ReadChunkRequest.Builder request = race.piece.request().toBuilder();
+    if (connection != null) {
+      request.setConduit(connection.id()).setUnread(race.zeroCopy && length >= MIN_ZERO_COPY_BYTES);
+    }
+    call.start(this, new Metadata());
     call.request(FRAMES_AHEAD);
-    call.sendMessage(
-        dataConnection == null
-            ? request
-            : request.toBuilder()
-                .setConduit(dataConnection.id())
-                .setUnread(unread && length >= UNREAD_BYTES)
-                .build());
+    call.sendMessage(request.build());
     call.halfClose();
-    return download;
+    return this;
   }
 
   NodeId node() {
     return node;
   }
 
-  /** Of all bytes, which were compared with it as they came; after {@link #await}. */
+  /** Returns the checksum of the received bytes. Valid after {@link #await}. */
   int crc32c() {
     return crc32c;
   }
 
-  /** Whether bytes came that are not what the node announced; after {@link #await}. */
+  /** Whether a frame failed its checksum. Valid after {@link #await}. */
   boolean arrivedDamaged() {
     return damaged;
   }
 
-  /** From the question to the first answer, or until now. */
+  /** Returns the time from the request to the first reply, or until now. */
   long waitedNanos() {
-    synchronized (turn) {
+    synchronized (race) {
       return (answered ? answeredNanos : System.nanoTime()) - begunNanos;
     }
   }
 
-  /** Whether how long it took says anything: it answered, or somebody still waits. */
-  boolean tells() {
-    synchronized (turn) {
+  /** False if the call failed without a reply. Its duration then is not a latency. */
+  boolean hasLatency() {
+    synchronized (race) {
       return answered || !closed;
     }
   }
 
-  /** From here on the buffer is somebody else's. */
-  void leave() {
+  /** Ends the download. It does not write to the buffer again. */
+  void release() {
     boolean whole;
-    synchronized (turn) {
-      over = true;
+    synchronized (race) {
+      released = true;
       whole = closed && failure == null && filled == length;
     }
     call.cancel("over", null); // does nothing to a call that has ended
-    if (dataConnection != null) {
-      dataConnection.release(whole);
-    }
-  }
-
-  /** Waits until the first of them answers or fails, at most so long. */
-  static @Nullable ChunkDownload first(Turn turn, List<ChunkDownload> all, Duration patience)
-      throws InterruptedException {
-    long until = System.nanoTime() + patience.toNanos();
-    synchronized (turn) {
-      while (turn.taken == null && !all.stream().allMatch(d -> d.closed)) {
-        long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
-        if (left <= 0) {
-          return null;
-        }
-        turn.wait(left);
-      }
-      return turn.taken == null ? all.get(0) : turn.taken;
+    if (connection != null) {
+      connection.release(whole);
     }
   }
 
   /**
    * Waits until the buffer is full.
    *
-   * @throws StoreException what the node said, or CHUNK_CORRUPT if frames are not as they should
-   *     be, or TIMEOUT if none came for a while
+   * @throws StoreException the node's failure, CHUNK_CORRUPT for a wrong frame, or TIMEOUT
    */
   void await() throws InterruptedException {
     for (DataFrame frame = next(); frame != null; frame = next()) {
-      take(frame);
+      readFrame(frame);
     }
     if (filled != length) {
       throw corrupt("ended after " + filled + " of " + length + " bytes");
@@ -195,17 +191,13 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
 
   /** The next frame; null after the last. */
   private @Nullable DataFrame next() throws InterruptedException {
-    synchronized (turn) {
-      long until = System.nanoTime() + PATIENCE.toNanos();
-      for (long left = PATIENCE.toMillis(); !closed && announced.isEmpty() && left > 0; ) {
-        turn.wait(left);
-        left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
-      }
+    synchronized (race) {
+      boolean inTime = race.await(IDLE_TIMEOUT, () -> closed || !announced.isEmpty());
       if (failure != null) {
         throw failure;
       }
-      if (announced.isEmpty() && !closed) {
-        throw silent();
+      if (!inTime) {
+        throw timedOut();
       }
       return announced.poll();
     }
@@ -213,28 +205,28 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
 
   @Override
   public void onMessage(DataFrame frame) {
-    synchronized (turn) {
+    synchronized (race) {
       if (!answered) {
         answered = true;
         answeredNanos = System.nanoTime();
-        turn.taken = turn.taken == null ? this : turn.taken;
+        race.winner = race.winner == null ? this : race.winner;
       }
-      if (!over && turn.taken == this) {
+      if (!released && race.winner == this) {
         announced.add(frame);
-        turn.notifyAll();
+        race.notifyAll();
       }
     }
   }
 
-  private void take(DataFrame frame) throws InterruptedException {
+  private void readFrame(DataFrame frame) throws InterruptedException {
     int size = frame.getLength() + frame.getData().size();
-    if (frame.getOffset() != base + filled || size < 0 || size > length - filled) {
+    if (frame.getOffset() != race.piece.offset() + filled || size < 0 || size > length - filled) {
       throw corrupt("sent bytes that were not asked for");
     }
     int crc;
     if (frame.getLength() == 0) {
-      frame.getData().copyTo(to, filled);
-      crc = Crc32c.of(to, filled, size);
+      frame.getData().copyTo(buffer, filled);
+      crc = Crc32c.of(buffer, filled, size);
     } else {
       crc = receive(size);
     }
@@ -248,23 +240,23 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   }
 
   /**
-   * Takes so many bytes from the conduit.
+   * Reads bytes from the data connection.
    *
-   * @return their CRC-32C, reckoned slice by slice, while each is still in the processor's cache
+   * @return their CRC-32C, computed for each slice while it is in the processor's cache
    */
   private int receive(int size) throws InterruptedException {
     CRC32C crc = new CRC32C();
     for (int at = filled; at < filled + size; at += SLICE_BYTES) {
       int slice = Math.min(SLICE_BYTES, filled + size - at);
-      receive(ByteBuffer.wrap(to, at, slice));
-      crc.update(to, at, slice);
+      receive(ByteBuffer.wrap(buffer, at, slice));
+      crc.update(buffer, at, slice);
     }
     return (int) crc.getValue();
   }
 
   private void receive(ByteBuffer into) throws InterruptedException {
     try {
-      if (dataConnection == null || !dataConnection.read(into, this::lasts)) {
+      if (connection == null || !connection.read(into, this::keepWaiting)) {
         throw corrupt("announced bytes that did not come");
       }
     } catch (IOException e) {
@@ -272,36 +264,32 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     }
   }
 
-  /** What the node says of it, which may come a moment later than the connection's end. */
+  /** Prefers the node's status, which may arrive just after the data connection breaks. */
   private StoreException reason(IOException broken) throws InterruptedException {
-    long until = System.nanoTime() + LAST_WORDS.toNanos();
-    synchronized (turn) {
-      for (long left = LAST_WORDS.toMillis(); !closed && left > 0; ) {
-        turn.wait(left);
-        left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
+    synchronized (race) {
+      if (race.await(STATUS_WAIT, () -> closed) && failure != null) {
+        return failure;
       }
-      return failure != null
-          ? failure
-          : new DefiniteFailure(
-              Failure.Code.UNREACHABLE, "the connection for the data broke: " + broken, broken);
     }
+    String message = "the connection for the data broke: " + broken;
+    return new DefiniteFailure(Failure.Code.UNREACHABLE, message, broken);
   }
 
-  private boolean lasts(long idleNanos) {
-    synchronized (turn) {
+  private boolean keepWaiting(long idleNanos) {
+    synchronized (race) {
       if (failure != null) {
         throw failure;
       }
     }
-    if (idleNanos > PATIENCE.toNanos()) {
-      throw silent();
+    if (idleNanos > IDLE_TIMEOUT.toNanos()) {
+      throw timedOut();
     }
     return true;
   }
 
-  private static DefiniteFailure silent() {
+  private static DefiniteFailure timedOut() {
     return new DefiniteFailure(
-        Failure.Code.TIMEOUT, "sent nothing for " + PATIENCE.toSeconds() + " s");
+        Failure.Code.TIMEOUT, "sent nothing for " + IDLE_TIMEOUT.toSeconds() + " s");
   }
 
   private static DefiniteFailure corrupt(String what) {
@@ -310,12 +298,12 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
 
   @Override
   public void onClose(Status status, Metadata trailers) {
-    synchronized (turn) {
+    synchronized (race) {
       if (!status.isOk() && failure == null) {
         failure = Failures.fromStatus(status.asRuntimeException(trailers), true);
       }
       closed = true;
-      turn.notifyAll();
+      race.notifyAll();
     }
   }
 }

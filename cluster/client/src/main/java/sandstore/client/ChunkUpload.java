@@ -13,7 +13,6 @@ import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.Waited;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
-import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
@@ -22,42 +21,21 @@ import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkSender;
 
 /**
- * One chunk to its replicas. If too few of a chain stored it, a new chain is formed without those
- * that failed, and the chunk is sent again under a new attempt number; enough but not all is
- * accepted, since repair brings what is missing.
+ * Writes a chunk to its replicas. If too few nodes of the chain store it, the client gets a new
+ * chain without the failed node, and sends the chunk again under a new attempt number. The minimum
+ * number of replicas is enough, because repair adds the others.
  */
-final class ChunkUpload {
+record ChunkUpload(
+    ClientResources client, UploadPlan plan, String upload, CallContext call, TransferMeter meter) {
   private static final int MAX_ATTEMPTS = 5;
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
 
-  /** Of one attempt: generous, since lack of progress ends it long before. */
+  /** The timeout of one attempt. It is long, because the idle timeout detects a stall earlier. */
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
-  private final Channels channels;
-  private final UploadPlan uploadPlan;
-  private final String upload;
-  private final CallContext call;
-  private final TransferMeter transferMeter;
-  private final NodeLatencyReporter nodeLatencyReporter;
-
-  ChunkUpload(
-      Channels channels,
-      UploadPlan uploadPlan,
-      String upload,
-      CallContext call,
-      TransferMeter transferMeter,
-      NodeLatencyReporter nodeLatencyReporter) {
-    this.nodeLatencyReporter = nodeLatencyReporter;
-    this.channels = channels;
-    this.uploadPlan = uploadPlan;
-    this.upload = upload;
-    this.call = call;
-    this.transferMeter = transferMeter;
-  }
-
   /**
-   * @param bytes hold the chunk from 0 to {@code length}; unchanged until this returns
-   * @return the chunk as the manifest is to list it: with the replicas that acknowledged
+   * @param bytes has the chunk from 0 to {@code length}; must not change during the call
+   * @return the manifest entry, with the replicas that acknowledged
    * @throws StoreException definite: INSUFFICIENT_REPLICAS, NO_SPACE or TIMEOUT
    */
   ChunkRef store(int index, byte[] bytes, int length) throws InterruptedException {
@@ -65,24 +43,28 @@ final class ChunkUpload {
     int minReplicas = 1;
     for (int attempt = 0; attempt < MAX_ATTEMPTS && !call.deadline().passed(); attempt++) {
       if (attempt > 0) {
-        double spread = 1 - ThreadLocalRandom.current().nextDouble() / 2;
-        long millis = (long) ((FIRST_PAUSE.toMillis() << (attempt - 1)) * spread);
+        double jitter = 1 - ThreadLocalRandom.current().nextDouble() / 2;
+        long millis = (long) ((FIRST_PAUSE.toMillis() << (attempt - 1)) * jitter);
         call.deadline().pause(Duration.ofMillis(millis));
       }
       ChunkKey key = new ChunkKey(upload, index, attempt);
-      List<NodeId> chain = uploadPlan.chain(index);
-      minReplicas = uploadPlan.minReplicas(index);
+      List<NodeId> chain = plan.chain(index);
+      minReplicas = plan.minReplicas(index);
       Sent sent = new Sent();
       List<ReplicaOutcome> outcomes = send(key, chain, bytes, length, sent);
-      List<NodeId> stored =
-          outcomes.stream().filter(ReplicaOutcome::getStored).map(ChunkUpload::node).toList();
-      uploadPlan.avoid(culprits(outcomes));
-      if (stored.size() >= minReplicas && sent.length == length) {
-        return ref(key, length, sent.crc32c, stored);
+      List<String> stored =
+          outcomes.stream().filter(ReplicaOutcome::getStored).map(ReplicaOutcome::getNode).toList();
+      List<ReplicaOutcome> notStored = outcomes.stream().filter(o -> !o.getStored()).toList();
+      if (!notStored.isEmpty()) {
+        plan.avoid(notStored.get(0).getNode()); // later nodes may have failed because of this one
       }
-      uploadPlan.renew();
-      transferMeter.moved(-length, index, chain);
-      outcomes.stream().filter(o -> !o.getStored()).forEach(failed::add);
+      if (stored.size() >= minReplicas && sent.length == length) {
+        ChunkRef.Builder ref = ChunkRef.newBuilder().setId(key.toProto()).setLength(length);
+        return ref.setCrc32C(sent.crc32c).addAllReplicas(stored).build();
+      }
+      plan.invalidate();
+      meter.moved(-length, index, chain);
+      failed.addAll(notStored);
     }
     throw failure(index, minReplicas, failed);
   }
@@ -94,16 +76,13 @@ final class ChunkUpload {
             .distinct()
             .collect(Collectors.joining("; "));
     boolean late = call.deadline().passed();
+    String nodes = minReplicas + (minReplicas == 1 ? " node" : " nodes");
+    String within = late ? " within " + call.deadline().timeoutText() : "";
+    String why = problems.isEmpty() ? "" : " (" + problems + ")";
     return new DefiniteFailure(
         late ? Failure.Code.TIMEOUT : code(failed),
-        "chunk "
-            + (index + 1)
-            + " was not stored on "
-            + minReplicas
-            + (minReplicas == 1 ? " node" : " nodes")
-            + (late ? " within " + call.deadline().wholeInWords() : "")
-            + (problems.isEmpty() ? "" : " (" + problems + ")")
-            + "; nothing is visible");
+        "chunk %s was not stored on %s%s%s; nothing is visible"
+            .formatted(index + 1, nodes, within, why));
   }
 
   /** No space is the reason only if no node gave another. */
@@ -113,19 +92,7 @@ final class ChunkUpload {
     return full ? Failure.Code.NO_SPACE : Failure.Code.INSUFFICIENT_REPLICAS;
   }
 
-  private static NodeId node(ReplicaOutcome outcome) {
-    return new NodeId(outcome.getNode());
-  }
-
-  /**
-   * Who is to be avoided: the first that failed, since those behind it may have failed because of
-   * it.
-   */
-  private static List<NodeId> culprits(List<ReplicaOutcome> outcomes) {
-    return outcomes.stream().filter(o -> !o.getStored()).limit(1).map(ChunkUpload::node).toList();
-  }
-
-  /** What of a chunk has left, and the checksum of that. */
+  /** The number of bytes sent, and their checksum. */
   private static final class Sent {
     private int length;
     private int crc32c;
@@ -143,67 +110,48 @@ final class ChunkUpload {
     long began = System.nanoTime();
     try {
       WriteResult result = stream(key, chain, bytes, length, sent);
-      transferMeter.moved(length - sent.length, key.index(), chain);
-      result.getReplicasList().forEach(nodeLatencyReporter::wrote);
+      meter.moved(length - sent.length, key.index(), chain);
+      result.getReplicasList().forEach(client.latencies()::recordWrite);
       return result.getReplicasList();
     } catch (StoreException e) {
       if (e.code() == Failure.Code.TIMEOUT) {
         long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began);
-        nodeLatencyReporter.waited(chain.get(0), Waited.For.WRITE, micros);
+        client.latencies().record(chain.get(0), Waited.For.WRITE, micros);
       }
-      transferMeter.moved(length - sent.length, key.index(), chain);
-      return chain.stream()
-          .map(
-              n ->
-                  ReplicaOutcome.newBuilder()
-                      .setNode(n.name())
-                      .setProblem(
-                          n.equals(chain.get(0))
-                              ? String.valueOf(e.getMessage())
-                              : "not reached through " + chain.get(0))
-                      .build())
-          .toList();
+      meter.moved(length - sent.length, key.index(), chain);
+      List<ReplicaOutcome> outcomes = new ArrayList<>();
+      String problem = String.valueOf(e.getMessage());
+      for (NodeId node : chain) {
+        outcomes.add(ReplicaOutcome.newBuilder().setNode(node.name()).setProblem(problem).build());
+        problem = "not reached through " + chain.get(0);
+      }
+      return outcomes;
     }
   }
 
   private WriteResult stream(ChunkKey key, List<NodeId> chain, byte[] bytes, int length, Sent sent)
       throws InterruptedException {
-    Duration patience = ChunkSender.patience(chain.size());
-    ChunkSender to = ChunkSender.open(channels, chain.get(0), call.deadline().remaining(LIMIT));
+    Duration timeout = ChunkSender.patience(chain.size());
+    List<String> next = chain.stream().skip(1).map(NodeId::name).toList();
+    var header = WriteHeader.newBuilder().setId(key.toProto()).setLength(length).addAllNext(next);
+    var to = ChunkSender.open(client.channels(), chain.get(0), call.deadline().remaining(LIMIT));
     try {
-      to.send(header(key, chain, length));
-      for (int at = 0; at < length && to.awaitReady(patience); at += to.frameBytes()) {
+      to.send(header.build());
+      for (int at = 0; at < length && to.awaitReady(timeout); at += to.frameBytes()) {
         int size = Math.min(to.frameBytes(), length - at);
         int crc = Crc32c.of(bytes, at, size);
-        to.send(at, ByteBuffer.wrap(bytes, at, size), crc, patience);
+        to.send(at, ByteBuffer.wrap(bytes, at, size), crc, timeout);
         sent.add(size, crc);
-        transferMeter.moved(size, key.index(), chain);
+        meter.moved(size, key.index(), chain);
       }
       if (sent.length == length) {
         to.finish();
       }
-      WriteResult result = to.result(patience);
-      nodeLatencyReporter.waited(chain.get(0), Waited.For.WRITE, to.waitedMicros());
+      WriteResult result = to.result(timeout);
+      client.latencies().record(chain.get(0), Waited.For.WRITE, to.waitedMicros());
       return result;
     } finally {
       to.cancel("given up");
     }
-  }
-
-  private static WriteHeader header(ChunkKey key, List<NodeId> chain, int length) {
-    return WriteHeader.newBuilder()
-        .setId(key.toProto())
-        .setLength(length)
-        .addAllNext(chain.subList(1, chain.size()).stream().map(NodeId::name).toList())
-        .build();
-  }
-
-  private static ChunkRef ref(ChunkKey key, int length, int crc32c, List<NodeId> stored) {
-    return ChunkRef.newBuilder()
-        .setId(key.toProto())
-        .setLength(length)
-        .setCrc32C(crc32c)
-        .addAllReplicas(stored.stream().map(NodeId::name).toList())
-        .build();
   }
 }

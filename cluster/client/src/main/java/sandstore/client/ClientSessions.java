@@ -6,55 +6,40 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Failure;
-import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
-import sandstore.proto.ProposeRequest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 
 /**
- * The sessions that give operations their ids, so that a retried one takes effect once (Lee et al.,
- * "Implementing Linearizability at Large Scale and Low Latency", SOSP 2015: RIFL).
+ * Gives each operation a session and a sequence number, so that a retry takes effect once (RIFL:
+ * Lee et al., "Implementing Linearizability at Large Scale and Low Latency", SOSP 2015).
  *
- * <p>A session is opened when the first operation needs it; opening one twice by mistake harms
- * nobody, the surplus one expires. An operation that ended unknown retires its session: the server
- * keeps that window of results until the session expires, so that the same ids can still be
- * settled, and it does not grow with what comes later. Threads may share this.
+ * <p>The first operation opens a session. If a retry opens two, the unused one expires. An unknown
+ * outcome retires the session. The server keeps its results until it expires, so the client can
+ * still settle the operation, and later operations do not add to these results. Thread-safe.
  */
 final class ClientSessions {
   private static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
 
   private final String client;
   private final RetryLoop loop;
-  private final LeaderFinder finder;
-  private final Duration patience;
+  private final Duration attemptLimit;
   private final ReentrantLock opening = new ReentrantLock();
   private volatile @Nullable Session current;
 
   /**
-   * @param patience how long it waits for one node's answer
+   * @param attemptLimit how long to wait for the reply of one node
    */
-  ClientSessions(String client, RetryLoop loop, LeaderFinder finder, Duration patience) {
-    this.patience = patience;
+  ClientSessions(String client, RetryLoop loop, Duration attemptLimit) {
+    this.attemptLimit = attemptLimit;
     this.client = client;
     this.loop = loop;
-    this.finder = finder;
   }
 
   /** The ids of one operation. */
-  final class Ticket {
-    private final Session session;
-    private final long sequence;
-    private final long acknowledgedBelow;
-
-    Ticket(Session session, long sequence, long acknowledgedBelow) {
-      this.session = session;
-      this.sequence = sequence;
-      this.acknowledgedBelow = acknowledgedBelow;
-    }
-
+  record RequestId(Session session, long sequence, long acknowledgedBelow) {
     Operation stamp(Operation operation) {
       return operation.toBuilder()
           .setSession(session.id)
@@ -63,21 +48,16 @@ final class ClientSessions {
           .build();
     }
 
-    /** The client will never ask about it again. */
-    void answered() {
-      session.answered(sequence);
-    }
-
-    /** Its outcome is unknown, or its session is gone: operations to come use another one. */
-    void retire() {
-      ClientSessions.this.retire(session);
+    /** Lets the server forget the result: the client will not send this operation again. */
+    void acknowledge() {
+      session.acknowledge(sequence);
     }
   }
 
   /**
    * @throws StoreException definite: without a session nothing was proposed
    */
-  Ticket ticket(CallContext call) throws InterruptedException {
+  RequestId nextId(CallContext call) throws InterruptedException {
     Session known = current;
     if (known == null) {
       if (!opening.tryLock(call.deadline().remaining().toNanos(), TimeUnit.NANOSECONDS)) {
@@ -93,41 +73,29 @@ final class ClientSessions {
         opening.unlock();
       }
     }
-    return known.next(this);
+    return known.next();
   }
 
-  /** An unknown outcome does not matter here: a session that nobody uses is no effect. */
+  /** An unknown outcome counts as definite here, because an unused session has no effect. */
   private Session open(CallContext call) throws InterruptedException {
-    Operation operation =
-        Operation.newBuilder()
-            .setOpenSession(
-                OpenSession.newBuilder()
-                    .setClient(client)
-                    .setTimeoutMillis(IDLE_TIMEOUT.toMillis()))
-            .build();
-    ProposeRequest request = ProposeRequest.newBuilder().setOperation(operation).build();
-    OperationResult result =
-        loop.read(
-            call,
-            patience,
-            attempt -> {
-              var answer = attempt.ask(MetadataServiceGrpc.getProposeMethod(), request);
-              finder.leads(attempt.node());
-              return answer.getResult();
-            });
+    var open = OpenSession.newBuilder().setClient(client).setTimeoutMillis(IDLE_TIMEOUT.toMillis());
+    Operation operation = Operation.newBuilder().setOpenSession(open).build();
+    AttemptHistory history = new AttemptHistory(false, call.oneNode());
+    OperationResult result = loop.propose(operation, call, attemptLimit, history).getResult();
     if (result.hasFailure()) {
       throw new DefiniteFailure(result.getFailure());
     }
     return new Session(result.getSession());
   }
 
-  private synchronized void retire(Session session) {
-    if (session == current) {
+  /** Makes later operations use a new session, after an unknown outcome or an expiry. */
+  synchronized void retire(RequestId id) {
+    if (id.session() == current) {
       current = null;
     }
   }
 
-  private static final class Session {
+  static final class Session {
     private final long id;
     private final TreeSet<Long> unanswered = new TreeSet<>();
     private long lastSequence;
@@ -136,13 +104,13 @@ final class ClientSessions {
       this.id = id;
     }
 
-    synchronized Ticket next(ClientSessions clientSessions) {
+    synchronized RequestId next() {
       long sequence = ++lastSequence;
       unanswered.add(sequence);
-      return clientSessions.new Ticket(this, sequence, unanswered.first());
+      return new RequestId(this, sequence, unanswered.first());
     }
 
-    synchronized void answered(long sequence) {
+    synchronized void acknowledge(long sequence) {
       unanswered.remove(sequence);
     }
   }

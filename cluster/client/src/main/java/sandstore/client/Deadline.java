@@ -5,24 +5,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The moment until which the caller waits. On the monotonic clock of this process, and that stands
- * still as long as a message of the caller's is held by the lab. Threads may share it.
+ * The deadline of an operation, on the monotonic clock. Time in which the lab holds a request does
+ * not count. Thread-safe.
  */
 final class Deadline {
   private final AtomicLong nanos;
-  private final Duration whole;
+  private final Duration timeout;
 
-  private Deadline(long nanos, Duration whole) {
-    this.nanos = new AtomicLong(nanos);
-    this.whole = whole;
+  Deadline(Duration timeout) {
+    this.nanos = new AtomicLong(System.nanoTime() + timeout.toNanos());
+    this.timeout = timeout;
   }
 
-  static Deadline after(Duration timeout) {
-    return new Deadline(System.nanoTime() + timeout.toNanos(), timeout);
-  }
-
-  /** So long nothing could happen. */
-  void stoodStill(Duration held) {
+  /** Moves the deadline by the time for which a request was held. */
+  void extend(Duration held) {
     nanos.addAndGet(held.toNanos());
   }
 
@@ -41,14 +37,14 @@ final class Deadline {
     return left.compareTo(limit) < 0 ? left : limit;
   }
 
-  /** Waits so long, or until the deadline if that is sooner. */
+  /** Sleeps for this time, but not past the deadline. */
   void pause(Duration pause) throws InterruptedException {
     TimeUnit.NANOSECONDS.sleep(remaining(pause).toNanos());
   }
 
-  /** For sentences: {@code 10 s}, {@code 0.5 s}. */
-  String wholeInWords() {
-    long millis = whole.toMillis();
+  /** Returns the timeout for a message: {@code 10 s}, {@code 0.5 s}. */
+  String timeoutText() {
+    long millis = timeout.toMillis();
     return millis % 1000 == 0 ? millis / 1000 + " s" : millis / 1000.0 + " s";
   }
 }

@@ -8,7 +8,6 @@ import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
@@ -17,137 +16,74 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.proto.Operation;
-import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.PackedChunkList;
 
 /**
- * Stores whole files. Until {@code CommitFile} is proposed nothing is visible, so whatever fails
- * before is definite; from then on the commit's outcome is the file's.
+ * One put or append. Nothing is visible until {@code CommitFile} is proposed, so every earlier
+ * failure is definite. After that, the outcome is that of the commit.
+ *
+ * @param beforeCommit gets the SHA-256 of the content before the commit is proposed
  */
-final class FileUpload {
+record FileUpload(
+    ClientResources client,
+    MetadataUpdates updates,
+    String path,
+    CallContext call,
+    Progress progress,
+    Consumer<ByteString> beforeCommit) {
   private static final int APPEND_TRIES = 5;
 
-  private final Channels channels;
-  private final RetryLoop loop;
-  private final ExecutorService workers;
-  private final MetadataUpdates metadataUpdates;
-  private final MetadataReads metadataReads;
-  private final NodeLatencyReporter nodeLatencyReporter;
-  private final Hedging hedging;
-  private final ChecksumMode checksumMode;
-
-  FileUpload(
-      Channels channels,
-      RetryLoop loop,
-      ExecutorService workers,
-      MetadataUpdates metadataUpdates,
-      MetadataReads metadataReads,
-      NodeLatencyReporter nodeLatencyReporter,
-      Hedging hedging,
-      ChecksumMode checksumMode) {
-    this.checksumMode = checksumMode;
-    this.nodeLatencyReporter = nodeLatencyReporter;
-    this.hedging = hedging;
-    this.channels = channels;
-    this.loop = loop;
-    this.workers = workers;
-    this.metadataUpdates = metadataUpdates;
-    this.metadataReads = metadataReads;
-  }
-
-  /** A file as it was stored; {@code sha256} is empty when only a part of it was seen. */
+  /** The stored version. {@code sha256} is empty if the client saw only a part of the file. */
   record Written(FileInfo info, long index, ByteString sha256) {}
 
-  /**
-   * @param proposing gets the content's SHA-256 before the file is proposed
-   */
-  Written put(
-      InputStream from,
-      long length,
-      String path,
-      @Nullable Long ifEtag,
-      CallContext call,
-      Progress progress,
-      Consumer<ByteString> proposing)
-      throws InterruptedException {
+  Written put(InputStream from, long length, @Nullable Long ifEtag) throws InterruptedException {
+    CommitFile.Builder commit = CommitFile.newBuilder();
+    if (ifEtag != null) {
+      commit.setIfEtag(ifEtag);
+    }
     if (length == 0) {
-      return putEmpty(from, path, ifEtag, call, proposing);
+      // An empty file needs no plan and no early check: it takes one request and one log entry.
+      ChunkedUpload.requireEmpty(from);
+      return commit(commit.setSha256(ByteString.copyFrom(Sha256.begin().digest())), List.of());
     }
-    lookFirst(path, length, ifEtag, call);
-    ChunkedUpload.Stored stored = upload(path, call).store(from, length, 0, 0, progress);
-    CommitFile.Builder commit =
-        listing(stored.chunks())
-            .setPath(path)
-            .setLength(stored.length())
-            .setChunkSize(stored.chunkSize())
-            .setSha256(stored.sha256());
-    if (ifEtag != null) {
-      commit.setIfEtag(ifEtag);
-    }
-    return commit(commit.build(), call, proposing);
+    checkPreconditions(length, ifEtag);
+    var stored = new ChunkedUpload(client, call, path).store(from, length, 0, 0, progress);
+    commit.setLength(stored.length()).setChunkSize(stored.chunkSize()).setSha256(stored.sha256());
+    return commit(commit, stored.chunks());
   }
 
   /**
-   * One request and one round of the log: there is nothing to plan, and what must fail fails before
-   * any bytes have travelled anyway.
+   * Fails before the upload if the put cannot succeed. The read also finds a node that reaches a
+   * majority, and that node then plans the upload. A node in a minority would use only its side of
+   * the partition. Skipped if the caller named the node.
    */
-  private Written putEmpty(
-      InputStream from,
-      String path,
-      @Nullable Long ifEtag,
-      CallContext call,
-      Consumer<ByteString> proposing)
-      throws InterruptedException {
-    ChunkedUpload.requireEmpty(from);
-    CommitFile.Builder commit =
-        CommitFile.newBuilder()
-            .setPath(path)
-            .setSha256(ByteString.copyFrom(Sha256.begin().digest()));
-    if (ifEtag != null) {
-      commit.setIfEtag(ifEtag);
-    }
-    return commit(commit.build(), call, proposing);
-  }
-
-  /**
-   * A look at what is there, so that what must fail does so before the bytes travel. It also finds
-   * a node that can reach a majority, which then plans; one that is cut off would plan for its side
-   * of the cut. When the caller named the node, that node is taken as it is.
-   */
-  private void lookFirst(String path, long length, @Nullable Long ifEtag, CallContext call)
-      throws InterruptedException {
+  private void checkPreconditions(long length, @Nullable Long ifEtag) throws InterruptedException {
     if (call.oneNode()) {
       return;
     }
-    FileInfo there = metadataReads.beforePut(path, length, call);
-    if (ifEtag != null && ifEtag != there.getEtag()) {
+    FileInfo current = new MetadataReads(client.loop()).beforePut(path, length, call);
+    if (ifEtag != null && ifEtag != current.getEtag()) {
       throw new DefiniteFailure(
           Failure.newBuilder()
               .setCode(Failure.Code.ETAG_MISMATCH)
-              .setEtag(there.getEtag())
-              .setMessage(path + " has etag " + there.getEtag() + ", not " + ifEtag)
+              .setEtag(current.getEtag())
+              .setMessage(path + " has etag " + current.getEtag() + ", not " + ifEtag)
               .build());
     }
   }
 
   /**
-   * The last chunk, unless it is full, is replaced by one that has its bytes and the new ones; the
-   * others stay as they are. Compare-and-set on the etag keeps two appends from losing one.
+   * Rewrites the last chunk with the new bytes, unless it is full. The other chunks stay. A
+   * compare-and-set on the etag prevents a lost update between two appends.
    */
-  Written append(
-      InputStream from,
-      String path,
-      CallContext call,
-      Progress progress,
-      Consumer<ByteString> proposing)
-      throws InterruptedException {
+  Written append(InputStream from) throws InterruptedException {
     ReplayableStream source = new ReplayableStream(from);
     for (int tries = 1; ; tries++) {
-      Manifest manifest = metadataReads.manifest(path, call).getManifest();
+      Manifest manifest = new MetadataReads(client.loop()).manifest(path, call).getManifest();
       try {
-        return appendTo(manifest, source, path, call, progress, proposing);
+        return appendTo(manifest, source);
       } catch (DefiniteFailure e) {
         if (e.code() != Failure.Code.ETAG_MISMATCH || tries == APPEND_TRIES || !source.rewind()) {
           throw e;
@@ -156,80 +92,58 @@ final class FileUpload {
     }
   }
 
-  private Written appendTo(
-      Manifest manifest,
-      InputStream source,
-      String path,
-      CallContext call,
-      Progress progress,
-      Consumer<ByteString> proposing)
-      throws InterruptedException {
+  private Written appendTo(Manifest manifest, InputStream source) throws InterruptedException {
     FileInfo info = manifest.getInfo();
     if (info.getFolder()) {
       throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, path + " is a folder");
     }
     List<ChunkRef> chunks = new ArrayList<>(manifest.getChunksList());
     InputStream all = source;
-    if (!chunks.isEmpty()) {
-      ChunkRef last = chunks.get(chunks.size() - 1);
-      if (last.getLength() < info.getChunkSize()) {
-        chunks.remove(chunks.size() - 1);
-        all = new SequenceInputStream(bytesOf(last, chunks.size(), call), source);
-      }
+    int last = chunks.size() - 1;
+    if (last >= 0 && chunks.get(last).getLength() < info.getChunkSize()) {
+      all = new SequenceInputStream(readChunk(chunks.remove(last), last), source);
     }
     long kept = chunks.stream().mapToLong(ChunkRef::getLength).sum();
-    ChunkedUpload.Stored stored =
-        upload(path, call).store(all, -1, chunks.size(), info.getChunkSize(), progress);
+    ChunkedUpload upload = new ChunkedUpload(client, call, path);
+    var stored = upload.store(all, -1, chunks.size(), info.getChunkSize(), progress);
     chunks.addAll(stored.chunks());
-    return commit(
-        listing(chunks)
-            .setPath(path)
+    CommitFile.Builder commit =
+        CommitFile.newBuilder()
             .setLength(kept + stored.length())
             .setChunkSize(stored.chunkSize())
             .setSha256(kept == 0 ? stored.sha256() : ByteString.EMPTY)
-            .setIfEtag(info.getEtag())
-            .build(),
-        call,
-        proposing);
+            .setIfEtag(info.getEtag());
+    return commit(commit, chunks);
   }
 
-  private InputStream bytesOf(ChunkRef chunk, int index, CallContext call)
-      throws InterruptedException {
+  private InputStream readChunk(ChunkRef chunk, int index) throws InterruptedException {
     TransferMeter silent = new TransferMeter(Progress.NONE, chunk.getLength(), "from");
-    ReplicaReader replicaReader =
-        new ReplicaReader(
-            channels, Optional.empty(), call, silent, nodeLatencyReporter, hedging, checksumMode);
+    ReplicaReader reader = new ReplicaReader(client, Optional.empty(), call, silent);
     Manifest alone = Manifest.newBuilder().addChunks(chunk).build();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(Math.toIntExact(chunk.getLength()));
     for (Piece piece : Piece.of(alone)) {
       byte[] buffer = new byte[piece.length()];
-      replicaReader.fetch(piece, buffer);
+      reader.fetch(piece, buffer);
       bytes.write(buffer, 0, buffer.length);
     }
     byte[] whole = bytes.toByteArray();
-    if (Crc32c.of(whole) != chunk.getCrc32C() && checksumMode.on()) {
+    if (Crc32c.of(whole) != chunk.getCrc32C() && client.verifyChecksums().get()) {
       throw new DefiniteFailure(
           Failure.Code.CHUNK_CORRUPT, "chunk " + (index + 1) + " is not what the manifest lists");
     }
     return new ByteArrayInputStream(whole);
   }
 
-  private static CommitFile.Builder listing(List<ChunkRef> chunks) {
-    CommitFile.Builder commit = CommitFile.newBuilder();
-    return chunks.size() > PackedChunkList.PLAIN
-        ? commit.setPacked(PackedChunkList.pack(chunks))
-        : commit.addAllChunks(chunks);
-  }
-
-  private ChunkedUpload upload(String path, CallContext call) {
-    return new ChunkedUpload(channels, loop, workers, call, path, nodeLatencyReporter);
-  }
-
-  private Written commit(CommitFile commit, CallContext call, Consumer<ByteString> proposing)
+  private Written commit(CommitFile.Builder commit, List<ChunkRef> chunks)
       throws InterruptedException {
-    proposing.accept(commit.getSha256());
-    MetadataUpdates.Applied applied =
-        metadataUpdates.propose(Operation.newBuilder().setCommitFile(commit).build(), call);
-    return new Written(applied.result().getFile(), applied.index(), commit.getSha256());
+    if (chunks.size() > PackedChunkList.PLAIN) {
+      commit.setPacked(PackedChunkList.pack(chunks));
+    } else {
+      commit.addAllChunks(chunks);
+    }
+    beforeCommit.accept(commit.getSha256());
+    Operation operation = Operation.newBuilder().setCommitFile(commit.setPath(path)).build();
+    var applied = updates.propose(operation, call);
+    return new Written(applied.getResult().getFile(), applied.getIndex(), commit.getSha256());
   }
 }

@@ -2,68 +2,64 @@ package sandstore.client;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * When a second replica is asked as well, because the first has not answered yet (Dean and Barroso,
- * "The Tail at Scale", CACM 2013): after the 95th percentile of recent reads, and for one read in
- * twenty at most, so that a store which is slow as a whole is not asked twice as much. Safe for use
- * by several threads.
+ * Decides when to send a read to a second replica (Dean and Barroso, "The Tail at Scale", CACM
+ * 2013). It hedges after the 95th percentile of recent latencies. It hedges at most one read in
+ * twenty, so that a slow cluster does not get twice the load. Thread-safe.
  */
 final class Hedging {
-  /** Reads for each hedge: five in a hundred. */
-  static final int READS_A_HEDGE = 20;
+  static final int READS_PER_HEDGE = 20;
 
-  private static final int RECENT = 128;
-  private static final int FEWEST = 8;
+  private static final int MAX_SAMPLES = 128;
+  private static final int MIN_SAMPLES = 8;
 
-  /** As long as not enough is known, and never less than the least. */
-  private static final Duration UNKNOWN = Duration.ofMillis(100);
+  /** The delay while there are too few samples. */
+  private static final Duration DEFAULT_DELAY = Duration.ofMillis(100);
 
-  private static final Duration LEAST = Duration.ofMillis(10);
+  private static final Duration MIN_DELAY = Duration.ofMillis(10);
 
-  /** What was not used is kept for later, up to so many hedges. */
-  private static final int MOST_SAVED = 5;
+  /** The maximum number of unused hedges that are saved for later. */
+  private static final int MAX_BURST = 5;
 
   private final Deque<Long> recentNanos = new ArrayDeque<>();
-  private int saved = READS_A_HEDGE;
+  private int saved = READS_PER_HEDGE;
   private long reads;
   private long hedges;
   private long won;
 
-  /** A read begins; the answer is how long to wait for the first replica alone. */
+  /** Counts a new read. Returns how long to wait before a hedge. */
   synchronized Duration begin() {
     reads++;
-    saved = Math.min(saved + 1, MOST_SAVED * READS_A_HEDGE);
-    if (recentNanos.size() < FEWEST) {
-      return UNKNOWN;
+    saved = Math.min(saved + 1, MAX_BURST * READS_PER_HEDGE);
+    if (recentNanos.size() < MIN_SAMPLES) {
+      return DEFAULT_DELAY;
     }
-    long[] sorted = recentNanos.stream().mapToLong(n -> n).toArray();
-    Arrays.sort(sorted);
+    long[] sorted = recentNanos.stream().mapToLong(n -> n).sorted().toArray();
     long p95 = sorted[(int) Math.ceil(sorted.length * 0.95) - 1];
-    return Duration.ofNanos(Math.max(p95, LEAST.toNanos()));
+    return Duration.ofNanos(Math.max(p95, MIN_DELAY.toNanos()));
   }
 
-  /** Whether a second replica may be asked; if so it is counted. */
+  /** Takes one hedge from the budget. Returns false if none is left. */
   synchronized boolean take() {
-    if (saved < READS_A_HEDGE) {
+    if (saved < READS_PER_HEDGE) {
       return false;
     }
-    saved -= READS_A_HEDGE;
+    saved -= READS_PER_HEDGE;
     hedges++;
     return true;
   }
 
   /**
-   * A replica answered after so long.
+   * Records the latency of a read.
    *
-   * @param second it was the one that was asked as well
+   * @param second whether the hedge replied first
    */
   synchronized void answered(long nanos, boolean second) {
     won += second ? 1 : 0;
     recentNanos.add(nanos);
-    if (recentNanos.size() > RECENT) {
+    if (recentNanos.size() > MAX_SAMPLES) {
       recentNanos.remove();
     }
   }

@@ -9,8 +9,8 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * Whom to ask: the leader, as far as this client has been told, else the nodes in turn. It never
- * asks who leads; it asks for what it wants, and learns from the answers. Threads may share it.
+ * Chooses the node for a request: the last known leader, or else the nodes in turn. It learns the
+ * leader from ordinary replies, and sends no request of its own. Thread-safe.
  */
 final class LeaderFinder {
   private final Supplier<List<NodeId>> nodes;
@@ -26,7 +26,7 @@ final class LeaderFinder {
     return known != null && nodes.get().contains(known) ? known : next(List.of());
   }
 
-  /** The next in turn who is not among {@code tried}, unless all are. */
+  /** Returns the next node that is not in {@code tried}; simply the next if all are. */
   NodeId next(List<NodeId> tried) {
     List<NodeId> all = nodes.get();
     if (all.isEmpty()) {
@@ -41,20 +41,20 @@ final class LeaderFinder {
     return all.get(Math.floorMod(turn.getAndIncrement(), all.size()));
   }
 
-  /** It took a proposal, or another node named it. */
-  void leads(NodeId node) {
+  /** Records that a node accepted a proposal, or that another node named it as leader. */
+  void setLeader(NodeId node) {
     leader = node;
   }
 
-  /** It gave an answer that needs a majority: worth asking first while nobody better is known. */
-  void serves(NodeId node) {
+  /** Records that a node reaches a majority. It is tried first until the leader is known. */
+  void prefer(NodeId node) {
     if (leader == null) {
       leader = node;
     }
   }
 
-  /** It refused or was silent. */
-  void doubt(NodeId node) {
+  /** Records that a node refused or did not reply. */
+  void forget(NodeId node) {
     if (node.equals(leader)) {
       leader = null;
     }

@@ -3,25 +3,25 @@ package sandstore.client;
 import sandstore.wire.StoreException;
 
 /**
- * Told of each operation as it begins and ends: what a history is made of. Ids grow from 1. The
- * kinds are the names of the methods. Called by the thread that called the operation; must not
- * throw.
+ * Observes the start and the end of each operation, for example to record a history. Ids start at
+ * 1. The kind is the name of the {@link StoreClient} method. A listener runs on the caller's thread
+ * and must not throw.
  */
 public interface Listener {
   void invoked(long id, String kind, String path);
 
   /**
-   * @param index of the log, at which it was applied, or up to which the reader had applied
+   * @param index the log index of a write, or the applied index of the node that served a read
    * @param seen what was written or read
    */
   void ok(long id, String kind, String path, long index, Content seen);
 
   /**
-   * Definite or unknown, as the exception is.
+   * Reports a definite failure or an unknown outcome.
    *
-   * @param meant what would have been written, as far as that was known by then
+   * @param intended what the operation tried to write, as far as it was known
    */
-  void failed(long id, String kind, String path, Content meant, StoreException failure);
+  void failed(long id, String kind, String path, Content intended, StoreException failure);
 
   Listener NONE =
       new Listener() {
@@ -33,6 +33,6 @@ public interface Listener {
 
         @Override
         public void failed(
-            long id, String kind, String path, Content meant, StoreException failure) {}
+            long id, String kind, String path, Content intended, StoreException failure) {}
       };
 }

@@ -13,72 +13,48 @@ import sandstore.proto.StatResponse;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PackedChunkList;
 
-/** What the namespace says, as fresh as the caller wants it. */
-final class MetadataReads {
-  private final RetryLoop loop;
-
-  MetadataReads(RetryLoop loop) {
-    this.loop = loop;
-  }
-
+/** Reads the namespace, with the consistency that the caller chose. */
+record MetadataReads(RetryLoop loop) {
   StatResponse stat(String path, CallContext call) throws InterruptedException {
     StatRequest request =
         StatRequest.newBuilder().setPath(path).setConsistency(call.consistency()).build();
-    return loop.read(call, a -> a.ask(MetadataServiceGrpc.getStatMethod(), request));
+    return loop.read(MetadataServiceGrpc.getStatMethod(), request, call);
   }
 
   /**
-   * What a put there would replace, empty for nothing.
+   * Returns the file that a put would replace; an empty message if there is none.
    *
-   * @param length of what is to be put; negative if that is not known
+   * @param length the bytes to put; negative if unknown
    */
   FileInfo beforePut(String path, long length, CallContext call) throws InterruptedException {
-    StatRequest request =
-        StatRequest.newBuilder()
-            .setPath(path)
-            .setConsistency(call.consistency())
-            .setToPut(true)
-            .setLength(Math.max(0, length))
-            .build();
-    StatResponse answer = loop.read(call, a -> a.ask(MetadataServiceGrpc.getStatMethod(), request));
+    var request = StatRequest.newBuilder().setPath(path).setConsistency(call.consistency());
+    request.setToPut(true).setLength(Math.max(0, length));
+    StatResponse answer = loop.read(MetadataServiceGrpc.getStatMethod(), request.build(), call);
     if (!answer.getLeader().isEmpty()) {
-      loop.leads(new NodeId(answer.getLeader())); // what comes next is for it
+      loop.finder().setLeader(new NodeId(answer.getLeader())); // the plan and the commit go there
     }
     return answer.getInfo();
   }
 
   ListResponse list(String path, String after, int limit, CallContext call)
       throws InterruptedException {
-    ListRequest request =
-        ListRequest.newBuilder()
-            .setPath(path)
-            .setAfter(after)
-            .setLimit(limit)
-            .setConsistency(call.consistency())
-            .build();
-    return loop.read(call, a -> a.ask(MetadataServiceGrpc.getListMethod(), request));
+    var request = ListRequest.newBuilder().setPath(path).setConsistency(call.consistency());
+    request.setAfter(after).setLimit(limit);
+    return loop.read(MetadataServiceGrpc.getListMethod(), request.build(), call);
   }
 
+  /** Returns the manifest with its chunks unpacked. */
   ManifestResponse manifest(String path, CallContext call) throws InterruptedException {
     ManifestRequest request =
         ManifestRequest.newBuilder().setPath(path).setConsistency(call.consistency()).build();
-    return spelledOut(loop.read(call, a -> a.ask(FileServiceGrpc.getManifestMethod(), request)));
-  }
-
-  /** With each chunk in full, however the message had them. */
-  private static ManifestResponse spelledOut(ManifestResponse response) {
+    ManifestResponse response = loop.read(FileServiceGrpc.getManifestMethod(), request, call);
     if (!response.getManifest().hasPacked()) {
       return response;
     }
     Manifest manifest = response.getManifest();
     FileInfo info = manifest.getInfo();
-    return response.toBuilder()
-        .setManifest(
-            Manifest.newBuilder()
-                .setInfo(info)
-                .addAllChunks(
-                    new PackedChunkList(
-                        manifest.getPacked(), info.getChunkSize(), info.getLength())))
-        .build();
+    var chunks = new PackedChunkList(manifest.getPacked(), info.getChunkSize(), info.getLength());
+    Manifest.Builder unpacked = Manifest.newBuilder().setInfo(info).addAllChunks(chunks);
+    return response.toBuilder().setManifest(unpacked).build();
   }
 }

@@ -3,11 +3,8 @@ package sandstore.client;
 import java.time.Duration;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
-import sandstore.proto.FileServiceGrpc;
-import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
-import sandstore.proto.ProposeRequest;
 import sandstore.proto.ProposeResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
@@ -15,103 +12,67 @@ import sandstore.wire.UnknownOutcome;
 import sandstore.wire.chunk.PackedChunkList;
 
 /**
- * Operations that change the namespace: each takes effect at most once, however often it is sent.
+ * Changes the namespace. Each operation takes effect at most once, however often it is sent.
+ *
+ * @param limit how long to wait for the reply of one node
  */
-final class MetadataUpdates {
-  /**
-   * Before it proposes a file, the leader asks every replica, and waits for those that are silent.
-   */
-  private static final Duration LONGER_FOR_A_FILE = Duration.ofMillis(1500);
+record MetadataUpdates(
+    RetryLoop loop, ClientSessions sessions, UnknownOperations unknownOperations, Duration limit) {
+  /** A commit takes longer: the leader first checks all replicas, and waits for silent ones. */
+  private static final Duration EXTRA_PER_COMMIT = Duration.ofMillis(1500);
 
-  private static final Duration LONGER_PER_CHUNK = Duration.ofMillis(1);
-
-  private final RetryLoop loop;
-  private final ClientSessions clientSessions;
-  private final LeaderFinder finder;
-  private final UnknownOperations unknownOperations;
-  private final Duration limit;
+  private static final Duration EXTRA_PER_CHUNK = Duration.ofMillis(1);
 
   /**
-   * @param limit how much of the caller's time one node may cost
+   * Returns the result of the state machine, and the log index.
+   *
+   * @throws StoreException definite only if no attempt can have succeeded
    */
-  MetadataUpdates(
-      RetryLoop loop,
-      ClientSessions clientSessions,
-      LeaderFinder finder,
-      UnknownOperations unknownOperations,
-      Duration limit) {
-    this.limit = limit;
-    this.loop = loop;
-    this.clientSessions = clientSessions;
-    this.finder = finder;
-    this.unknownOperations = unknownOperations;
-  }
-
-  /** What the state machine answered, at which index of the log. */
-  record Applied(OperationResult result, long index) {}
-
-  /**
-   * @throws StoreException definite or unknown, joined over all attempts
-   */
-  Applied propose(Operation operation, CallContext call) throws InterruptedException {
+  ProposeResponse propose(Operation operation, CallContext call) throws InterruptedException {
     while (true) {
-      ClientSessions.Ticket ticket = clientSessions.ticket(call);
-      Operation stamped = ticket.stamp(operation);
+      ClientSessions.RequestId id = sessions.nextId(call);
+      Operation stamped = id.stamp(operation);
       try {
-        Applied applied = send(stamped, call, new AttemptHistory(true, call.oneNode()));
-        ticket.answered();
+        ProposeResponse applied = send(stamped, call, new AttemptHistory(true, call.oneNode()));
+        id.acknowledge();
         return applied;
       } catch (UnknownOutcome unknown) {
-        ticket.retire();
+        sessions.retire(id);
         unknownOperations.add(stamped, unknown);
         throw unknown;
       } catch (DefiniteFailure failure) {
-        ticket.answered();
+        id.acknowledge();
         if (failure.code() != Failure.Code.SESSION_EXPIRED) {
           throw failure;
         }
-        // Nothing happened under the old session, and nothing will: begin again under a new one.
-        ticket.retire();
+        // The operation did not happen in the old session and never will. Retry in a new one.
+        sessions.retire(id);
       } catch (InterruptedException e) {
-        ticket.answered();
+        id.acknowledge();
         throw e;
       }
     }
   }
 
   /**
-   * Sends an operation again under the ids that it had, after an outcome that was unknown. Only the
-   * state machine's answer settles it.
+   * Resends an operation with its original ids after an unknown outcome. Only a result of the state
+   * machine settles it.
    */
   OperationResult settle(Operation stamped, CallContext call) throws InterruptedException {
-    AttemptHistory attemptHistory = new AttemptHistory(true, call.oneNode());
-    attemptHistory.abandoned(true);
-    return send(stamped, call, attemptHistory).result();
+    AttemptHistory history = new AttemptHistory(true, call.oneNode());
+    history.abandoned(true);
+    return send(stamped, call, history).getResult();
   }
 
-  private Applied send(Operation operation, CallContext call, AttemptHistory attemptHistory)
+  private ProposeResponse send(Operation operation, CallContext call, AttemptHistory history)
       throws InterruptedException {
-    ProposeResponse response =
-        loop.propose(
-            call,
-            attemptLimit(operation),
-            attemptHistory,
-            attempt -> {
-              ProposeResponse answer =
-                  attempt.ask(
-                      operation.hasCommitFile()
-                          ? FileServiceGrpc.getCommitFileMethod()
-                          : MetadataServiceGrpc.getProposeMethod(),
-                      ProposeRequest.newBuilder().setOperation(operation).build());
-              finder.leads(attempt.node());
-              return answer;
-            });
+    ProposeResponse response = loop.propose(operation, call, attemptLimit(operation), history);
     OperationResult result = response.getResult();
     if (!result.hasFailure()) {
-      return new Applied(result, response.getIndex());
+      return response;
     }
     Failure failure = result.getFailure();
-    if (failure.getCode() == Failure.Code.SESSION_EXPIRED && attemptHistory.mayHaveHappened()) {
+    if (failure.getCode() == Failure.Code.SESSION_EXPIRED && history.mayHaveHappened()) {
       throw new UnknownOutcome(
           failure.getCode(), "the session expired after an attempt that may have succeeded");
     }
@@ -124,6 +85,6 @@ final class MetadataUpdates {
     }
     CommitFile commit = operation.getCommitFile();
     int chunks = PackedChunkList.count(commit.getChunksList(), commit.getPacked());
-    return limit.plus(LONGER_FOR_A_FILE).plus(LONGER_PER_CHUNK.multipliedBy(chunks));
+    return limit.plus(EXTRA_PER_COMMIT).plus(EXTRA_PER_CHUNK.multipliedBy(chunks));
   }
 }

@@ -2,7 +2,6 @@ package sandstore.client;
 
 import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
-import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.MoreExecutors;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,29 +25,29 @@ import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
 
 /**
- * How long this client waited for each node, told a few times a second to whoever makes its plans.
- * The answer says which nodes are slow; those get no new chunks, so that nobody would wait for them
- * any more, and so this client probes them until they are not. It only works while there is
- * something to tell. Safe for use by several threads.
+ * Reports the latency of each node, a few times a second, to the node that plans uploads. The reply
+ * lists the slow nodes. They get no new chunks and so no new samples, so the client probes them
+ * until they recover. It is idle while it has nothing to report. Thread-safe.
  */
 final class NodeLatencyReporter implements AutoCloseable {
-  private static final long EVERY_MILLIS = 250;
+  private static final long INTERVAL_MILLIS = 250;
   private static final long PROBE_LIMIT_MILLIS = 2_000;
-  private static final int MOST = 1024;
+  private static final int MAX_SAMPLES = 1024;
+
+  private record Sample(Waited.Builder waited, long atNanos) {}
 
   private final String client;
   private final Channels channels;
   private final Supplier<NodeId> planner;
-  private final ScheduledExecutorService clock =
+  private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("client-waits"));
-  private final Deque<Waited> untold = new ArrayDeque<>();
-  private final Deque<Long> untoldAt = new ArrayDeque<>();
+  private final Deque<Sample> samples = new ArrayDeque<>();
   private final Set<NodeId> slow = new HashSet<>();
   private final Set<NodeId> probing = new HashSet<>();
-  private boolean due;
+  private boolean scheduled;
 
   /**
-   * @param planner whom this client asks for plans now
+   * @param planner returns the node that currently plans this client's uploads
    */
   NodeLatencyReporter(String client, Channels channels, Supplier<NodeId> planner) {
     this.client = client;
@@ -56,84 +55,75 @@ final class NodeLatencyReporter implements AutoCloseable {
     this.planner = planner;
   }
 
-  /** For the node's copy to be durable; as it, or the node before it in the chain, saw. */
-  void wrote(ReplicaOutcome outcome) {
+  /** Records how long a replica took to become durable, as it or its predecessor measured. */
+  void recordWrite(ReplicaOutcome outcome) {
     if (outcome.getStored() && outcome.getWaitedMicros() > 0) {
-      waited(new NodeId(outcome.getNode()), Waited.For.WRITE, outcome.getWaitedMicros());
+      record(new NodeId(outcome.getNode()), Waited.For.WRITE, outcome.getWaitedMicros());
     }
   }
 
-  void waited(NodeId node, Waited.For what, long micros) {
-    synchronized (untold) {
-      untold.add(Waited.newBuilder().setNode(node.name()).setWhat(what).setMicros(micros).build());
-      untoldAt.add(System.nanoTime());
-      if (untold.size() > MOST) {
-        untold.remove();
-        untoldAt.remove();
-      }
-      tellSoon();
+  synchronized void record(NodeId node, Waited.For what, long micros) {
+    var waited = Waited.newBuilder().setNode(node.name()).setWhat(what).setMicros(micros);
+    samples.add(new Sample(waited, System.nanoTime()));
+    if (samples.size() > MAX_SAMPLES) {
+      samples.remove();
     }
+    scheduleReport();
   }
 
-  private void tellSoon() {
-    if (due) {
+  private void scheduleReport() {
+    if (scheduled) {
       return;
     }
+    scheduled = true;
     try {
-      var unused = clock.schedule(this::tell, EVERY_MILLIS, TimeUnit.MILLISECONDS);
-      due = true;
+      var unused = timer.schedule(this::report, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
-      due = true; // the client is closed: nobody has to hear of it
+      // The client is closed, so the report is not needed.
     }
   }
 
-  private void tell() {
-    LatencyReport report;
-    synchronized (untold) {
-      due = false;
-      report = drain();
-    }
-    ListenableFuture<LatencyVerdict> answer;
+  /** A lost report is not retried, because the next one has similar samples. */
+  private void report() {
+    LatencyReport report = drain();
     try {
-      answer =
+      Futures.addCallback(
           FileServiceGrpc.newFutureStub(channels.to(planner.get()))
               .withDeadlineAfter(PROBE_LIMIT_MILLIS, TimeUnit.MILLISECONDS)
-              .reportLatencies(report);
-    } catch (RuntimeException unreachable) {
-      goOn(null);
-      return;
-    }
-    Futures.addCallback(
-        answer,
-        new FutureCallback<LatencyVerdict>() {
-          @Override
-          public void onSuccess(@Nullable LatencyVerdict verdict) {
-            goOn(verdict);
-          }
+              .reportLatencies(report),
+          new FutureCallback<LatencyVerdict>() {
+            @Override
+            public void onSuccess(@Nullable LatencyVerdict verdict) {
+              probeSlowNodes(verdict);
+            }
 
-          @Override
-          public void onFailure(Throwable failure) {
-            goOn(null); // a report that is lost says what the next one will say too
-          }
-        },
-        MoreExecutors.directExecutor());
+            @Override
+            public void onFailure(Throwable failure) {
+              probeSlowNodes(null);
+            }
+          },
+          MoreExecutors.directExecutor());
+    } catch (RuntimeException unreachable) {
+      probeSlowNodes(null);
+    }
   }
 
-  private LatencyReport drain() {
+  private synchronized LatencyReport drain() {
+    scheduled = false;
     LatencyReport.Builder report = LatencyReport.newBuilder().setClient(client);
-    while (!untold.isEmpty()) {
-      long ago = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - untoldAt.remove());
-      report.addWaited(untold.remove().toBuilder().setMillisAgo(ago));
+    for (Sample sample = samples.poll(); sample != null; sample = samples.poll()) {
+      long ago = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sample.atNanos());
+      report.addWaited(sample.waited().setMillisAgo(ago));
     }
     return report.build();
   }
 
   /**
-   * @param verdict null if there is none this time
+   * @param verdict null if the report failed
    */
-  private void goOn(@Nullable LatencyVerdict verdict) {
+  private void probeSlowNodes(@Nullable LatencyVerdict verdict) {
     Set<NodeId> toProbe = new HashSet<>();
-    synchronized (untold) {
+    synchronized (this) {
       if (verdict != null) {
         slow.clear();
         verdict.getSlowList().forEach(n -> slow.add(new NodeId(n)));
@@ -144,30 +134,29 @@ final class NodeLatencyReporter implements AutoCloseable {
         }
       }
       if (!slow.isEmpty()) {
-        tellSoon();
+        scheduleReport();
       }
     }
     toProbe.forEach(this::probe);
   }
 
-  /** How long it takes counts even when nothing comes of it. */
+  /** Records the duration even if the probe fails. */
   private void probe(NodeId node) {
     long began = System.nanoTime();
-    Runnable over =
+    Runnable onDone =
         () -> {
-          synchronized (untold) {
+          synchronized (this) {
             probing.remove(node);
           }
-          long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began);
-          waited(node, Waited.For.WRITE, micros);
+          record(node, Waited.For.WRITE, TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - began));
         };
     try {
       ChunkServiceGrpc.newFutureStub(channels.to(node))
           .withDeadlineAfter(PROBE_LIMIT_MILLIS, TimeUnit.MILLISECONDS)
           .probe(ProbeRequest.getDefaultInstance())
-          .addListener(over, MoreExecutors.directExecutor());
+          .addListener(onDone, MoreExecutors.directExecutor());
     } catch (RuntimeException unreachable) {
-      synchronized (untold) {
+      synchronized (this) {
         probing.remove(node);
       }
     }
@@ -175,6 +164,6 @@ final class NodeLatencyReporter implements AutoCloseable {
 
   @Override
   public void close() {
-    clock.shutdownNow();
+    timer.shutdownNow();
   }
 }

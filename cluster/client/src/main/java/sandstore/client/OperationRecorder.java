@@ -1,12 +1,11 @@
 package sandstore.client;
 
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 
-/** Numbers the operations of one client and tells the listener how each began and ended. */
+/** Numbers the operations of one client, and reports their start and end to the listener. */
 final class OperationRecorder {
   private final AtomicLong ids = new AtomicLong();
   private final Listener listener;
@@ -15,43 +14,43 @@ final class OperationRecorder {
     this.listener = listener;
   }
 
-  /** What an operation is about to write, once that is known. */
-  static final class Meant {
-    private volatile Content content = Content.NONE;
+  /** What the listener gets when an operation ends. The operation fills it in. */
+  static final class Entry {
+    private Content content = Content.NONE;
+    private long index;
 
-    void set(Content known) {
-      content = known;
+    /** Sets the content to report after a failure. Call it before the operation can take effect. */
+    void intend(Content intended) {
+      content = intended;
+    }
+
+    /** Sets the log index and the content to report after a success. */
+    void complete(long logIndex, Content seen) {
+      index = logIndex;
+      content = seen;
     }
   }
 
-  /** Sets what it means to write before it may take effect. */
   interface Body<R> {
-    R run(Meant meant) throws InterruptedException;
+    R run(CallContext context, Entry entry) throws InterruptedException;
   }
 
-  /** What a result means to a history: where in the log, and what was written or seen. */
-  record Seen(long index, Content content) {}
-
-  <R> R tell(String kind, String path, Function<R, Seen> seen, Body<R> body)
-      throws InterruptedException {
+  /** Reports the start, starts the timeout, runs the operation, and reports its end. */
+  <R> R record(String kind, String path, Call call, Body<R> body) throws InterruptedException {
     long id = ids.incrementAndGet();
-    Meant meant = new Meant();
+    Entry entry = new Entry();
     listener.invoked(id, kind, path);
     try {
-      R result = body.run(meant);
-      Seen s = seen.apply(result);
-      listener.ok(id, kind, path, s.index(), s.content());
+      R result = body.run(CallContext.start(call), entry);
+      listener.ok(id, kind, path, entry.index, entry.content);
       return result;
     } catch (StoreException e) {
-      listener.failed(id, kind, path, meant.content, e);
+      listener.failed(id, kind, path, entry.content, e);
       throw e;
     } catch (InterruptedException e) {
-      listener.failed(
-          id,
-          kind,
-          path,
-          meant.content,
-          new DefiniteFailure(Failure.Code.CANCELLED, "cancelled before anything happened", e));
+      var cancelled =
+          new DefiniteFailure(Failure.Code.CANCELLED, "cancelled before anything happened", e);
+      listener.failed(id, kind, path, entry.content, cancelled);
       throw e;
     }
   }

@@ -7,12 +7,12 @@ import sandstore.proto.Manifest;
 import sandstore.proto.ReadChunkRequest;
 
 /**
- * What is fetched at once: a whole chunk, or a part of one that is too large to hold. A whole chunk
- * can be checked against the manifest before any of it is handed on.
+ * The unit of a download: a whole chunk, or a part of a chunk that is too large to buffer. The
+ * client can verify a whole chunk against the manifest before it writes any of it.
  *
- * @param chunk as the manifest lists it
- * @param offset within the chunk
- * @param fileOffset within the file
+ * @param chunk the manifest entry
+ * @param offset the position in the chunk
+ * @param fileOffset the position in the file
  */
 record Piece(ChunkRef chunk, int index, long offset, int length, long fileOffset) {
   /** A chunk up to this size is one piece. */

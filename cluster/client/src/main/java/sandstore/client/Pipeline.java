@@ -11,18 +11,18 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 
 /**
- * A few transfers at once, whose results come back in the order in which they were begun. It owns
- * the buffers, so that memory is bounded by {@code lanes x size}: a buffer is used again only when
- * the transfer that used it has been taken. Used by one thread.
+ * Runs a few transfers at once, and returns their results in the order of their start. It owns the
+ * buffers, one per running transfer, and so bounds the memory. It reuses a buffer only after its
+ * transfer was taken. Not thread-safe.
  */
 final class Pipeline<R> implements AutoCloseable {
   /** All buffers together, unless a single chunk is larger. */
   static final int BUDGET_BYTES = 16 << 20;
 
-  private static final int MOST_LANES = 4;
+  private static final int MAX_DEPTH = 4;
 
   private final ExecutorService workers;
-  private final int lanes;
+  private final int depth;
   private final int bufferBytes;
   private final Deque<Running<R>> running = new ArrayDeque<>();
   private final Deque<byte[]> free = new ArrayDeque<>();
@@ -35,12 +35,12 @@ final class Pipeline<R> implements AutoCloseable {
   Pipeline(ExecutorService workers, int bufferBytes) {
     this.workers = workers;
     this.bufferBytes = bufferBytes;
-    this.lanes = Math.max(1, Math.min(MOST_LANES, BUDGET_BYTES / Math.max(1, bufferBytes)));
+    this.depth = Math.max(1, Math.min(MAX_DEPTH, BUDGET_BYTES / Math.max(1, bufferBytes)));
   }
 
-  /** No lane is free: {@link #take} first. */
+  /** Whether the caller must {@link #take} a result before it starts another transfer. */
   boolean full() {
-    return running.size() == lanes;
+    return running.size() == depth;
   }
 
   boolean isEmpty() {
@@ -49,8 +49,8 @@ final class Pipeline<R> implements AutoCloseable {
 
   /** A buffer for the next transfer. */
   byte[] buffer() {
-    byte[] again = free.poll();
-    return again == null ? new byte[bufferBytes] : again;
+    byte[] reused = free.poll();
+    return reused == null ? new byte[bufferBytes] : reused;
   }
 
   void begin(byte[] buffer, Callable<R> transfer) {
@@ -78,7 +78,7 @@ final class Pipeline<R> implements AutoCloseable {
       if (e.getCause() instanceof InterruptedException) {
         throw new DefiniteFailure(Failure.Code.CANCELLED, "the client was closed", e);
       }
-      throw new IllegalStateException("a transfer failed in an unplanned way", e.getCause());
+      throw new IllegalStateException("a transfer failed unexpectedly", e.getCause());
     }
   }
 

@@ -1,18 +1,20 @@
 package sandstore.client;
 
-/** How far a transfer is. May be called from any thread, often. */
+/** Receives the progress of a transfer. It may be called often, and from any thread. */
 public interface Progress {
   /**
-   * @param detail e.g. {@code chunk 3 of 38 on node1,node2,node4}
+   * @param bytes the bytes transferred so far; a retry can lower it
+   * @param total the bytes to transfer; -1 if unknown
+   * @param detail for example {@code chunk 3 of 38 on node1,node2,node4}
    */
   void moved(long bytes, long total, String detail);
 
   /**
-   * All bytes of an upload are on disk; once, before they become visible. Not called for an empty
-   * file.
+   * Called once when all bytes of an upload are on disk, before they become visible. Not called for
+   * an empty file.
    *
-   * @param copies of the chunk that has fewest; fewer than the cluster wants when a node was silent
-   *     or full, and repair makes the others
+   * @param copies the lowest number of copies of any chunk. It is below the target if a node was
+   *     silent or full; repair adds the other copies
    */
   default void stored(int copies) {}
 

@@ -3,8 +3,8 @@ package sandstore.client;
 /**
  * A part of a file.
  *
- * @param offset of its first byte; negative: counted back from the end of the file
- * @param length bytes, at most; the file may end sooner
+ * @param offset the position of the first byte; a negative one counts from the end of the file
+ * @param length the maximum number of bytes; the file may end sooner
  */
 public record Range(long offset, long length) {
   public static final Range WHOLE = new Range(0, Long.MAX_VALUE);

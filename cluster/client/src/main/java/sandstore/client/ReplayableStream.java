@@ -12,21 +12,17 @@ final class ReplayableStream extends InputStream {
 
   private final InputStream source;
   private ByteArrayOutputStream kept = new ByteArrayOutputStream();
-  private InputStream again = InputStream.nullInputStream();
-  private boolean forgot;
+  private InputStream replay = InputStream.nullInputStream();
+  private boolean overflowed;
 
   ReplayableStream(InputStream source) {
     this.source = source;
   }
 
-  /**
-   * Goes back to the start.
-   *
-   * @return false if that is too far back
-   */
+  /** Returns to the start. Returns false if too many bytes were read for that. */
   boolean rewind() {
-    again = new ByteArrayInputStream(kept.toByteArray());
-    return !forgot;
+    replay = new ByteArrayInputStream(kept.toByteArray());
+    return !overflowed;
   }
 
   @Override
@@ -38,14 +34,14 @@ final class ReplayableStream extends InputStream {
   @Override
   public int read(byte[] to, int offset, int length) throws IOException {
     Objects.checkFromIndexSize(offset, length, to.length);
-    int n = again.read(to, offset, length);
+    int n = replay.read(to, offset, length);
     if (n > 0 || length == 0) {
       return Math.max(0, n);
     }
     n = source.read(to, offset, length);
-    if (n > 0 && !forgot) {
+    if (n > 0 && !overflowed) {
       if (kept.size() + n > KEPT_BYTES) {
-        forgot = true;
+        overflowed = true;
         kept = new ByteArrayOutputStream();
       } else {
         kept.write(to, offset, n);

@@ -2,6 +2,7 @@ package sandstore.client;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,56 +11,45 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import sandstore.client.ChunkDownload.Turn;
+import sandstore.client.ChunkDownload.Race;
 import sandstore.proto.Failure;
 import sandstore.proto.Waited;
-import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 
 /**
- * Fetches pieces from whichever replica has them: in turn, so that all nodes share the work; one
- * that failed is asked last from then on. Threads share it.
+ * Fetches pieces from the replicas in turn, so that all nodes share the load. After a replica has
+ * failed, it is tried last. Thread-safe.
  */
 final class ReplicaReader {
   private static final int ROUNDS = 3;
   private static final Duration PAUSE = Duration.ofMillis(200);
 
-  private final Channels channels;
+  private final ClientResources client;
   private final Optional<NodeId> only;
   private final CallContext call;
-  private final TransferMeter transferMeter;
-  private final NodeLatencyReporter nodeLatencyReporter;
-  private final Hedging hedging;
-  private final ChecksumMode checksumMode;
+  private final TransferMeter meter;
   private final Set<NodeId> failed = ConcurrentHashMap.newKeySet();
 
   /**
    * @param only the one node to ask, whatever the manifest says
    */
   ReplicaReader(
-      Channels channels,
-      Optional<NodeId> only,
-      CallContext call,
-      TransferMeter transferMeter,
-      NodeLatencyReporter nodeLatencyReporter,
-      Hedging hedging,
-      ChecksumMode checksumMode) {
-    this.checksumMode = checksumMode;
-    this.nodeLatencyReporter = nodeLatencyReporter;
-    this.hedging = hedging;
-    this.channels = channels;
+      ClientResources client, Optional<NodeId> only, CallContext call, TransferMeter meter) {
+    this.client = client;
     this.only = only;
     this.call = call;
-    this.transferMeter = transferMeter;
+    this.meter = meter;
   }
 
   /**
-   * @return where the bytes came from; they are in {@code buffer}, verified
-   * @throws DefiniteFailure VERSION_GONE if no replica has the chunk any more, DATA_LOSS if some
-   *     have it but none whole, UNREACHABLE if a replica could not be asked; from a single node
-   *     what it said
+   * Fills the buffer with the verified bytes of a piece.
+   *
+   * @return the node that sent them
+   * @throws DefiniteFailure VERSION_GONE if no replica has the chunk any more, DATA_LOSS if all
+   *     remaining replicas are damaged, UNREACHABLE if a replica did not reply. With a single node,
+   *     the code of that node
    */
   NodeId fetch(Piece piece, byte[] buffer) throws InterruptedException {
     Map<NodeId, StoreException> problems = new LinkedHashMap<>();
@@ -69,140 +59,121 @@ final class ReplicaReader {
       }
       for (NodeId node : order(piece)) {
         if (call.deadline().passed()) {
-          throw lost(piece, Failure.Code.TIMEOUT, problems);
+          throw readFailure(piece, Failure.Code.TIMEOUT, problems);
         }
         try {
           NodeId from = download(piece, node, buffer, true);
-          transferMeter.moved(piece.length(), piece.index(), List.of(from));
+          meter.moved(piece.length(), piece.index(), List.of(from));
           return from;
         } catch (StoreException e) {
           failed.add(node);
           problems.put(node, e);
         }
       }
-      if (problems.values().stream().noneMatch(ReplicaReader::passing)) {
+      if (problems.values().stream().noneMatch(ReplicaReader::isTransient)) {
         break;
       }
     }
-    throw lost(piece, joined(problems), problems);
+    throw readFailure(piece, overallCode(problems), problems);
   }
 
-  /** From this node; or from the next if this one does not answer as soon as is usual. */
-  private NodeId download(Piece piece, NodeId node, byte[] buffer, boolean unread)
+  /** Reads from this node. If it is slower than usual, hedges with the next replica. */
+  private NodeId download(Piece piece, NodeId node, byte[] buffer, boolean zeroCopy)
       throws InterruptedException {
-    Turn turn = new Turn();
-    List<ChunkDownload> asked = new ArrayList<>();
+    Race race = new Race(piece, buffer, zeroCopy);
+    List<ChunkDownload> downloads = new ArrayList<>();
     ChunkDownload best;
     try {
-      Duration usual = hedging.begin();
-      asked.add(begin(piece, node, turn, buffer, unread));
-      ChunkDownload first = ChunkDownload.first(turn, asked, usual);
-      Optional<NodeId> second =
-          first != null
-              ? Optional.empty()
-              : order(piece).stream()
-                  .filter(n -> !n.equals(node) && !failed.contains(n))
-                  .findFirst();
-      if (second.isPresent() && hedging.take()) {
-        askToo(second.get(), piece, turn, buffer, asked, unread);
-      }
+      Duration hedgeDelay = client.hedging().begin();
+      downloads.add(new ChunkDownload(client.channels(), node, race, call.deadline()).start());
+      ChunkDownload first = race.awaitWinner(downloads, hedgeDelay);
       if (first == null) {
-        first = ChunkDownload.first(turn, asked, ChunkDownload.PATIENCE);
+        order(piece).stream()
+            .filter(n -> !n.equals(node) && !failed.contains(n))
+            .findFirst()
+            .ifPresent(second -> hedge(second, race, downloads));
+        first = race.awaitWinner(downloads, ChunkDownload.IDLE_TIMEOUT);
       }
-      best = first == null ? asked.get(0) : first;
-      hedging.answered(best.waitedNanos(), best != asked.get(0));
-      if (take(best, piece, unread)) {
+      best = first == null ? downloads.get(0) : first;
+      client.hedging().answered(best.waitedNanos(), best != downloads.get(0));
+      if (receive(best, piece, zeroCopy)) {
         return best.node();
       }
     } finally {
-      asked.forEach(this::told);
-      asked.forEach(ChunkDownload::leave);
+      downloads.forEach(this::recordLatency);
+      downloads.forEach(ChunkDownload::release);
     }
     return download(piece, best.node(), buffer, false);
   }
 
   /**
-   * @return false if they have to be asked for again, for the node to look at them itself: it tells
-   *     damage on its disk from damage on the way, and has the one repaired
+   * Waits for the bytes, and compares the checksum of a whole chunk with the manifest.
+   *
+   * @return false if the client must read again and let the node verify the bytes. The node can
+   *     distinguish damage on its disk from damage in transit, and starts a repair
    */
-  private boolean take(ChunkDownload from, Piece piece, boolean unread)
+  private boolean receive(ChunkDownload from, Piece piece, boolean zeroCopy)
       throws InterruptedException {
     try {
       from.await();
     } catch (DefiniteFailure e) {
-      if (unread && from.arrivedDamaged()) {
+      if (zeroCopy && from.arrivedDamaged()) {
         return false;
       }
       throw e;
     }
-    if (checksumMode.on()) {
-      verify(piece, from.crc32c());
+    boolean compare = client.verifyChecksums().get() && piece.isWholeChunk();
+    if (compare && from.crc32c() != piece.chunk().getCrc32C()) {
+      throw new DefiniteFailure(
+          Failure.Code.CHUNK_CORRUPT, "its bytes are not those that the manifest lists");
     }
     return true;
   }
 
-  /** A second one that cannot be asked is no reason to give up the first. */
-  private void askToo(
-      NodeId second,
-      Piece piece,
-      Turn turn,
-      byte[] buffer,
-      List<ChunkDownload> asked,
-      boolean unread) {
+  /** If the hedge cannot start, the first download continues alone. */
+  private void hedge(NodeId second, Race race, List<ChunkDownload> downloads) {
     try {
-      asked.add(begin(piece, second, turn, buffer, unread));
+      if (client.hedging().take()) {
+        downloads.add(new ChunkDownload(client.channels(), second, race, call.deadline()).start());
+      }
     } catch (StoreException e) {
       failed.add(second);
     }
   }
 
-  private void told(ChunkDownload download) {
-    if (download.tells()) {
+  private void recordLatency(ChunkDownload download) {
+    if (download.hasLatency()) {
       long micros = TimeUnit.NANOSECONDS.toMicros(download.waitedNanos());
-      nodeLatencyReporter.waited(download.node(), Waited.For.READ, micros);
+      client.latencies().record(download.node(), Waited.For.READ, micros);
     }
-  }
-
-  private ChunkDownload begin(Piece piece, NodeId node, Turn turn, byte[] buffer, boolean unread) {
-    return ChunkDownload.begin(
-        channels, node, piece.request(), turn, buffer, call.deadline(), unread);
   }
 
   private List<NodeId> order(Piece piece) {
     if (only.isPresent()) {
       return List.of(only.get());
     }
-    List<NodeId> all = piece.chunk().getReplicasList().stream().map(NodeId::new).toList();
     List<NodeId> order = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
-      order.add(all.get((piece.index() + i) % all.size()));
-    }
+    piece.chunk().getReplicasList().forEach(name -> order.add(new NodeId(name)));
+    Collections.rotate(order, -piece.index());
     List<NodeId> last = order.stream().filter(failed::contains).toList();
     order.removeAll(last);
     order.addAll(last);
     return order;
   }
 
-  private static void verify(Piece piece, int crc32c) {
-    if (piece.isWholeChunk() && crc32c != piece.chunk().getCrc32C()) {
-      throw new DefiniteFailure(
-          Failure.Code.CHUNK_CORRUPT, "its bytes are not those that the manifest lists");
-    }
-  }
-
-  /** It may be different in a moment. */
-  private static boolean passing(StoreException e) {
+  /** Whether a retry may succeed. */
+  private static boolean isTransient(StoreException e) {
     return switch (e.code()) {
       case CHUNK_CORRUPT, NOT_FOUND, VERSION_GONE, BAD_REQUEST, UNSUPPORTED -> false;
       default -> true;
     };
   }
 
-  private Failure.Code joined(Map<NodeId, StoreException> problems) {
+  private Failure.Code overallCode(Map<NodeId, StoreException> problems) {
     if (only.isPresent()) {
       return problems.values().iterator().next().code();
     }
-    if (problems.values().stream().anyMatch(ReplicaReader::passing)) {
+    if (problems.values().stream().anyMatch(ReplicaReader::isTransient)) {
       return Failure.Code.UNREACHABLE;
     }
     boolean gone =
@@ -212,7 +183,7 @@ final class ReplicaReader {
     return gone && !problems.isEmpty() ? Failure.Code.VERSION_GONE : Failure.Code.DATA_LOSS;
   }
 
-  private static DefiniteFailure lost(
+  private static DefiniteFailure readFailure(
       Piece piece, Failure.Code code, Map<NodeId, StoreException> problems) {
     String why =
         problems.entrySet().stream()

@@ -4,22 +4,24 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds what all operations of a client together may retry: a token bucket. A cluster that is in
- * trouble must not be asked more often than a healthy one; pauses alone do not see to that, since a
- * thousand operations pause side by side. Each retry takes a token. Tokens come with time, and a
- * little with each success; a retry that finds none waits for its own, in turn.
+ * A token bucket that limits the retries of all operations of a client. A failing cluster must not
+ * get more requests than a healthy one. Backoff alone does not ensure that, because a thousand
+ * operations can back off at the same time. Each retry takes a token. Time and successes add
+ * tokens. A retry that finds none waits in turn.
  *
- * <p>After the retry throttling of gRPC (gRFC A6) and "Addressing Cascading Failures" (Beyer et
- * al., Site Reliability Engineering, chapter 22), which let a retry fail instead; here the
- * operation's own deadline ends it. No clock: the time is passed in. Threads share it.
+ * <p>It follows gRPC's retry throttling (gRFC A6) and "Addressing Cascading Failures" (Beyer et
+ * al., Site Reliability Engineering, chapter 22). Those fail a retry without a token; here only the
+ * deadline ends it. The caller passes the time in. Thread-safe.
  */
 final class RetryBudget {
   static final int CAPACITY = 200;
-  static final int A_SECOND = 200;
-  static final double A_SUCCESS = 0.1;
+  static final int PER_SECOND = 200;
+  static final double PER_SUCCESS = 0.1;
 
-  /** A second's: operations that gave up leave their tokens taken, and others must not pay long. */
-  static final int MOST_OWED = A_SECOND;
+  /**
+   * One second of tokens. An aborted operation returns none, and must not delay others for long.
+   */
+  static final int MAX_DEBT = PER_SECOND;
 
   private double tokens = CAPACITY;
   private long filledNanos;
@@ -28,20 +30,16 @@ final class RetryBudget {
     filledNanos = nowNanos;
   }
 
-  /**
-   * Takes a token, if need be one that has yet to come.
-   *
-   * @return how long to wait for it
-   */
+  /** Takes a token, on credit if necessary. Returns how long to wait for it. */
   synchronized Duration take(long nowNanos) {
     double seconds = Math.max(0, nowNanos - filledNanos) / (double) TimeUnit.SECONDS.toNanos(1);
     filledNanos = nowNanos;
-    tokens = Math.min(CAPACITY, tokens + seconds * A_SECOND) - 1;
-    tokens = Math.max(tokens, -MOST_OWED);
-    return tokens >= 0 ? Duration.ZERO : Duration.ofNanos((long) (-tokens / A_SECOND * 1e9));
+    tokens = Math.min(CAPACITY, tokens + seconds * PER_SECOND) - 1;
+    tokens = Math.max(tokens, -MAX_DEBT);
+    return tokens >= 0 ? Duration.ZERO : Duration.ofNanos((long) (-tokens / PER_SECOND * 1e9));
   }
 
   synchronized void succeeded() {
-    tokens = Math.min(CAPACITY, tokens + A_SUCCESS);
+    tokens = Math.min(CAPACITY, tokens + PER_SUCCESS);
   }
 }

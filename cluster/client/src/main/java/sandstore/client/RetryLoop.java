@@ -1,138 +1,112 @@
 package sandstore.client;
 
+import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import sandstore.proto.Failure;
+import sandstore.proto.FileServiceGrpc;
+import sandstore.proto.MetadataServiceGrpc;
+import sandstore.proto.Operation;
+import sandstore.proto.ProposeRequest;
+import sandstore.proto.ProposeResponse;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
-/** Asks node after node until one answers, the deadline passes, or there is nothing to hope for. */
-final class RetryLoop {
-  /** A cut link swallows a request in silence: it may cost so much of the caller's time. */
+/** Tries one node after another until one replies, the deadline passes, or a failure is final. */
+record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
+  /** The timeout of one attempt. A cut link gives no error, so it costs this much time. */
   static final Duration ATTEMPT_LIMIT = Duration.ofSeconds(2);
 
-  private final Channels channels;
-  private final LeaderFinder finder;
-  private final RetryBudget budget = new RetryBudget(System.nanoTime());
-
-  RetryLoop(Channels channels, LeaderFinder finder) {
-    this.channels = channels;
-    this.finder = finder;
-  }
-
-  interface Question<A> {
-    /** Asks through the attempt; a request that changes anything has the same ids each time. */
-    A put(Attempt attempt) throws InterruptedException;
-  }
-
-  /** A read. All its failures are definite. */
-  <A> A read(CallContext call, Question<A> question) throws InterruptedException {
-    return read(call, ATTEMPT_LIMIT, question);
-  }
-
-  /** The same, with another limit to what one node may cost. */
-  <A> A read(CallContext call, Duration attemptLimit, Question<A> question)
+  /** Sends a read. All its failures are definite. */
+  <Q, A> A read(MethodDescriptor<Q, A> method, Q request, CallContext call)
       throws InterruptedException {
-    return run(call, attemptLimit, new AttemptHistory(false, call.oneNode()), question);
+    return run(method, request, call, ATTEMPT_LIMIT, new AttemptHistory(false, call.oneNode()));
   }
 
   /**
-   * A proposal, with the same ids at each attempt.
+   * Sends a proposal, with the same ids in each attempt.
    *
-   * @param trail tells afterwards whether an attempt may have succeeded
-   * @throws UnknownOutcome also when interrupted after something may have been proposed; the thread
-   *     is then no longer interrupted, since this is the answer to it
+   * @param limit the timeout of one attempt
+   * @param history shows afterwards whether an attempt may have succeeded
+   * @throws UnknownOutcome also after an interrupt, if the operation may have happened. The
+   *     interrupt flag is then clear
    */
-  <A> A propose(
-      CallContext call, Duration attemptLimit, AttemptHistory attemptHistory, Question<A> question)
+  ProposeResponse propose(
+      Operation operation, CallContext call, Duration limit, AttemptHistory history)
       throws InterruptedException {
-    return run(call, attemptLimit, attemptHistory, question);
+    var method =
+        operation.hasCommitFile()
+            ? FileServiceGrpc.getCommitFileMethod()
+            : MetadataServiceGrpc.getProposeMethod();
+    ProposeRequest request = ProposeRequest.newBuilder().setOperation(operation).build();
+    return run(method, request, call, limit, history);
   }
 
-  private <A> A run(
-      CallContext call, Duration attemptLimit, AttemptHistory attemptHistory, Question<A> question)
+  private <Q, A> A run(
+      MethodDescriptor<Q, A> method,
+      Q request,
+      CallContext call,
+      Duration attemptLimit,
+      AttemptHistory history)
       throws InterruptedException {
     List<NodeId> tried = new ArrayList<>();
     NodeId node = call.at().orElseGet(finder::first);
-    while (true) {
-      if (call.deadline().passed()) {
-        throw attemptHistory.timedOut(call.deadline().wholeInWords());
-      }
+    while (!call.deadline().passed()) {
       Duration limit = call.oneNode() ? call.deadline().remaining() : attemptLimit;
-      Attempt attempt = new Attempt(node, channels.to(node), call.deadline().remaining(limit));
+      Attempt attempt = new Attempt();
       try {
-        A answer = asked(call, attempt, question);
+        A answer = attempt.send(channels.to(node), method, request, call.deadline(), limit);
+        if (answer instanceof ProposeResponse) {
+          finder.setLeader(node); // only the leader accepts a proposal
+        }
         budget.succeeded();
-        vouch(node, call);
+        prefer(node, call);
         return answer;
       } catch (StoreException failure) {
-        node = after(failure, node, tried, call, attemptHistory);
+        AttemptHistory.Next next = history.failed(failure);
+        if (next == AttemptHistory.Next.STOP) {
+          prefer(node, call);
+          throw history.finalFailure();
+        }
+        finder.forget(node);
+        if (next == AttemptHistory.Next.FOLLOW) {
+          node = new NodeId(failure.failure().getLeader());
+          finder.setLeader(node);
+        } else {
+          backOff(call, history);
+          node = nextNode(node, tried);
+        }
       } catch (InterruptedException e) {
-        attemptHistory.abandoned(attempt.maybeSent());
-        throw interrupted(attemptHistory, e);
+        history.abandoned(attempt.maybeSent());
+        throw interrupted(history, e);
       }
     }
+    throw history.timedOut(call.deadline().timeoutText());
   }
 
-  /** While its message was held, time passed for nobody. */
-  private static <A> A asked(CallContext call, Attempt attempt, Question<A> question)
-      throws InterruptedException {
+  private void backOff(CallContext call, AttemptHistory history) throws InterruptedException {
+    Duration backoff = history.pause(ThreadLocalRandom.current().nextDouble());
+    Duration budgeted = budget.take(System.nanoTime());
     try {
-      return question.put(attempt);
-    } finally {
-      call.deadline().stoodStill(attempt.held());
+      call.deadline().pause(backoff.compareTo(budgeted) > 0 ? backoff : budgeted);
+    } catch (InterruptedException e) {
+      throw interrupted(history, e);
     }
   }
 
-  /** A node that answered named it. */
-  void leads(NodeId node) {
-    finder.leads(node);
-  }
-
-  private NodeId after(
-      StoreException failure,
-      NodeId node,
-      List<NodeId> tried,
-      CallContext call,
-      AttemptHistory attemptHistory)
-      throws InterruptedException {
-    switch (attemptHistory.failed(failure)) {
-      case FOLLOW:
-        finder.doubt(node);
-        NodeId leader = new NodeId(failure.failure().getLeader());
-        finder.leads(leader);
-        return leader;
-      case ANOTHER:
-        finder.doubt(node);
-        try {
-          Duration backoff = attemptHistory.pause(ThreadLocalRandom.current().nextDouble());
-          Duration budgeted = budget.take(System.nanoTime());
-          call.deadline().pause(backoff.compareTo(budgeted) > 0 ? backoff : budgeted);
-        } catch (InterruptedException e) {
-          throw interrupted(attemptHistory, e);
-        }
-        return another(node, tried);
-      case STOP:
-        vouch(node, call);
-    }
-    throw attemptHistory.verdict();
-  }
-
-  /** It answered, even if what it said was no. */
-  private void vouch(NodeId node, CallContext call) {
+  /** Prefers a node that has replied, even with a refusal. */
+  private void prefer(NodeId node, CallContext call) {
     if (!call.oneNode() && !call.stale()) {
-      finder.serves(node);
+      finder.prefer(node);
     }
   }
 
-  /**
-   * Meanwhile another operation may have found the leader; else a node not yet tried this round.
-   */
-  private NodeId another(NodeId node, List<NodeId> tried) {
+  /** Returns the leader if another operation has found it; otherwise a node not tried yet. */
+  private NodeId nextNode(NodeId node, List<NodeId> tried) {
     tried.add(node);
     NodeId first = finder.first();
     if (!tried.contains(first)) {
@@ -145,9 +119,8 @@ final class RetryLoop {
     return next;
   }
 
-  private static InterruptedException interrupted(
-      AttemptHistory attemptHistory, InterruptedException e) {
-    if (attemptHistory.mayHaveHappened()) {
+  private static InterruptedException interrupted(AttemptHistory history, InterruptedException e) {
+    if (history.mayHaveHappened()) {
       throw new UnknownOutcome(
           Failure.Code.CANCELLED, "cancelled while an answer was awaited; it may have happened", e);
     }

@@ -3,7 +3,7 @@ package sandstore.client;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** FIPS 180-4, which every Java platform has. */
+/** SHA-256 (FIPS 180-4), which every Java platform supports. */
 final class Sha256 {
   private Sha256() {}
 
@@ -11,7 +11,7 @@ final class Sha256 {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Java promises SHA-256", e);
+      throw new IllegalStateException("this Java platform has no SHA-256", e);
     }
   }
 }

@@ -4,11 +4,11 @@ import com.google.protobuf.ByteString;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.FileInfo;
@@ -29,7 +29,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 
 /**
- * The store, as a program uses it.
+ * The blocking client of the store.
  *
  * <pre>{@code
  * try (StoreClient store = new StoreClient("me", channels, () -> nodes, Listener.NONE)) {
@@ -44,42 +44,35 @@ import sandstore.wire.StoreException;
  * }
  * }</pre>
  *
- * <p>Every method throws {@link StoreException}; reads, and transfers before their commit, only the
- * definite kind. A method that is interrupted cancels its calls; it throws {@link
- * InterruptedException} when nothing can have happened, and otherwise {@code UnknownOutcome} with
- * code CANCELLED, the interrupt then being answered. Retries: see {@link AttemptHistory}. Memory: a
- * transfer holds at most 16 MiB of buffers, or one chunk if that is larger. Threads may share a
- * client.
+ * <p>Every operation can throw {@link StoreException}. Reads, and uploads before their commit,
+ * throw only {@link DefiniteFailure}. An interrupt cancels the calls of an operation. It then
+ * throws {@link InterruptedException} if it did not happen. If it may have happened, it throws
+ * {@code UnknownOutcome} with code CANCELLED, and the interrupt flag is clear.
+ *
+ * <p>{@link AttemptHistory} describes the retries. A transfer uses at most 16 MiB of buffers, or
+ * one chunk if that is larger. Thread-safe.
  */
 public final class StoreClient implements AutoCloseable {
   /**
    * An operation whose outcome this client does not know.
    *
    * @param operation as it was sent, with its session and sequence
-   * @param why in a sentence
+   * @param why the message of the failure
    */
   public record OpenQuestion(Operation operation, String why) {}
 
-  private static final HexFormat HEX = HexFormat.of();
-
-  private final MetadataReads metadataReads;
-  private final ClientSessions clientSessions;
-  private final MetadataUpdates metadataUpdates;
-  private final FileDownload fileDownload;
-  private final FileUpload fileUpload;
-  private final OperationRecorder operationRecorder;
-  private final NodeLatencyReporter nodeLatencyReporter;
-  private final ChecksumMode checksumMode = new ChecksumMode();
-  private final Hedging hedging = new Hedging();
+  private final ClientResources resources;
+  private final MetadataReads reads;
+  private final MetadataUpdates updates;
+  private final OperationRecorder recorder;
   private final UnknownOperations unknownOperations = new UnknownOperations();
-  private final ExecutorService workers;
 
   /**
-   * Opens nothing yet: neither connections nor a session.
+   * Creates a client. It opens connections and a session only when it needs them.
    *
    * @param name shown in sessions and events
-   * @param channels remain the caller's to close
-   * @param nodes asked anew at each call, since nodes come and go
+   * @param channels the caller must close them
+   * @param nodes returns the current nodes; called for each request
    */
   public StoreClient(
       String name, Channels channels, Supplier<List<NodeId>> nodes, Listener listener) {
@@ -87,62 +80,49 @@ public final class StoreClient implements AutoCloseable {
   }
 
   /**
-   * The same for a client that is patient.
+   * Creates a client with another timeout for each attempt of a write.
    *
-   * @param patience how long it waits for one node's answer to a change before it asks another; two
-   *     seconds is the usual
+   * @param attemptTimeout how long to wait for one node before the next is tried; two seconds by
+   *     default
    */
   public StoreClient(
       String name,
       Channels channels,
       Supplier<List<NodeId>> nodes,
       Listener listener,
-      Duration patience) {
+      Duration attemptTimeout) {
     LeaderFinder finder = new LeaderFinder(nodes);
-    this.workers = Executors.newCachedThreadPool(new DaemonThreads("client-transfer"));
-    this.operationRecorder = new OperationRecorder(listener);
-    RetryLoop loop = new RetryLoop(channels, finder);
-    this.nodeLatencyReporter = new NodeLatencyReporter(name, channels, finder::first);
-    this.metadataReads = new MetadataReads(loop);
-    this.clientSessions = new ClientSessions(name, loop, finder, patience);
-    this.metadataUpdates =
-        new MetadataUpdates(loop, clientSessions, finder, unknownOperations, patience);
-    this.fileDownload =
-        new FileDownload(
-            channels, metadataReads, workers, nodeLatencyReporter, hedging, checksumMode);
-    this.fileUpload =
-        new FileUpload(
-            channels,
-            loop,
-            workers,
-            metadataUpdates,
-            metadataReads,
-            nodeLatencyReporter,
-            hedging,
-            checksumMode);
+    RetryLoop loop = new RetryLoop(channels, finder, new RetryBudget(System.nanoTime()));
+    var workers = Executors.newCachedThreadPool(new DaemonThreads("client-transfer"));
+    var latencies = new NodeLatencyReporter(name, channels, finder::first);
+    var sessions = new ClientSessions(name, loop, attemptTimeout);
+    var verify = new AtomicBoolean(true);
+    this.resources = new ClientResources(channels, loop, workers, latencies, new Hedging(), verify);
+    this.reads = new MetadataReads(loop);
+    this.updates = new MetadataUpdates(loop, sessions, unknownOperations, attemptTimeout);
+    this.recorder = new OperationRecorder(listener);
   }
 
   /**
-   * Whether to compare what is read with its checksums, as is usual. Without, a byte that rotted is
-   * handed on like any other: to see what checksums are for.
+   * Sets whether reads verify checksums; true by default. Without that, a read returns corrupt
+   * bytes like any others. This shows what checksums are for.
    */
-  public void verify(boolean reads) {
-    checksumMode.set(reads);
+  public void verify(boolean enabled) {
+    resources.verifyChecksums().set(enabled);
   }
 
-  /** Opens its session now, which otherwise the first change does. */
+  /** Opens the session now. Otherwise the first write opens it. */
   public void openSession(Call call) throws InterruptedException {
-    clientSessions.ticket(started(call)).answered();
+    updates.sessions().nextId(CallContext.start(call)).acknowledge();
   }
 
   /**
-   * Stores all that {@code from} gives as a new version of {@code path}: others see the old version
-   * or the whole new one. Success means that a majority has the metadata, and enough nodes each
-   * chunk, on disk.
+   * Stores a stream as a new version of a file. Readers see the old version or the whole new one.
+   * On success, a majority has the metadata on disk, and enough nodes have each chunk on disk.
    *
-   * @param from is read once, on this thread; a failure to read it is a definite BAD_REQUEST
-   * @param length bytes that {@code from} will give; -1 = not known
-   * @param ifEtag compare-and-set; 0 = the file must not exist; null = whatever is there
+   * @param from read once, on this thread. A read error is a definite BAD_REQUEST
+   * @param length the bytes in {@code from}; -1 if unknown
+   * @param ifEtag the etag that the file must have; 0 if it must not exist; null for no condition
    */
   public FileInfo put(
       InputStream from,
@@ -152,57 +132,45 @@ public final class StoreClient implements AutoCloseable {
       Call call,
       Progress progress)
       throws InterruptedException {
-    ContentPreview.Source source = new ContentPreview.Source(from);
-    return operationRecorder
-        .<FileUpload.Written>tell(
-            "put",
-            path,
-            w -> written(w, source.shown()),
-            meant ->
-                fileUpload.put(
-                    source,
-                    length,
-                    path,
-                    ifEtag,
-                    started(call),
-                    progress,
-                    sha256 -> meant.set(new Content(hex(sha256), 0, source.shown(), false))))
-        .info();
+    return upload(
+        "put",
+        path,
+        call,
+        progress,
+        (file, preview) -> file.put(preview.wrap(from), length, ifEtag));
   }
 
   /**
-   * Writes the whole file, verified, to {@code to}, in order, on this thread: each chunk by the
-   * CRC-32C that the manifest lists, and the SHA-256 of the whole if the file has at most 4 MiB, or
-   * the call asks for it. When it throws, {@code to} may have got the beginning of the file:
-   * discard it.
+   * Writes a whole file to {@code to}, in order, on this thread. It verifies the CRC-32C of each
+   * chunk. It verifies the SHA-256 if the file has at most 4 MiB, or if the call asks for it. After
+   * an exception, discard what {@code to} has received.
    *
-   * @param from asks only this node for chunks
-   * @throws StoreException definite: DATA_LOSS when every replica of some bytes is damaged or gone,
-   *     UNREACHABLE when one could not be asked, VERSION_GONE when the file was overwritten or
-   *     removed meanwhile, BAD_REQUEST when {@code to} failed
+   * @param from if present, the only node to read chunks from
+   * @throws StoreException definite: DATA_LOSS if all replicas of some bytes are damaged or gone,
+   *     UNREACHABLE if a replica did not reply, VERSION_GONE if the file was overwritten or removed
+   *     meanwhile, BAD_REQUEST if {@code to} failed
    */
   public FileInfo get(
       String path, OutputStream to, Optional<NodeId> from, Call call, Progress progress)
       throws InterruptedException {
-    ContentPreview.Sink sink = new ContentPreview.Sink(to);
-    return operationRecorder
-        .<FileDownload.Read>tell(
-            "get",
-            path,
-            r ->
-                new OperationRecorder.Seen(
-                    r.appliedIndex(),
-                    Content.of(r.info(), hex(r.sha256()), sink.shown(), call.stale())),
-            meant -> {
-              meant.set(reading(call));
-              return fileDownload.get(path, Range.WHOLE, sink, from, started(call), progress);
-            })
-        .info();
+    return recorder.record(
+        "get",
+        path,
+        call,
+        (context, entry) -> {
+          entry.intend(noContent(call));
+          ContentPreview preview = new ContentPreview();
+          var download = new FileDownload(resources, Range.WHOLE, preview.wrap(to), context);
+          FileDownload.Read read = download.get(path, from, progress);
+          Content seen = Content.of(read.info(), read.sha256(), preview.text(), call.stale());
+          entry.complete(read.appliedIndex(), seen);
+          return read.info();
+        });
   }
 
   /**
-   * Like {@link #get}, of a part; what lies beyond the end of the file is left out. Blocks of 64
-   * KiB are verified on the node, each frame on its way; the checksum of the whole file is not.
+   * Like {@link #get}, for a part of a file. It stops at the end of the file. The node verifies
+   * blocks of 64 KiB, and the client verifies each frame, but not the checksum of the whole file.
    */
   public FileInfo getRange(
       String path,
@@ -212,214 +180,213 @@ public final class StoreClient implements AutoCloseable {
       Call call,
       Progress progress)
       throws InterruptedException {
-    return operationRecorder
-        .<FileDownload.Read>tell(
-            "getRange",
-            path,
-            r -> new OperationRecorder.Seen(r.appliedIndex(), reading(call)),
-            meant -> {
-              meant.set(reading(call));
-              return fileDownload.get(path, range, to, from, started(call), progress);
-            })
-        .info();
+    return recorder.record(
+        "getRange",
+        path,
+        call,
+        (context, entry) -> {
+          entry.intend(noContent(call));
+          var read = new FileDownload(resources, range, to, context).get(path, from, progress);
+          entry.complete(read.appliedIndex(), noContent(call));
+          return read.info();
+        });
   }
 
   /**
-   * Adds to the end of an existing file, atomically. The new version has no SHA-256 of the whole,
-   * unless it was so short that the whole was seen; the checksums of its chunks remain.
+   * Appends to an existing file, atomically. The new version has a SHA-256 only if the old one was
+   * shorter than a chunk. Each chunk still has its checksum.
    *
-   * @throws StoreException ETAG_MISMATCH when others changed the file again and again, or once
-   *     after more than 16 MiB were read from {@code from}
+   * @throws StoreException ETAG_MISMATCH if other clients changed the file during five attempts, or
+   *     during one attempt that read more than 16 MiB from {@code from}
    */
   public FileInfo append(InputStream from, String path, Call call, Progress progress)
       throws InterruptedException {
-    return operationRecorder
-        .<FileUpload.Written>tell(
-            "append",
-            path,
-            w -> written(w, ""),
-            meant ->
-                fileUpload.append(
-                    from,
-                    path,
-                    started(call),
-                    progress,
-                    sha256 -> meant.set(new Content(hex(sha256), 0, "", false))))
-        .info();
+    return upload("append", path, call, progress, (file, preview) -> file.append(from));
   }
 
   /**
-   * @param parents make missing parents too; an existing folder is then no failure
+   * Creates a folder.
+   *
+   * @param parents also creates missing parents, and accepts an existing folder
    */
   public FileInfo makeFolder(String path, boolean parents, Call call) throws InterruptedException {
-    Operation operation =
-        Operation.newBuilder()
-            .setMakeFolder(MakeFolder.newBuilder().setPath(path).setParents(parents))
-            .build();
-    return proposed("makeFolder", path, operation, "", call).getFile();
+    MakeFolder.Builder folder = MakeFolder.newBuilder().setPath(path).setParents(parents);
+    return propose("makeFolder", path, Operation.newBuilder().setMakeFolder(folder), call);
   }
 
   /**
-   * @param recursive also a folder that is not empty, with all below it
+   * Removes a file or a folder.
+   *
+   * @param recursive also removes a folder that is not empty, with its content
    */
   public void remove(String path, boolean recursive, Call call) throws InterruptedException {
-    Operation operation =
-        Operation.newBuilder()
-            .setRemove(Remove.newBuilder().setPath(path).setRecursive(recursive))
-            .build();
-    proposed("remove", path, operation, "", call);
+    Remove.Builder remove = Remove.newBuilder().setPath(path).setRecursive(recursive);
+    propose("remove", path, Operation.newBuilder().setRemove(remove), call);
   }
 
   /**
    * Moves a file or a folder; no chunk moves.
    *
-   * @param replace whether an existing file at {@code to} gives way
+   * @param replace whether to replace an existing file at {@code to}
    */
   public void rename(String from, String to, boolean replace, Call call)
       throws InterruptedException {
-    Operation operation =
-        Operation.newBuilder()
-            .setRename(Rename.newBuilder().setFrom(from).setTo(to).setReplace(replace))
-            .build();
-    proposed("rename", from, operation, to, call);
+    Rename.Builder rename = Rename.newBuilder().setFrom(from).setTo(to).setReplace(replace);
+    propose("rename", from, Operation.newBuilder().setRename(rename), call);
   }
 
   /**
-   * Limits what a folder and all below it may hold. A write or rename beyond it is a definite
-   * QUOTA_EXCEEDED; what is there already stays.
+   * Sets the quota of a folder and its subfolders. A write or rename that exceeds it fails with a
+   * definite QUOTA_EXCEEDED. Existing files stay.
    *
-   * @param quota without limits: none any more
+   * @param quota a quota without limits removes the quota
    */
   public FileInfo setQuota(String path, Quota quota, Call call) throws InterruptedException {
-    Operation operation =
-        Operation.newBuilder()
-            .setSetQuota(SetQuota.newBuilder().setPath(path).setQuota(quota))
-            .build();
-    return proposed("setQuota", path, operation, "", call).getFile();
+    SetQuota.Builder setQuota = SetQuota.newBuilder().setPath(path).setQuota(quota);
+    return propose("setQuota", path, Operation.newBuilder().setSetQuota(setQuota), call);
   }
 
+  /** Returns the metadata of a file or folder. */
   public StatResponse stat(String path, Call call) throws InterruptedException {
-    return operationRecorder.tell(
+    return recorder.record(
         "stat",
         path,
-        r -> new OperationRecorder.Seen(r.getStamp().getAppliedIndex(), known(r.getInfo(), call)),
-        meant -> {
-          meant.set(reading(call));
-          return metadataReads.stat(path, started(call));
+        call,
+        (context, entry) -> {
+          entry.intend(noContent(call));
+          StatResponse response = reads.stat(path, context);
+          entry.complete(response.getStamp().getAppliedIndex(), content(response.getInfo(), call));
+          return response;
         });
   }
 
   /**
-   * Entries of a folder in order of name.
+   * Lists a folder, sorted by name.
    *
-   * @param after names after this one; empty = from the start
-   * @param limit at most so many; 0 = 1000
+   * @param after starts after this name; empty for the beginning
+   * @param limit the maximum number of entries; 0 means 1000
    */
   public ListResponse list(String path, String after, int limit, Call call)
       throws InterruptedException {
-    return operationRecorder.tell(
+    return recorder.record(
         "list",
         path,
-        r -> new OperationRecorder.Seen(r.getStamp().getAppliedIndex(), reading(call)),
-        meant -> metadataReads.list(path, after, limit, started(call)));
+        call,
+        (context, entry) -> {
+          ListResponse response = reads.list(path, after, limit, context);
+          entry.complete(response.getStamp().getAppliedIndex(), noContent(call));
+          return response;
+        });
   }
 
-  /** Which chunks a file has, and where their replicas are. */
+  /** Returns the chunks of a file and the nodes that store them. */
   public ManifestResponse manifest(String path, Call call) throws InterruptedException {
-    return operationRecorder.tell(
+    return recorder.record(
         "manifest",
         path,
-        r ->
-            new OperationRecorder.Seen(
-                r.getStamp().getAppliedIndex(), known(r.getManifest().getInfo(), call)),
-        meant -> {
-          meant.set(reading(call));
-          return metadataReads.manifest(path, started(call));
+        call,
+        (context, entry) -> {
+          entry.intend(noContent(call));
+          ManifestResponse response = reads.manifest(path, context);
+          FileInfo info = response.getManifest().getInfo();
+          entry.complete(response.getStamp().getAppliedIndex(), content(info, call));
+          return response;
         });
   }
 
   /**
-   * How often a second replica was asked for bytes since the first had not answered.
+   * The counters of hedged reads.
    *
-   * @param reads of chunks or parts of them
-   * @param hedges reads for which a second was asked
-   * @param won those that it answered first
+   * @param reads all reads of chunks or parts of chunks
+   * @param hedges the reads that also went to a second replica, because the first was slow
+   * @param won the reads in which the second replica replied first
    */
   public record Hedged(long reads, long hedges, long won) {}
 
   public Hedged hedged() {
-    return hedging.counts();
+    return resources.hedging().counts();
   }
 
-  /** What ended unknown and has not been settled, oldest first; the newest 64. */
+  /** Returns the newest 64 unsettled operations with an unknown outcome, oldest first. */
   public List<OpenQuestion> openQuestions() {
     return unknownOperations.all();
   }
 
   /**
-   * Sends an operation again under the ids that it had. If it had happened, this answers what it
-   * answered then; if not, it happens now. Either way it happens once.
+   * Resends an operation with its original ids. If it has happened, this returns the original
+   * result. If not, it happens now. In both cases it happens once.
    *
-   * @throws StoreException definite: it did not happen; unknown: still unknown
+   * @throws StoreException definite if it did not happen; otherwise it still may have happened
    */
   public OperationResult settle(OpenQuestion question, Call call) throws InterruptedException {
-    return operationRecorder.tell(
+    return recorder.record(
         "settle",
         UnknownOperations.path(question.operation()),
-        result -> new OperationRecorder.Seen(0, Content.NONE),
-        meant -> {
+        call,
+        (context, entry) -> {
           try {
-            OperationResult result = metadataUpdates.settle(question.operation(), started(call));
+            OperationResult result = updates.settle(question.operation(), context);
             unknownOperations.remove(question);
             return result;
           } catch (DefiniteFailure e) {
-            unknownOperations.remove(question); // that is an answer, too
+            unknownOperations.remove(question); // a definite failure settles it too
             throw e;
           }
         });
   }
 
-  private OperationResult proposed(
-      String kind, String path, Operation operation, String value, Call call)
+  private FileInfo propose(String kind, String path, Operation.Builder operation, Call call)
       throws InterruptedException {
-    return operationRecorder
-        .<MetadataUpdates.Applied>tell(
-            kind,
-            path,
-            a -> new OperationRecorder.Seen(a.index(), new Content(value, 0, "", false)),
-            meant -> {
-              meant.set(new Content(value, 0, "", false));
-              return metadataUpdates.propose(operation, started(call));
-            })
-        .result();
+    // Only a rename has a value in the history: its new path.
+    Content content = new Content(operation.getRename().getTo(), 0, "", false);
+    return recorder.record(
+        kind,
+        path,
+        call,
+        (context, entry) -> {
+          entry.intend(content);
+          var response = updates.propose(operation.build(), context);
+          entry.complete(response.getIndex(), content);
+          return response.getResult().getFile();
+        });
   }
 
-  private static CallContext started(Call call) {
-    return CallContext.start(call);
+  private interface Upload {
+    FileUpload.Written run(FileUpload file, ContentPreview preview) throws InterruptedException;
   }
 
-  private static OperationRecorder.Seen written(FileUpload.Written w, String shown) {
-    return new OperationRecorder.Seen(
-        w.index(), Content.of(w.info(), hex(w.sha256()), shown, false));
+  private FileInfo upload(String kind, String path, Call call, Progress progress, Upload upload)
+      throws InterruptedException {
+    ContentPreview preview = new ContentPreview();
+    FileInfo uncommitted = FileInfo.getDefaultInstance();
+    return recorder.record(
+        kind,
+        path,
+        call,
+        (context, entry) -> {
+          Consumer<ByteString> beforeCommit =
+              sha256 -> entry.intend(Content.of(uncommitted, sha256, preview.text(), false));
+          var file = new FileUpload(resources, updates, path, context, progress, beforeCommit);
+          FileUpload.Written written = upload.run(file, preview);
+          Content content = Content.of(written.info(), written.sha256(), preview.text(), false);
+          entry.complete(written.index(), content);
+          return written.info();
+        });
   }
 
-  private static Content reading(Call call) {
+  private static Content noContent(Call call) {
     return new Content("", 0, "", call.stale());
   }
 
-  /** What the metadata says of a file's content. */
-  private static Content known(FileInfo info, Call call) {
-    return Content.of(info, hex(info.getSha256()), "", call.stale());
+  /** Returns the content of a file as its metadata describes it. */
+  private static Content content(FileInfo info, Call call) {
+    return Content.of(info, info.getSha256(), "", call.stale());
   }
 
-  private static String hex(ByteString bytes) {
-    return HEX.formatHex(bytes.toByteArray());
-  }
-
-  /** Ends transfers that still run. Sessions expire by themselves. */
+  /** Cancels running transfers. Sessions expire on the server. */
   @Override
   public void close() {
-    nodeLatencyReporter.close();
-    workers.shutdownNow();
+    resources.latencies().close();
+    resources.workers().shutdownNow();
   }
 }

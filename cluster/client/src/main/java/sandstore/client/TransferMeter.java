@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.wire.NodeId;
 
-/** Counts the bytes of one transfer and tells {@link Progress}. Threads share it. */
+/** Counts the bytes of one transfer and reports them to {@link Progress}. Thread-safe. */
 final class TransferMeter {
   private final Progress progress;
   private final long total;
@@ -22,7 +22,7 @@ final class TransferMeter {
     this.preposition = preposition;
   }
 
-  /** As soon as it is known into how many chunks the file falls. */
+  /** Sets the number of chunks in the file, once it is known. */
   void chunks(int number) {
     chunks = number;
   }

@@ -6,10 +6,7 @@ import java.util.List;
 import sandstore.proto.Operation;
 import sandstore.wire.UnknownOutcome;
 
-/**
- * Operations whose outcome this client does not know, with the ids under which they were sent. The
- * newest {@value #KEPT}. Threads may share it.
- */
+/** The newest {@value #KEPT} operations with an unknown outcome, with their ids. Thread-safe. */
 final class UnknownOperations {
   private static final int KEPT = 64;
 
@@ -19,15 +16,14 @@ final class UnknownOperations {
     if (open.size() == KEPT) {
       open.removeFirst();
     }
-    open.addLast(
-        new StoreClient.OpenQuestion(stamped, why.getMessage() == null ? "" : why.getMessage()));
+    open.addLast(new StoreClient.OpenQuestion(stamped, why.failure().getMessage()));
   }
 
   synchronized List<StoreClient.OpenQuestion> all() {
     return List.copyOf(open);
   }
 
-  /** What it is about; empty if no path is. */
+  /** Returns the path of an operation; empty if it has none. */
   static String path(Operation operation) {
     return switch (operation.getKindCase()) {
       case COMMIT_FILE -> operation.getCommitFile().getPath();

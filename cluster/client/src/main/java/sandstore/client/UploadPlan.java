@@ -1,6 +1,5 @@
 package sandstore.client;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,8 +12,9 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * Where the chunks of one upload go: asked for in windows, so that a file of any length fits, and
- * asked anew when nodes fail. A plan is advice; any node may give it. Threads may share it.
+ * The replica chains for the chunks of one upload. The client requests them in windows, so that a
+ * file can have any length, and again after a failure. A plan is only advice, so any node may make
+ * it. Thread-safe.
  */
 final class UploadPlan {
   private static final int WINDOW = 32;
@@ -34,34 +34,30 @@ final class UploadPlan {
     this.call = call;
   }
 
-  /** Size and copies, as the cluster wants them for this file. */
-  synchronized PlanUploadResponse shape(int firstChunk) throws InterruptedException {
-    return windowOf(firstChunk);
+  /** Returns the cluster's chunk size, in bytes. */
+  synchronized int chunkSize(int firstChunk) throws InterruptedException {
+    return windowOf(firstChunk).getChunkSize();
   }
 
-  /** The chain of one chunk, first to last, none of which has failed lately if others are left. */
+  /** Returns the chain of a chunk. It avoids failed nodes if enough others are left. */
   synchronized List<NodeId> chain(int chunk) throws InterruptedException {
     PlanUploadResponse plan = windowOf(chunk);
     return plan.getChains(chunk - windowStart).getNodesList().stream().map(NodeId::new).toList();
   }
 
-  /** Copies of it without which it is not stored, by what is believed now of who is alive. */
+  /** Returns how many copies a chunk requires, given the nodes that seem alive now. */
   synchronized int minReplicas(int chunk) throws InterruptedException {
     return windowOf(chunk).getMinReplicas();
   }
 
-  /** It did not work: by the next chain it may be known who has failed. */
-  synchronized void renew() {
+  /** Discards the window after a failure. The next plan may know which node is down. */
+  synchronized void invalidate() {
     window = null;
   }
 
-  /** Chunks to come go elsewhere. */
-  synchronized void avoid(List<NodeId> failed) {
-    boolean news = false;
-    for (NodeId node : failed) {
-      news |= avoid.add(node.name());
-    }
-    if (news) {
+  /** Keeps later chunks away from a node. */
+  synchronized void avoid(String node) {
+    if (avoid.add(node)) {
       window = null;
     }
   }
@@ -71,7 +67,7 @@ final class UploadPlan {
     if (known != null && chunk >= windowStart && chunk < windowStart + known.getChainsCount()) {
       return known;
     }
-    PlanUploadResponse fresh = ask(chunk);
+    PlanUploadResponse fresh = fetch(chunk);
     if (fresh.getChainsCount() == 0 || fresh.getChunkSize() <= 0) {
       throw new DefiniteFailure(Failure.Code.INTERNAL, "a plan without chains");
     }
@@ -80,28 +76,28 @@ final class UploadPlan {
     return fresh;
   }
 
-  private PlanUploadResponse ask(int chunk) throws InterruptedException {
+  private PlanUploadResponse fetch(int chunk) throws InterruptedException {
     try {
-      return ask(chunk, new ArrayList<>(avoid));
+      return request(chunk);
     } catch (DefiniteFailure e) {
       if (e.code() != Failure.Code.INSUFFICIENT_REPLICAS || avoid.isEmpty()) {
         throw e;
       }
-      // Too few others are left: what failed a moment ago may work again.
+      // Too few other nodes are left. A node that just failed may work again.
       avoid.clear();
-      return ask(chunk, List.of());
+      return request(chunk);
     }
   }
 
-  private PlanUploadResponse ask(int chunk, List<String> without) throws InterruptedException {
+  private PlanUploadResponse request(int chunk) throws InterruptedException {
     PlanUploadRequest request =
         PlanUploadRequest.newBuilder()
             .setPath(path)
             .setUpload(upload)
             .setFirstChunk(chunk)
             .setCount(WINDOW)
-            .addAllAvoid(without)
+            .addAllAvoid(avoid)
             .build();
-    return loop.read(call, a -> a.ask(FileServiceGrpc.getPlanUploadMethod(), request));
+    return loop.read(FileServiceGrpc.getPlanUploadMethod(), request, call);
   }
 }

@@ -12,7 +12,7 @@ import sandstore.wire.Token;
 
 class AsyncStoreTest {
   @Test
-  void afterItsEndEachCallFailsAndNoneWaitsForAPlace() throws InterruptedException {
+  void afterCloseEachCallFailsWithoutWaitingForAPermit() throws InterruptedException {
     try (Channels channels =
             new Channels(NodeId.CLIENT, new Token("ab".repeat(32)), new LinkGate(), RpcTap.SILENT);
         StoreClient store = new StoreClient("test", channels, List::of, Listener.NONE)) {

@@ -124,7 +124,7 @@ class AttemptHistoryTest {
       AttemptHistory.Next next = attemptHistory.failed(failure(attempt));
       out.append(String.format("%-20s -> %s", attempt, next));
       if (next == AttemptHistory.Next.STOP) {
-        return out.append(", ").append(kind(attemptHistory.verdict())).append('\n').toString();
+        return out.append(", ").append(kind(attemptHistory.finalFailure())).append('\n').toString();
       }
       out.append(attemptHistory.mayHaveHappened() ? ", may have happened\n" : "\n");
     }

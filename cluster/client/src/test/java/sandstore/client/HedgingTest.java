@@ -18,7 +18,7 @@ class HedgingTest {
   }
 
   @Test
-  void aSecondIsAskedAfterTheNinetyFifthOfAHundred() {
+  void hedgesAfterThe95thPercentile() {
     assertThat(hedging.begin()).isEqualTo(Duration.ofMillis(100));
     afterReads(95, 20);
     assertThat(afterReads(5, 400)).isEqualTo(Duration.ofMillis(20));

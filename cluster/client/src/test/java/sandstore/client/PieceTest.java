@@ -65,7 +65,7 @@ final class PieceTest {
     "65536, 107374182400, 2097152"
   })
   void aLongFileGetsLargerChunks(int wanted, long length, int size) {
-    assertThat(ChunkedUpload.fitting(wanted, length)).isEqualTo(size);
+    assertThat(ChunkedUpload.chunkSizeFor(wanted, length)).isEqualTo(size);
     assertThat((length + size - 1) / size).isLessThanOrEqualTo(CHUNKS);
   }
 }

@@ -19,19 +19,19 @@ import java.util.concurrent.Executors;
 final class Relay implements AutoCloseable {
   private static final int BUFFER_BYTES = 8 << 10;
 
-  private final ServerSocket door;
+  private final ServerSocket listener;
   private final int target;
   private final List<Line> lines = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
   Relay(int target) throws IOException {
     this.target = target;
-    this.door = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    this.listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     threads.execute(this::accept);
   }
 
   int port() {
-    return door.getLocalPort();
+    return listener.getLocalPort();
   }
 
   /** Nothing more passes on the connections of this moment. Later ones work. */
@@ -51,19 +51,20 @@ final class Relay implements AutoCloseable {
   private void accept() {
     try {
       while (true) {
-        Line line = new Line(door.accept(), new Socket(InetAddress.getLoopbackAddress(), target));
+        Line line =
+            new Line(listener.accept(), new Socket(InetAddress.getLoopbackAddress(), target));
         lines.add(line);
         threads.execute(() -> line.forward(line.caller, line.callee));
         threads.execute(() -> line.forward(line.callee, line.caller));
       }
     } catch (IOException closed) {
-      // As wanted.
+      // The relay was closed.
     }
   }
 
   @Override
   public void close() throws IOException {
-    door.close();
+    listener.close();
     resume();
     for (Line line : lines) {
       line.close();

@@ -33,7 +33,7 @@ final class RetryBudgetTest {
   }
 
   @Test
-  void whatManyGaveUpOnIsNotOwedForLong() {
+  void theDebtOfAbortedOperationsIsLimited() {
     RetryBudget budget = new RetryBudget(0);
     for (int i = 0; i < 20 * RetryBudget.CAPACITY; i++) {
       budget.take(0);

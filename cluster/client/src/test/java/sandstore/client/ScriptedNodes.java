@@ -45,7 +45,7 @@ import sandstore.wire.UnknownOutcome;
  * opened.
  */
 final class ScriptedNodes implements AutoCloseable {
-  private static final NodeId NOBODY = NodeId.of(9);
+  private static final NodeId UNREACHABLE = NodeId.of(9);
 
   private final Token token = Token.random();
   private final Channels channels;
@@ -86,7 +86,7 @@ final class ScriptedNodes implements AutoCloseable {
     }
     book.add(
         Address.newBuilder()
-            .setNode(NOBODY.name())
+            .setNode(UNREACHABLE.name())
             .setHost("127.0.0.1")
             .setPort(closedPort())
             .build());
@@ -135,10 +135,10 @@ final class ScriptedNodes implements AutoCloseable {
     return trace.toString();
   }
 
-  /** From now on the client knows of one node only, and nobody listens at its address. */
-  void onlyNobody() {
+  /** From now on the client knows only one node, and that node is unreachable. */
+  void onlyUnreachableNode() {
     listed.clear();
-    listed.add(NOBODY);
+    listed.add(UNREACHABLE);
   }
 
   @Override
@@ -165,7 +165,7 @@ final class ScriptedNodes implements AutoCloseable {
         return;
       }
       String line = scripts.get(self).poll();
-      String told = line == null ? "NO_LEADER" : line;
+      String scripted = line == null ? "NO_LEADER" : line;
       trace.append(
           String.format(
               "%s %s %d/%d below %d: %s%n",
@@ -174,8 +174,8 @@ final class ScriptedNodes implements AutoCloseable {
               operation.getSession(),
               operation.getSequence(),
               operation.getAcknowledgedBelow(),
-              told));
-      play(told, operation, to);
+              scripted));
+      play(scripted, operation, to);
     }
 
     private static String path(Operation operation) {

@@ -25,8 +25,8 @@ class StoreClientTest {
   private static final Call PATIENT = call(20_000);
 
   private final ScriptedNodes nodes = new ScriptedNodes();
-  private final Told told = new Told();
-  private final StoreClient store = new StoreClient("test", nodes.channels(), nodes::ids, told);
+  private final RecordingListener history = new RecordingListener();
+  private final StoreClient store = new StoreClient("test", nodes.channels(), nodes::ids, history);
 
   @AfterEach
   void close() {
@@ -99,7 +99,7 @@ class StoreClientTest {
         .isInstanceOf(UnknownOutcome.class)
         .hasMessageContaining("may have happened");
     assertThat(nodes.trace()).contains("node2 /a 1/1 below 1: NO_LEADER");
-    assertThat(told.lines).containsExactly("1 makeFolder /a", "1 failed TIMEOUT unknown");
+    assertThat(history.lines).containsExactly("1 makeFolder /a", "1 failed TIMEOUT unknown");
   }
 
   @Test
@@ -127,7 +127,7 @@ class StoreClientTest {
   void neverSent() throws Exception {
     nodes.script(1, "ok");
     store.makeFolder("/a", false, PATIENT);
-    nodes.onlyNobody();
+    nodes.onlyUnreachableNode();
     assertThat(failure(() -> store.makeFolder("/b", false, call(500))))
         .isInstanceOf(DefiniteFailure.class)
         .hasMessageContaining("nothing was proposed");
@@ -171,7 +171,7 @@ class StoreClientTest {
     StoreClient.OpenQuestion question = store.openQuestions().get(0);
     assertThat(store.settle(question, PATIENT).getFile().getPath()).isEqualTo("/a");
     assertThat(store.openQuestions()).isEmpty();
-    assertThat(told.lines).contains("2 settle /a", "2 ok at 0");
+    assertThat(history.lines).contains("2 settle /a", "2 ok at 0");
     store.makeFolder("/b", false, PATIENT);
     assertThat(nodes.trace().replaceAll("node\\d", "nodeX"))
         .isEqualTo(
@@ -206,10 +206,11 @@ class StoreClientTest {
         .isInstanceOf(UnknownOutcome.class)
         .extracting(e -> ((StoreException) e).code())
         .isEqualTo(Failure.Code.CANCELLED);
-    nodes.onlyNobody();
-    assertThat(interrupted("/b", () -> told.lines.contains("2 makeFolder /b")))
+    nodes.onlyUnreachableNode();
+    assertThat(interrupted("/b", () -> history.lines.contains("2 makeFolder /b")))
         .isInstanceOf(InterruptedException.class);
-    assertThat(told.lines.get(told.lines.size() - 1)).isEqualTo("2 failed CANCELLED definite");
+    assertThat(history.lines.get(history.lines.size() - 1))
+        .isEqualTo("2 failed CANCELLED definite");
   }
 
   private Throwable interrupted(String path, java.util.concurrent.Callable<Boolean> when) {
@@ -243,7 +244,7 @@ class StoreClientTest {
   }
 
   /** What a history would be made of. */
-  private static final class Told implements Listener {
+  private static final class RecordingListener implements Listener {
     private final List<String> lines = new java.util.concurrent.CopyOnWriteArrayList<>();
 
     @Override

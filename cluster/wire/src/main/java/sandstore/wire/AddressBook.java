@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Address;
 
-/** Where each node listens now. Immutable; the newest one is in the newest orders. */
+/** The current address of each node. Immutable. It arrives with the fault configuration. */
 public record AddressBook(Map<NodeId, Address> addresses) {
   public static final AddressBook EMPTY = new AddressBook(Map.of());
 

@@ -1,13 +1,16 @@
 package sandstore.wire;
 
-/** Who made the call that the current thread serves. */
+import io.grpc.Context;
+
+/** Identifies the caller of the RPC that the current thread serves. */
 public final class CallerId {
-  private static final NodeId NOBODY = new NodeId("?");
+  static final NodeId UNKNOWN = new NodeId("?");
+  static final Context.Key<NodeId> KEY = Context.keyWithDefault("sandstore-caller", UNKNOWN);
 
   private CallerId() {}
 
+  /** Returns the caller, or the name {@code ?} if the call names none. */
   public static NodeId current() {
-    NodeId caller = Headers.CALLER.get();
-    return caller == null ? NOBODY : caller;
+    return KEY.get();
   }
 }

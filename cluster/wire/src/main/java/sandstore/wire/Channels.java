@@ -8,7 +8,6 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
@@ -26,17 +25,17 @@ import sandstore.proto.ReleaseRequest;
 import sandstore.wire.multiplex.MultiplexedChannel;
 
 /**
- * The connections of one process to the nodes, by name. A connection follows the address book: when
- * a node comes back on another port, the next call goes there.
+ * The connections of one process to the nodes, by node name. When the address book gives a node a
+ * new port, the next call goes there.
  *
- * <p>gRPC backs off for up to two minutes after failed connects; a lab restarts nodes all the time,
- * so the backoff is reset ten times a second while a channel is in it.
+ * <p>After a failed connect, gRPC backs off for up to two minutes. A lab restarts nodes often, so
+ * this class resets the backoff ten times a second.
  */
 public final class Channels implements AutoCloseable {
   /** Largest message; chunks are streamed in smaller frames. */
   public static final int MAX_MESSAGE_BYTES = 4 << 20;
 
-  private static final long KICK_MILLIS = 100;
+  private static final long RESET_MILLIS = 100;
   private static final long FLUSH_MILLIS = 2_000;
 
   private final NodeId self;
@@ -46,10 +45,10 @@ public final class Channels implements AutoCloseable {
   private final Tls tls;
   private final Keepalive keepalive;
   private final Map<NodeId, Connection> connections = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService kicker;
+  private final ScheduledExecutorService timer;
   private volatile AddressBook book = AddressBook.EMPTY;
 
-  /** On loopback. */
+  /** Creates channels without TLS, for loopback. */
   public Channels(NodeId self, Token token, LinkGate gate, RpcTap tap) {
     this(self, token, gate, tap, Tls.NONE);
   }
@@ -66,24 +65,21 @@ public final class Channels implements AutoCloseable {
     this.token = token;
     this.gate = gate;
     this.tap = tap;
-    this.kicker = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("reconnect"));
+    this.timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("reconnect"));
     var unused =
-        kicker.scheduleWithFixedDelay(this::kick, KICK_MILLIS, KICK_MILLIS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+            this::resetBackoff, RESET_MILLIS, RESET_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   private record Connection(
-      Address address,
-      ManagedChannel channel,
-      Channel gated,
-      Channel free,
-      DataConnectionPool dataConnectionPool) {
+      Address address, ManagedChannel channel, Channel gated, DataConnectionPool pool) {
     void close() {
-      dataConnectionPool.close();
+      pool.close();
       channel.shutdownNow();
     }
   }
 
-  /** From the next call on. */
+  /** Uses these addresses from the next call on, and closes connections to old addresses. */
   public void follow(AddressBook newBook) {
     book = newBook;
     connections.forEach(
@@ -100,28 +96,29 @@ public final class Channels implements AutoCloseable {
   }
 
   /**
-   * Calls on it obey the link rules and are reported. Calls to a node without an address fail at
-   * once, definitely.
+   * Returns a channel that applies the link and hold rules and reports its calls to the tap. If the
+   * node has no address, a call fails at once with a definite failure.
    */
   public Channel to(NodeId peer) {
-    return new Routed(peer, true);
+    return new PeerChannel(peer, true);
   }
 
-  /** Calls on it are touched by no rule: for the lab's own hand. */
+  /** Returns a channel that no rule affects. The lab sends its own commands on it. */
   public Channel free(NodeId peer) {
-    return new Routed(peer, false);
+    return new PeerChannel(peer, false);
   }
 
   /**
-   * For the data of one call to the peer, to be released after it. Null if there is none to be had,
-   * as under TLS, beside which nothing travels: then the data goes in the call's own frames.
+   * Borrows a data connection for one call. Release it after the call.
+   *
+   * @return null if none is available, and always under TLS. The gRPC frames then carry the data
    */
   public @Nullable DataConnection conduit(NodeId peer) {
     Connection c = tls.protects() ? null : connection(peer);
-    return c == null ? null : c.dataConnectionPool().borrow();
+    return c == null ? null : c.pool().borrow();
   }
 
-  /** A call that does nothing: its answer brings along what the peer has still to send. */
+  /** Makes an empty call. Its reply flushes the headers that the peer has buffered. */
   private void flush(NodeId peer, Runnable then) {
     try {
       FaultServiceGrpc.newFutureStub(free(peer))
@@ -133,12 +130,12 @@ public final class Channels implements AutoCloseable {
     }
   }
 
-  /** Resolves the peer anew at each call. */
-  private final class Routed extends Channel {
+  /** Resolves the address of the peer for each call. */
+  private final class PeerChannel extends Channel {
     private final NodeId peer;
     private final boolean gated;
 
-    Routed(NodeId peer, boolean gated) {
+    PeerChannel(NodeId peer, boolean gated) {
       this.peer = peer;
       this.gated = gated;
     }
@@ -149,33 +146,32 @@ public final class Channels implements AutoCloseable {
       HoldRules rules = gate.messageHolds().rules();
       if (gated
           && !rules.isEmpty()
-          && (rules.touch(link, false) || rules.touch(link.reversed(), true))
+          && (rules.mayHold(link, false) || rules.mayHold(link.reversed(), true))
           && connection(peer) != null) {
         return new HoldableCall<>(
             gate,
             link,
             tap,
             method,
-            options.withOption(MultiplexedChannel.ALONE, true),
-            o -> made(method, o),
+            options.withOption(MultiplexedChannel.OWN_STREAM, true),
+            o -> createCall(method, o),
             then -> flush(peer, then));
       }
-      return made(method, options);
+      return createCall(method, options);
     }
 
-    private <A, B> ClientCall<A, B> made(MethodDescriptor<A, B> method, CallOptions options) {
+    private <A, B> ClientCall<A, B> createCall(MethodDescriptor<A, B> method, CallOptions options) {
       Connection c = connection(peer);
       if (c == null) {
-        throw Failures.toStatus(
-            new DefiniteFailure(
-                Failure.Code.UNREACHABLE, peer + " is not running, or is still starting"));
+        String message = peer + " is not running, or is still starting";
+        throw new DefiniteFailure(Failure.Code.UNREACHABLE, message).toStatus();
       }
       CallOptions authorised = options.withCallCredentials(token.credentials(peer));
-      // A call made while another one is served must not end with it: an election that the lab
-      // asked for goes on after the answer to the lab.
+      // Detach the call from the RPC that this thread may be serving. For example, an election
+      // continues after the reply to the lab that started it.
       Context before = Context.ROOT.attach();
       try {
-        return (gated ? c.gated() : c.free()).newCall(method, authorised);
+        return (gated ? c.gated() : c.channel()).newCall(method, authorised);
       } finally {
         Context.ROOT.detach(before);
       }
@@ -200,37 +196,23 @@ public final class Channels implements AutoCloseable {
     InetSocketAddress at = new InetSocketAddress(address.getHost(), address.getPort());
     ManagedChannel channel =
         keepalive
-            .watch(tls.protect(NettyChannelBuilder.forAddress(at), peer), at)
+            .watch(tls.configure(NettyChannelBuilder.forAddress(at), peer), at)
             .eventLoopGroup(EventLoops.SHARED)
             .channelType(NioSocketChannel.class)
             .directExecutor()
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .flowControlWindow(2 << 20)
             .build();
-    Channel small =
-        new MultiplexedChannel(
-            channel,
-            () -> CallOptions.DEFAULT.withCallCredentials(token.credentials(peer)),
-            this::introduction,
-            Headers.RPC_ID,
-            kicker);
+    Channel multiplexed =
+        new MultiplexedChannel(channel, token.credentials(peer), self.name(), timer);
     Channel gated =
-        ClientInterceptors.intercept(small, new LinkClientInterceptor(self, peer, gate, tap));
-    return new Connection(
-        address,
-        channel,
-        gated,
-        channel,
-        new DataConnectionPool(self, peer, token, address.getHost(), free(peer)));
+        ClientInterceptors.intercept(multiplexed, new LinkClientInterceptor(self, peer, gate, tap));
+    var handshake = new DataConnectionHandshake(token.hex(), peer.name(), self.name());
+    var pool = new DataConnectionPool(handshake, address.getHost(), free(peer));
+    return new Connection(address, channel, gated, pool);
   }
 
-  private Metadata introduction() {
-    Metadata headers = new Metadata();
-    headers.put(Headers.FROM, self.name());
-    return headers;
-  }
-
-  private void kick() {
+  private void resetBackoff() {
     for (Connection c : connections.values()) {
       if (c.channel().getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
         c.channel().resetConnectBackoff();
@@ -240,7 +222,7 @@ public final class Channels implements AutoCloseable {
 
   @Override
   public void close() {
-    kicker.shutdownNow();
+    timer.shutdownNow();
     connections.values().forEach(Connection::close);
     connections.clear();
   }

@@ -3,9 +3,9 @@ package sandstore.wire;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Threads for an executor that never keep a process alive: what they do ends with it.
+ * Creates daemon threads, which do not keep a process alive.
  *
- * @param name of each of them, for whoever reads a thread dump
+ * @param name the name of each thread in a thread dump
  */
 public record DaemonThreads(String name) implements ThreadFactory {
   @Override

@@ -12,85 +12,86 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection on which the bytes of chunks travel, and nothing else. What they are, in which
- * order, and that they are coming at all is said by a call: a {@code DataFrame} that carries no
- * data announces so many bytes here. So a link rule that keeps the announcement back keeps the
- * bytes back, since nobody reads what was not announced.
+ * A plain TCP connection that carries only chunk bytes. A gRPC call controls it: a {@code
+ * DataFrame} without data announces how many bytes follow here. The receiver reads only announced
+ * bytes, so a link rule that stops the announcement also stops the bytes.
  *
- * <p>It serves one call at a time. After a call in which not every announced byte was taken nobody
- * could say where the next one begins, so it is closed.
+ * <p>It serves one call at a time. If a call leaves announced bytes unread, the start of the next
+ * call is unknown, and the connection is closed.
  *
- * <p><b>Why.</b> Through gRPC a byte is copied several times between the socket and the file, and
- * each 16 KiB of them are a frame of HTTP/2 with its own accounting. Here the kernel copies it into
- * a direct buffer and out of it. {@code bench puts} tells the processor time of a GB.
+ * <p><b>Why.</b> gRPC copies a byte several times between socket and file, and does HTTP/2
+ * accounting for every 16 KiB. Here the kernel copies it into a direct buffer and out again. {@code
+ * bench puts} reports the processor time per GB.
  */
 public final class DataConnection implements Closeable {
-  /** So often whoever waits is asked whether it still wants to. */
-  private static final long ASK_MILLIS = 10;
+  /** How often a stalled transfer checks whether to keep waiting. */
+  private static final long POLL_MILLIS = 10;
 
   private static final int SLICE_BYTES = 128 << 10;
 
   private final SocketChannel socket;
-  private final NodeId peer;
+  private final String peer;
   private final long id;
-  private final Consumer<DataConnection> home;
+  private final Consumer<DataConnection> pool;
   private @Nullable Selector selector;
 
   /**
-   * @param socket connected; this one's from now on
-   * @param id the callee's name for it
-   * @param home where it goes between two calls
+   * @param socket a connected socket, which this object now owns
+   * @param peer the name of the other end
+   * @param id the id that the server assigned
+   * @param pool takes the connection back after a call
    */
-  DataConnection(SocketChannel socket, NodeId peer, long id, Consumer<DataConnection> home)
+  public DataConnection(SocketChannel socket, String peer, long id, Consumer<DataConnection> pool)
       throws IOException {
-    this.home = home;
+    this.pool = pool;
     this.socket = socket;
     this.peer = peer;
     this.id = id;
     socket.configureBlocking(false);
   }
 
-  /** Asked again and again by a transfer that makes no progress. */
+  /** Decides whether a stalled transfer keeps waiting. */
   public interface Patience {
     /**
-     * @param idleNanos since the last byte moved
-     * @return false to give up
-     * @throws StoreException to give up with a reason
+     * Returns false to abort the transfer. May throw an exception that gives the reason.
+     *
+     * @param idleNanos the time since the last byte moved
      */
     boolean lasts(long idleNanos);
   }
 
-  /** Known by this to the process that took the connection; never 0. */
+  /** Returns the id that the server assigned; never 0. */
   public long id() {
     return id;
   }
 
-  NodeId peer() {
+  public String peer() {
     return peer;
   }
 
   /**
-   * Fills what remains of the buffer.
+   * Fills the rest of the buffer.
    *
-   * @return false if patience ended before
-   * @throws IOException the connection is broken
+   * @return false if the policy aborted the transfer
+   * @throws IOException if the connection is broken
    */
-  public boolean read(ByteBuffer to, Patience patience) throws IOException {
-    return move(to, socket::read, SelectionKey.OP_READ, patience);
+  public boolean read(ByteBuffer to, Patience policy) throws IOException {
+    Source step = (done, left, channel) -> socket.read(to);
+    return transfer(step, to.remaining(), SelectionKey.OP_READ, policy);
   }
 
   /**
-   * Sends what remains of the buffer.
+   * Sends the rest of the buffer.
    *
-   * @return false if patience ended before
-   * @throws IOException the connection is broken
+   * @return false if the policy aborted the transfer
+   * @throws IOException if the connection is broken
    */
-  public boolean write(ByteBuffer from, Patience patience) throws IOException {
-    return move(
-        from, from.isDirect() ? socket::write : this::writeSlice, SelectionKey.OP_WRITE, patience);
+  public boolean write(ByteBuffer from, Patience policy) throws IOException {
+    Source step = (done, left, to) -> from.isDirect() ? to.write(from) : writeSlice(from);
+    return write(step, from.remaining(), policy);
   }
 
-  /** Off the heap it is copied once more on its way: so much at a time as stays in the cache. */
+  /** The JDK copies a heap buffer before it writes. A slice fits into the processor's cache. */
   private int writeSlice(ByteBuffer from) throws IOException {
     int limit = from.limit();
     from.limit(Math.min(limit, from.position() + SLICE_BYTES));
@@ -101,82 +102,67 @@ public final class DataConnection implements Closeable {
     }
   }
 
-  /** Has bytes that it hands over by itself. */
+  /** Writes its bytes directly to a channel, for example from a file. */
   public interface Source {
     /**
-     * @param done bytes that were handed over before
-     * @param left of those that were asked for
-     * @return how many more; none if the channel takes none now
-     * @throws IOException the channel is broken
+     * @param done the bytes sent so far
+     * @param left the bytes still to send
+     * @return the bytes sent by this call; 0 if the channel is full
+     * @throws IOException if the channel is broken
      */
     long send(long done, long left, WritableByteChannel to) throws IOException;
   }
 
   /**
-   * Sends so many bytes of the source.
+   * Sends {@code length} bytes of the source.
    *
-   * @return false if patience ended before
-   * @throws IOException the connection is broken
+   * @return false if the policy aborted the transfer
+   * @throws IOException if the connection is broken
    */
-  public boolean write(Source source, long length, Patience patience) throws IOException {
-    long last = System.nanoTime();
-    for (long done = 0; done < length; ) {
-      long n = source.send(done, length - done, socket);
-      done += n;
-      if (n > 0) {
-        last = System.nanoTime();
-      } else if (!patience.lasts(System.nanoTime() - last)) {
-        return false;
-      } else {
-        await(SelectionKey.OP_WRITE);
-      }
-    }
-    return true;
+  public boolean write(Source source, long length, Patience policy) throws IOException {
+    return transfer(source, length, SelectionKey.OP_WRITE, policy);
   }
 
-  private interface Some {
-    /** How many bytes were moved; negative at the end of the connection. */
-    int move(ByteBuffer buffer) throws IOException;
-  }
-
-  private boolean move(ByteBuffer buffer, Some some, int what, Patience patience)
+  /** Repeats a read or a write. A negative result of a step means end of stream. */
+  private boolean transfer(Source step, long length, int operation, Patience policy)
       throws IOException {
     long last = System.nanoTime();
-    while (buffer.hasRemaining()) {
-      int n = some.move(buffer);
+    for (long done = 0; done < length; ) {
+      long n = step.send(done, length - done, socket);
       if (n < 0) {
         throw new ClosedChannelException();
       }
       if (n > 0) {
+        done += n;
         last = System.nanoTime();
-      } else if (!patience.lasts(System.nanoTime() - last)) {
+      } else if (!policy.lasts(System.nanoTime() - last)) {
         return false;
       } else {
-        await(what);
+        await(operation);
       }
     }
     return true;
   }
 
-  private void await(int what) throws IOException {
+  private void await(int operation) throws IOException {
     Selector s = selector;
     if (s == null) {
       s = Selector.open();
       selector = s;
-      socket.register(s, what);
+      socket.register(s, operation);
     }
     SelectionKey key = socket.keyFor(s);
     if (key == null) {
       throw new ClosedChannelException();
     }
-    if (key.interestOps() != what) {
-      key.interestOps(what);
+    if (key.interestOps() != operation) {
+      key.interestOps(operation);
     }
-    s.select(k -> {}, ASK_MILLIS);
+    s.select(k -> {}, POLL_MILLIS);
   }
 
-  /** Between two calls: still connected, and nothing has come that nobody announced. */
-  boolean isSound() {
+  /** Checks an idle connection: it is open, and no unannounced bytes have arrived. */
+  public boolean isReusable() {
     try {
       return socket.read(ByteBuffer.allocate(1)) == 0;
     } catch (IOException broken) {
@@ -185,33 +171,33 @@ public final class DataConnection implements Closeable {
   }
 
   /**
-   * The call is over, and who used it uses it no more.
+   * Ends the use of the connection by one call.
    *
-   * @param clean every announced byte was taken: another call may have it. Else it is closed
+   * @param clean true if all announced bytes were read, so that another call may use it. False
+   *     closes it
    */
   public void release(boolean clean) {
     if (clean) {
-      home.accept(this);
+      pool.accept(this);
     } else {
       close();
     }
   }
 
-  static void shut(Closeable connection) {
+  public static void closeQuietly(Closeable connection) {
     try {
       connection.close();
     } catch (IOException gone) {
-      // As wanted.
+      // The connection is unusable either way.
     }
   }
 
-  /** The other end notices. */
   @Override
   public void close() {
     try (Selector s = selector) {
       socket.close();
     } catch (IOException alreadyBroken) {
-      // Then there is nothing left to close.
+      // The connection is unusable either way.
     }
   }
 }

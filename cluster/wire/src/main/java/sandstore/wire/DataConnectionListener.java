@@ -17,27 +17,27 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node takes conduits: on loopback, from whoever has the lab's token. Each gets a number
- * that cannot be guessed, and only calls of the peer that opened it may name it.
+ * Accepts data connections on loopback from callers that have the lab's token. Each connection gets
+ * a random id. Only calls of the peer that opened it may use that id.
  */
 public final class DataConnectionListener implements AutoCloseable {
-  /** A greeting that takes longer is none. */
-  private static final int GREETING_MILLIS = 2_000;
+  /** The read timeout during a handshake. */
+  private static final int HANDSHAKE_MILLIS = 2_000;
 
-  private static final int GREETERS = 2;
+  private static final int THREADS = 2;
 
-  /** When the system has no more files. */
+  /** The pause after a failed accept, for example when no file descriptor is left. */
   private static final long PAUSE_NANOS = 10_000_000;
 
-  private static final int WAITING = 64;
+  private static final int MAX_QUEUED = 64;
 
-  /** Conduits that no call uses. */
-  private static final int MOST_IDLE = 256;
+  /** The limit for connections that no call uses. */
+  private static final int MAX_IDLE = 256;
 
   private final NodeId self;
   private final Token token;
   private final ServerSocketChannel listener;
-  private final ThreadPoolExecutor greeters;
+  private final ThreadPoolExecutor executor;
   private final SecureRandom random = new SecureRandom();
   private final Map<Long, DataConnection> idle = new ConcurrentHashMap<>();
 
@@ -45,18 +45,13 @@ public final class DataConnectionListener implements AutoCloseable {
     this.self = self;
     this.token = token;
     this.listener = listener;
-    this.greeters =
-        new ThreadPoolExecutor(
-            GREETERS,
-            GREETERS,
-            1,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING),
-            new DaemonThreads("conduit-greeter"));
-    greeters.allowCoreThreadTimeOut(true);
+    var queue = new ArrayBlockingQueue<Runnable>(MAX_QUEUED);
+    var threads = new DaemonThreads("data-handshake");
+    this.executor = new ThreadPoolExecutor(THREADS, THREADS, 1, TimeUnit.SECONDS, queue, threads);
+    executor.allowCoreThreadTimeOut(true);
   }
 
-  /** At a port that the system chooses. */
+  /** Listens on a port that the system chooses. */
   public static DataConnectionListener open(NodeId self, Token token) throws IOException {
     ServerSocketChannel listener = ServerSocketChannel.open();
     try {
@@ -65,9 +60,9 @@ public final class DataConnectionListener implements AutoCloseable {
       listener.close();
       throw e;
     }
-    DataConnectionListener door = new DataConnectionListener(self, token, listener);
-    new DaemonThreads("conduit-door").newThread(door::accept).start();
-    return door;
+    DataConnectionListener opened = new DataConnectionListener(self, token, listener);
+    new DaemonThreads("data-accept").newThread(opened::accept).start();
+    return opened;
   }
 
   public int port() {
@@ -79,7 +74,7 @@ public final class DataConnectionListener implements AutoCloseable {
       try {
         SocketChannel caller = listener.accept();
         try {
-          greeters.execute(() -> greet(caller));
+          executor.execute(() -> authenticate(caller));
         } catch (RejectedExecutionException tooMany) {
           caller.close();
         }
@@ -89,26 +84,23 @@ public final class DataConnectionListener implements AutoCloseable {
     }
   }
 
-  private void greet(SocketChannel caller) {
-    boolean taken = false;
+  private void authenticate(SocketChannel caller) {
+    boolean accepted = false;
     try {
-      caller.socket().setSoTimeout(GREETING_MILLIS);
-      DataConnectionHandshake greeting =
-          DataConnectionHandshake.receive(caller.socket().getInputStream());
-      if (token.matches(greeting.token()) && self.name().equals(greeting.to()) && roomForOne()) {
+      caller.socket().setSoTimeout(HANDSHAKE_MILLIS);
+      var handshake = DataConnectionHandshake.receive(caller.socket().getInputStream());
+      if (token.matches(handshake.token()) && self.name().equals(handshake.to()) && makeRoom()) {
         caller.socket().setTcpNoDelay(true);
         long id = freshId();
-        DataConnection dataConnection =
-            new DataConnection(caller, new NodeId(greeting.from()), id, this::giveBack);
-        idle.put(id, dataConnection);
-        taken = true;
+        idle.put(id, new DataConnection(caller, handshake.from(), id, this::recycle));
+        accepted = true;
         caller.write(ByteBuffer.allocate(Long.BYTES).putLong(0, id));
       }
-    } catch (IOException | IllegalArgumentException notOne) {
-      taken = false;
+    } catch (IOException | IllegalArgumentException invalid) {
+      accepted = false;
     } finally {
-      if (!taken) {
-        DataConnection.shut(caller);
+      if (!accepted) {
+        DataConnection.closeQuietly(caller);
       }
     }
   }
@@ -121,51 +113,48 @@ public final class DataConnectionListener implements AutoCloseable {
     return id;
   }
 
-  /** Makes some by closing those whose other end has gone. */
-  private boolean roomForOne() {
-    if (idle.size() >= MOST_IDLE) {
+  /** At the limit, closes dead connections. Returns whether one more connection fits. */
+  private boolean makeRoom() {
+    if (idle.size() >= MAX_IDLE) {
       idle.forEach(
-          (id, dataConnection) -> {
-            // Out of everybody's reach while it is looked at: that reads from it.
-            if (idle.remove(id, dataConnection)) {
-              if (dataConnection.isSound()) {
-                idle.put(id, dataConnection);
+          (id, connection) -> {
+            // The check reads from the socket, so no call may take it meanwhile.
+            if (idle.remove(id, connection)) {
+              if (connection.isReusable()) {
+                idle.put(id, connection);
               } else {
-                dataConnection.close();
+                connection.close();
               }
             }
           });
     }
-    return idle.size() < MOST_IDLE;
+    return idle.size() < MAX_IDLE;
   }
 
   /**
-   * For one call, which is to release it before it is answered: the next one may name it then.
+   * Takes a connection for one call. Release it before the reply, because the next call may use it
+   * at once.
    *
-   * @param caller who makes the call
-   * @return null if there is none of that name for this caller
+   * @return null if this caller has no idle connection with this id
    */
   public @Nullable DataConnection take(long id, NodeId caller) {
-    DataConnection dataConnection = idle.get(id);
-    return dataConnection != null
-            && dataConnection.peer().equals(caller)
-            && idle.remove(id, dataConnection)
-        ? dataConnection
-        : null;
+    DataConnection connection = idle.get(id);
+    boolean owned = connection != null && connection.peer().equals(caller.name());
+    return owned && idle.remove(id, connection) ? connection : null;
   }
 
-  private void giveBack(DataConnection dataConnection) {
+  private void recycle(DataConnection connection) {
     if (listener.isOpen()) {
-      idle.put(dataConnection.id(), dataConnection);
+      idle.put(connection.id(), connection);
     } else {
-      dataConnection.close();
+      connection.close();
     }
   }
 
   @Override
   public void close() {
-    greeters.shutdownNow();
-    DataConnection.shut(listener);
+    executor.shutdownNow();
+    DataConnection.closeQuietly(listener);
     idle.values().forEach(DataConnection::close);
     idle.clear();
   }

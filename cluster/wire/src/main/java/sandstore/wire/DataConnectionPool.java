@@ -16,62 +16,59 @@ import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ConduitRequest;
 
 /**
- * The conduits of one process to one peer at one address. Where the peer takes them is asked once.
- * Without one a call's data goes in its own frames, so no failure here is one of the call.
+ * The data connections of one process to one peer at one address. The pool asks the peer for its
+ * port once. A failure here does not fail a call, because the gRPC frames can carry the data
+ * instead.
  */
-final class DataConnectionPool implements Closeable {
+public final class DataConnectionPool implements Closeable {
   private static final int NOT_ASKED = -1;
   private static final int NONE = 0;
-  private static final int LIMIT_MILLIS = 1_000;
+  private static final int TIMEOUT_MILLIS = 1_000;
 
-  /** Others are closed after use. */
-  private static final int MOST_IDLE = 8;
+  /** Connections above this limit are closed after use. */
+  private static final int MAX_IDLE = 8;
 
-  private final NodeId self;
-  private final NodeId peer;
-  private final Token token;
+  private final DataConnectionHandshake handshake;
   private final String host;
-  private final Channel free;
+  private final Channel channel;
   private final Deque<DataConnection> idle = new ConcurrentLinkedDeque<>();
   private volatile int port = NOT_ASKED;
   private volatile boolean closed;
 
   /**
-   * @param free to the peer; touched by no rule
+   * @param channel a channel to the peer that no link rule affects
    */
-  DataConnectionPool(NodeId self, NodeId peer, Token token, String host, Channel free) {
-    this.self = self;
-    this.peer = peer;
-    this.token = token;
+  public DataConnectionPool(DataConnectionHandshake handshake, String host, Channel channel) {
+    this.handshake = handshake;
     this.host = host;
-    this.free = free;
+    this.channel = channel;
   }
 
-  /** For one call. Null if there is none to be had. */
-  @Nullable DataConnection borrow() {
-    for (DataConnection known = idle.poll(); known != null; known = idle.poll()) {
-      if (known.isSound()) {
-        return known;
+  /** Returns a connection for one call, or null if none is available. */
+  public @Nullable DataConnection borrow() {
+    for (DataConnection pooled = idle.poll(); pooled != null; pooled = idle.poll()) {
+      if (pooled.isReusable()) {
+        return pooled;
       }
-      known.close();
+      pooled.close();
     }
-    return closed || !isOffered() ? null : connect();
+    return closed || !hasDataPort() ? null : connect();
   }
 
-  private void giveBack(DataConnection dataConnection) {
-    if (closed || idle.size() >= MOST_IDLE) {
-      dataConnection.close();
+  private void recycle(DataConnection connection) {
+    if (closed || idle.size() >= MAX_IDLE) {
+      connection.close();
     } else {
-      idle.push(dataConnection);
+      idle.push(connection);
     }
   }
 
-  private boolean isOffered() {
+  private boolean hasDataPort() {
     if (port == NOT_ASKED) {
       try {
         port =
-            ChunkServiceGrpc.newBlockingStub(free)
-                .withDeadlineAfter(LIMIT_MILLIS, TimeUnit.MILLISECONDS)
+            ChunkServiceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .conduit(ConduitRequest.getDefaultInstance())
                 .getPort();
       } catch (StatusRuntimeException e) {
@@ -88,20 +85,19 @@ final class DataConnectionPool implements Closeable {
     boolean connected = false;
     try {
       socket = SocketChannel.open();
-      socket.socket().connect(new InetSocketAddress(host, port), LIMIT_MILLIS);
+      socket.socket().connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
       socket.socket().setTcpNoDelay(true);
-      socket.socket().setSoTimeout(LIMIT_MILLIS);
-      new DataConnectionHandshake(token.hex(), peer.name(), self.name())
-          .send(socket.socket().getOutputStream());
+      socket.socket().setSoTimeout(TIMEOUT_MILLIS);
+      handshake.send(socket.socket().getOutputStream());
       long id = new DataInputStream(socket.socket().getInputStream()).readLong();
-      DataConnection dataConnection = new DataConnection(socket, peer, id, this::giveBack);
+      DataConnection connection = new DataConnection(socket, handshake.to(), id, this::recycle);
       connected = true;
-      return dataConnection;
+      return connection;
     } catch (IOException refused) {
       return null;
     } finally {
       if (socket != null && !connected) {
-        DataConnection.shut(socket);
+        DataConnection.closeQuietly(socket);
       }
     }
   }
@@ -109,8 +105,8 @@ final class DataConnectionPool implements Closeable {
   @Override
   public void close() {
     closed = true;
-    for (DataConnection known = idle.poll(); known != null; known = idle.poll()) {
-      known.close();
+    for (DataConnection pooled = idle.poll(); pooled != null; pooled = idle.poll()) {
+      pooled.close();
     }
   }
 }

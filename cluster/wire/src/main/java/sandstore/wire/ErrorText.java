@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What went wrong, by its cause, as one line for people. The line never holds the name of a Java
- * exception: whoever reads it may not know Java.
+ * Describes an exception in one line. The line never contains the name of a Java class, because the
+ * reader may not know Java.
  */
 public final class ErrorText {
   private static final Pattern CLASS_NAME =
@@ -35,7 +35,7 @@ public final class ErrorText {
 
   private ErrorText() {}
 
-  /** One line without a full stop; never empty. */
+  /** Returns one line without a full stop; never empty. */
   public static String of(Throwable thrown) {
     Throwable cause = thrown.getCause();
     boolean wraps =
@@ -80,7 +80,7 @@ public final class ErrorText {
     return withoutClassNames(thrown.getMessage());
   }
 
-  /** The first line of a message that a library wrote, without names of exceptions in it. */
+  /** Returns the first line of a library's message, without the names of exceptions. */
   public static String withoutClassNames(@Nullable String message) {
     String first = firstLine(message, "");
     String words = CLASS_NAME.matcher(first).replaceAll("").strip();

@@ -5,19 +5,18 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 
 /**
- * The threads of this process that read and write sockets: two for all its connections, both ways.
- * gRPC by itself would take a thread to accept and two for each core; five nodes on a laptop have
- * better use for the memory, and each thread's first steps cost a start.
+ * The two threads that read and write all sockets of this process. By default gRPC starts one
+ * thread to accept and two per core. With five nodes on a laptop, that costs memory and start time.
  *
- * <p>They use the JDK's own selectors. Netty's native ones unpack a library into the temporary
- * folder at each start, where a kill at the wrong moment leaves it.
+ * <p>They use the JDK's selectors. Netty's native selectors unpack a library into the temporary
+ * folder at each start, and a kill can leave it there.
  */
-final class EventLoops {
+public final class EventLoops {
   private static final int THREADS = 2;
   private static final boolean DAEMON = true;
 
-  /** For the life of the process. */
-  static final EventLoopGroup SHARED =
+  /** Lives as long as the process. */
+  public static final EventLoopGroup SHARED =
       new NioEventLoopGroup(THREADS, new DefaultThreadFactory("sockets", DAEMON));
 
   private EventLoops() {}

@@ -6,47 +6,32 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import sandstore.proto.Failure;
 
-/** Failures on the wire: a gRPC status with the {@link Failure} in a trailer. */
+/** Converts between exceptions and a gRPC status that has the {@link Failure} in a trailer. */
 public final class Failures {
-  private static final Metadata.Key<byte[]> TRAILER =
-      Metadata.Key.of("sandstore-failure-bin", Metadata.BINARY_BYTE_MARSHALLER);
-
-  /** Of a failure's text. Trailers of more than 8 KiB would end the connection. */
-  private static final int MAX_TEXT_BYTES = 4_000;
-
   private Failures() {}
 
-  /** What a service throws at its caller. */
-  public static StatusRuntimeException toStatus(StoreException e) {
-    Failure failure = e.failure();
-    String text = ShortText.within(MAX_TEXT_BYTES, failure.getMessage(), ShortText::utf8);
-    Metadata trailers = new Metadata();
-    trailers.put(TRAILER, failure.toBuilder().setMessage(text).build().toByteArray());
-    return Status.FAILED_PRECONDITION.withDescription(text).asRuntimeException(trailers);
-  }
-
-  /** Like {@link #toStatus(StoreException)} for anything: what is not ours becomes an unknown. */
+  /** Returns the status that a service sends. An unexpected exception is an unknown outcome. */
   public static StatusRuntimeException toStatus(Throwable t) {
     if (t instanceof StoreException e) {
-      return toStatus(e);
+      return e.toStatus();
     }
     if (t instanceof StatusRuntimeException e) {
       return e;
     }
-    return toStatus(new UnknownOutcome(Failure.Code.INTERNAL, ErrorText.of(t), t));
+    return new UnknownOutcome(Failure.Code.INTERNAL, ErrorText.of(t), t).toStatus();
   }
 
   /**
-   * What a caller makes of a failed call.
+   * Returns the exception for a failed call.
    *
-   * @param sent whether the request may have left this process; if not, the failure is definite
+   * @param sent whether the request may have left this process. If not, the failure is definite
    */
   public static StoreException fromStatus(Throwable t, boolean sent) {
     if (t instanceof StoreException e) {
       return e;
     }
     Metadata trailers = Status.trailersFromThrowable(t);
-    byte[] bytes = trailers == null ? null : trailers.get(TRAILER);
+    byte[] bytes = trailers == null ? null : trailers.get(Headers.FAILURE);
     if (bytes != null) {
       try {
         return StoreException.of(Failure.parseFrom(bytes));
@@ -66,12 +51,8 @@ public final class Failures {
         };
     boolean definite =
         !sent || code == Failure.Code.UNAUTHENTICATED || code == Failure.Code.UNSUPPORTED;
-    return StoreException.of(
-        Failure.newBuilder()
-            .setCode(code)
-            .setDefinite(definite)
-            .setMessage(describe(status, code))
-            .build());
+    String message = describe(status, code);
+    return definite ? new DefiniteFailure(code, message) : new UnknownOutcome(code, message);
   }
 
   private static String describe(Status status, Failure.Code code) {

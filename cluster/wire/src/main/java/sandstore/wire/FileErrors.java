@@ -10,15 +10,15 @@ import java.nio.file.StandardOpenOption;
 import java.util.regex.Pattern;
 
 /**
- * What the errors of files say. Java passes on the C library's text only, not its error number, and
- * that text is in the language of the process. Nodes run in English; the lab runs in the person's
- * language.
+ * Recognises file errors by their text. Java passes on only the text of the C library, not the
+ * error number, and that text is in the language of the process. Nodes run in English. The lab runs
+ * in the user's language.
  */
 public final class FileErrors {
   private static final Pattern NO_SPACE = Pattern.compile("[Nn]o space left");
   private static final Pattern QUOTA = Pattern.compile("[Qq]uota (exceeded|is used up)");
 
-  /** What to do about a home that is full. */
+  /** The hint for a full home. */
   public static final String MAKE_ROOM =
       "free some space there, or choose another folder: lab --home DIR";
 
@@ -30,12 +30,12 @@ public final class FileErrors {
     return isFull(text) || isQuota(text);
   }
 
-  /** The same for what {@link #describe} made of an error, maybe in another process. */
+  /** Like {@link #isNoSpace}, for a text from {@link #describe}, also from another process. */
   public static boolean saysNoSpace(String description) {
     return NO_SPACE.matcher(description).find() || QUOTA.matcher(description).find();
   }
 
-  /** An error that names the file; the system leaves it out when a write fails. */
+  /** Adds the file name to an error. The system omits it when a write fails. */
   public static IOException at(Path file, IOException e) {
     if (e instanceof FileSystemException) {
       return e;
@@ -53,7 +53,7 @@ public final class FileErrors {
     return QUOTA.matcher(text).find() || text.contains(Translations.QUOTA);
   }
 
-  /** One line for a person: what is wrong, and with which file if the error names one. */
+  /** Returns one line with the reason, and with the file if the error names one. */
   public static String describe(IOException e) {
     String file = e instanceof FileSystemException f && f.getFile() != null ? f.getFile() : "";
     String where = file.isEmpty() ? "" : ": " + file;
@@ -67,13 +67,13 @@ public final class FileErrors {
     return ErrorText.of(e);
   }
 
-  /** Without the file's name, which can hold any words. */
+  /** Omits the file name, which can contain any words. */
   private static String reason(IOException e) {
     String text = e instanceof FileSystemException f ? f.getReason() : e.getMessage();
     return text == null ? "" : text;
   }
 
-  /** Both texts in the language of this process; looked up at the first error that is not plain. */
+  /** Both texts in the language of this process. Loaded when the English patterns first fail. */
   private static final class Translations {
     static final String UNKNOWN = "\0"; // no text contains it
     static final String NO_SPACE = fullDevice();

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import sandstore.proto.AdminServiceGrpc;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc;
@@ -23,8 +24,8 @@ import sandstore.proto.TrunkServiceGrpc;
 import sandstore.wire.multiplex.MultiplexService;
 
 /**
- * The server side of a process: on loopback, or beyond it under TLS; behind the token, replies
- * through the gate.
+ * Builds the gRPC server of a process. It checks the token, and applies link and hold rules to
+ * replies. It listens on loopback, or elsewhere under TLS.
  */
 public final class GrpcServers {
   private static final Set<String> UNGATED =
@@ -32,17 +33,17 @@ public final class GrpcServers {
           AdminServiceGrpc.SERVICE_NAME,
           FaultServiceGrpc.SERVICE_NAME,
           ObserveServiceGrpc.SERVICE_NAME,
-          TrunkServiceGrpc.SERVICE_NAME); // whose calls are gated one by one
+          TrunkServiceGrpc.SERVICE_NAME); // its calls are gated one by one
 
   private GrpcServers() {}
 
   /**
-   * A builder to add services to.
+   * Returns a builder without services.
    *
    * @param at port 0 lets the system choose
-   * @param executor runs the handlers; they may block
-   * @param prompt full names of methods, and of services, whose handlers never block: they run on
-   *     the network's threads. From one thread to another and back costs more than such a call
+   * @param executor runs the handlers that may block
+   * @param direct full names of methods and services whose handlers never block. They run on the
+   *     network threads, because two thread switches cost more than such a call
    */
   public static NettyServerBuilder open(
       NodeId self,
@@ -52,81 +53,68 @@ public final class GrpcServers {
       LinkGate gate,
       RpcTap tap,
       Executor executor,
-      Set<String> prompt) {
-    return Keepalive.permit(tls.protect(NettyServerBuilder.forAddress(at)))
+      Set<String> direct) {
+    return Keepalive.permit(tls.configure(NettyServerBuilder.forAddress(at)))
         .bossEventLoopGroup(EventLoops.SHARED)
         .workerEventLoopGroup(EventLoops.SHARED)
         .channelType(NioServerSocketChannel.class)
         .executor(MoreExecutors.directExecutor())
-        .callExecutor(new ByPromptness(executor, prompt))
+        .callExecutor(new ExecutorChoice(executor, direct))
         .maxInboundMessageSize(Channels.MAX_MESSAGE_BYTES)
         .flowControlWindow(2 << 20)
         .intercept(new HoldServerInterceptor(self, gate.messageHolds(), tap, UNGATED))
         .intercept(new LinkServerInterceptor(self, gate, tap, UNGATED))
         .intercept(new CertificateNameCheck())
-        .intercept(token.guard(self))
+        .intercept(token.interceptor(self))
         .intercept(new HeaderLimit());
   }
 
   /**
-   * For small calls to these services that share one stream; to be added to the services of the
-   * server whose doors were opened with the same arguments. Closed before it.
+   * Returns the service that accepts multiplexed calls to these services. Add it to a server that
+   * was opened with the same arguments, and close it before that server.
    */
   public static MultiplexService trunks(
       NodeId self,
       LinkGate gate,
       RpcTap tap,
       Executor executor,
-      Set<String> prompt,
+      Set<String> direct,
       Collection<ServerServiceDefinition> services) {
+    var holds = new HoldServerInterceptor(self, gate.messageHolds(), tap, UNGATED);
+    var links = new LinkServerInterceptor(self, gate, tap, UNGATED);
+    var limit = new HeaderLimit();
     List<ServerServiceDefinition> gated =
-        services.stream()
-            .map(
-                service ->
-                    ServerInterceptors.intercept(
-                        service,
-                        new HoldServerInterceptor(self, gate.messageHolds(), tap, UNGATED),
-                        new LinkServerInterceptor(self, gate, tap, UNGATED),
-                        new HeaderLimit()))
-            .toList();
-    return new MultiplexService(
-        gated, method -> isPrompt(method, prompt), executor, Headers.FROM, Headers.RPC_ID);
+        services.stream().map(s -> ServerInterceptors.intercept(s, holds, links, limit)).toList();
+    return new MultiplexService(gated, method -> isDirect(method, direct), executor);
   }
 
-  /** The same on loopback, where any handler may block. */
+  /** Returns a builder for loopback. Every handler may block. */
   public static NettyServerBuilder open(
       NodeId self, int port, Token token, LinkGate gate, RpcTap tap, Executor executor) {
-    return open(
-        self,
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-        Tls.NONE,
-        token,
-        gate,
-        tap,
-        executor,
-        Set.of());
+    InetSocketAddress at = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    return open(self, at, Tls.NONE, token, gate, tap, executor, Set.of());
   }
 
-  private record ByPromptness(Executor patient, Set<String> prompt)
+  private record ExecutorChoice(Executor blocking, Set<String> direct)
       implements ServerCallExecutorSupplier {
     @Override
     public <A, B> Executor getExecutor(ServerCall<A, B> call, Metadata headers) {
       MethodDescriptor<A, B> method = call.getMethodDescriptor();
-      return isPrompt(method, prompt)
+      return isDirect(method, direct)
               || TrunkServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
           ? MoreExecutors.directExecutor()
-          : patient;
+          : blocking;
     }
   }
 
-  private static boolean isPrompt(MethodDescriptor<?, ?> method, Set<String> prompt) {
-    return prompt.contains(method.getFullMethodName()) || prompt.contains(method.getServiceName());
+  private static boolean isDirect(MethodDescriptor<?, ?> method, Set<String> direct) {
+    return direct.contains(method.getFullMethodName()) || direct.contains(method.getServiceName());
   }
 
-  /** Waits for running calls at most as long as told, then ends them. */
+  /** Waits up to {@code millis} for running calls, then cancels them. */
   public static void close(Server server, long millis) throws InterruptedException {
     server.shutdown();
-    if (!server.awaitTermination(millis, java.util.concurrent.TimeUnit.MILLISECONDS)) {
+    if (!server.awaitTermination(millis, TimeUnit.MILLISECONDS)) {
       server.shutdownNow();
     }
   }

@@ -11,14 +11,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the headers and trailers of all replies within the 8 KiB that gRPC accepts. A peer that
- * receives more ends the whole connection, with every other call on it. So this is the outermost
+ * receives more closes the connection, with all other calls on it. So this is the outermost
  * interceptor of each server.
  *
- * <p>Of a status that is too long, the middle of its text is cut out. Metadata that leaves no room
- * for a status is a defect: it is left out, and logged.
+ * <p>It cuts the middle out of a long status text. Metadata that leaves no room for a status is a
+ * bug: it is dropped and logged.
  */
 final class HeaderLimit implements ServerInterceptor {
-  /** What gRPC accepts by default, in the size that HTTP/2 defines. */
+  /** The default limit of gRPC, counted as HTTP/2 defines it. */
   static final int MAX_BYTES = 8 << 10;
 
   /** For the text of a status. */
@@ -40,8 +40,8 @@ final class HeaderLimit implements ServerInterceptor {
     return next.startCall(
         new SimpleForwardingServerCall<A, B>(call) {
           @Override
-          public void sendHeaders(Metadata theirs) {
-            super.sendHeaders(bounded(theirs));
+          public void sendHeaders(Metadata reply) {
+            super.sendHeaders(bounded(reply));
           }
 
           @Override
@@ -52,7 +52,7 @@ final class HeaderLimit implements ServerInterceptor {
         headers);
   }
 
-  /** The same status, its text cut to what may be sent. */
+  /** Shortens the text of a status to the limit. */
   static Status bounded(Status status) {
     String text = status.getDescription();
     return text == null
@@ -60,7 +60,7 @@ final class HeaderLimit implements ServerInterceptor {
         : status.withDescription(ShortText.within(MAX_TEXT_BYTES, text, ShortText::percentEncoded));
   }
 
-  /** The same metadata; none if it is larger than what may be sent. */
+  /** Returns the metadata, or empty metadata if it exceeds the limit. */
   static Metadata bounded(Metadata metadata) {
     int bytes = 0;
     for (String name : metadata.keys()) {
@@ -76,13 +76,11 @@ final class HeaderLimit implements ServerInterceptor {
   private static int bytes(String name, Metadata metadata) {
     int bytes = 0;
     if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
-      var key = Metadata.Key.of(name, Metadata.BINARY_BYTE_MARSHALLER);
-      for (byte[] value : metadata.getAll(key)) {
+      for (byte[] value : metadata.getAll(Headers.binary(name))) {
         bytes += BYTES_PER_HEADER + name.length() + base64(value.length);
       }
     } else {
-      var key = Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
-      for (String value : metadata.getAll(key)) {
+      for (String value : metadata.getAll(Headers.ascii(name))) {
         bytes += BYTES_PER_HEADER + name.length() + value.length();
       }
     }

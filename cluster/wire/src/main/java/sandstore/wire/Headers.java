@@ -1,39 +1,43 @@
 package sandstore.wire;
 
-import io.grpc.Context;
 import io.grpc.Metadata;
+import io.grpc.Metadata.Key;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Names of what travels with each call. */
-final class Headers {
-  static final Metadata.Key<String> FROM = Metadata.Key.of("sandstore-from", new NameEncoding());
-  static final Metadata.Key<String> TO = Metadata.Key.of("sandstore-to", new NameEncoding());
-  static final Metadata.Key<String> RPC_ID =
-      Metadata.Key.of("sandstore-rpc", Metadata.ASCII_STRING_MARSHALLER);
+/** The gRPC headers and trailers that Sandstore adds to calls. */
+public final class Headers {
+  public static final Key<String> FROM = Key.of("sandstore-from", new NameEncoding());
+  public static final Key<String> TO = Key.of("sandstore-to", new NameEncoding());
+  public static final Key<String> RPC_ID = ascii("sandstore-rpc");
+  public static final Key<String> TOKEN = ascii("sandstore-token");
 
-  /** A caller that waits as long as it takes for a reply that the lab holds. */
-  static final Metadata.Key<String> PATIENT =
-      Metadata.Key.of("sandstore-patient", Metadata.ASCII_STRING_MARSHALLER);
+  /** Request header: the caller pauses its timeout while the reply is held. */
+  public static final Key<String> PAUSES_TIMEOUT = ascii("sandstore-patient");
 
-  /** Before a reply: it waits in the callee for the lab's word. */
-  static final Metadata.Key<String> HELD =
-      Metadata.Key.of("sandstore-held", Metadata.ASCII_STRING_MARSHALLER);
+  /** Reply header: the server holds the reply. */
+  public static final Key<String> HELD = ascii("sandstore-held");
 
-  /** After it: the lab dropped it, and the caller's time runs from here. */
-  static final Metadata.Key<String> DROPPED =
-      Metadata.Key.of("sandstore-dropped", Metadata.ASCII_STRING_MARSHALLER);
+  /** Trailer: the lab dropped the held reply. The caller's timeout starts now. */
+  public static final Key<String> DROPPED = ascii("sandstore-dropped");
 
-  static final Metadata.Key<String> TOKEN =
-      Metadata.Key.of("sandstore-token", Metadata.ASCII_STRING_MARSHALLER);
-  static final Context.Key<NodeId> CALLER = Context.key("sandstore-caller");
+  /** Trailer: a serialized {@code Failure}. */
+  public static final Key<byte[]> FAILURE = binary("sandstore-failure-bin");
 
   private Headers() {}
 
-  /** A name in any language, as a header's plain text. {@code node1} is written as it is. */
+  public static Key<String> ascii(String name) {
+    return Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+  }
+
+  public static Key<byte[]> binary(String name) {
+    return Key.of(name, Metadata.BINARY_BYTE_MARSHALLER);
+  }
+
+  /** URL-encodes a name, which may be in any language. {@code node1} stays as it is. */
   private static final class NameEncoding implements Metadata.AsciiMarshaller<String> {
-    /** Of the encoded name. Headers of more than 8 KiB would end the connection. */
+    /** The limit for an encoded name. Headers above 8 KiB close the connection. */
     private static final int MAX_BYTES = 1 << 10;
 
     private static final int ENCODED_BYTES = "%C3".length();

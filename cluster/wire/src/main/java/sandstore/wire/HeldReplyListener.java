@@ -9,24 +9,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the time of a call whose reply may be held: it stands still while the callee says that the
- * reply waits there, and begins anew when the reply is delivered or dropped.
+ * Runs the timeout of a call whose reply may be held. The timeout stops when the server reports
+ * that it holds the reply. It restarts when the reply is delivered or dropped.
  *
- * <p>gRPC keeps the headers of a single reply back until the reply itself. So before a call is
- * given up, something else passes on the connection, and brings along what the callee has to say.
+ * <p>gRPC buffers the headers of a unary reply until the reply itself is sent. So before a call
+ * times out, an empty call flushes the connection.
  */
 final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
   private final long limitNanos;
   private final LinkGate gate;
   private final Consumer<Runnable> flush;
   private final Runnable cancel;
-  private @Nullable Future<?> clock;
+  private @Nullable Future<?> timer;
   private boolean held;
-  private boolean late;
+  private boolean expired;
 
   /**
-   * @param flush makes the callee send what it has for this process, and then runs something
-   * @param cancel ends the call
+   * @param flush makes the server send its buffered headers, then runs the callback
+   * @param cancel cancels the call
    */
   HeldReplyListener(
       ClientCall.Listener<B> listener,
@@ -41,24 +41,23 @@ final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
     this.cancel = cancel;
   }
 
-  /** The time begins. */
-  synchronized void run() {
-    clock = gate.after(limitNanos, () -> flush.accept(this::expire));
+  synchronized void startTimer() {
+    timer = gate.schedule(limitNanos, () -> flush.accept(this::expire));
   }
 
-  private synchronized void stop() {
-    if (clock != null) {
-      clock.cancel(false);
-      clock = null;
+  private synchronized void stopTimer() {
+    if (timer != null) {
+      timer.cancel(false);
+      timer = null;
     }
   }
 
   private void expire() {
     synchronized (this) {
-      if (clock == null) {
+      if (timer == null) {
         return;
       }
-      late = true;
+      expired = true;
     }
     cancel.run();
   }
@@ -66,7 +65,7 @@ final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
   @Override
   public void onHeaders(Metadata headers) {
     if (headers.containsKey(Headers.HELD)) {
-      stop();
+      stopTimer();
       held = true;
     }
     super.onHeaders(headers);
@@ -76,28 +75,28 @@ final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
   public void onMessage(B message) {
     if (held) {
       held = false;
-      run();
+      startTimer();
     }
     super.onMessage(message);
   }
 
   @Override
   public void onClose(Status status, Metadata trailers) {
-    stop();
+    stopTimer();
     boolean inTime;
     synchronized (this) {
-      inTime = !late;
+      inTime = !expired;
     }
     if (trailers.containsKey(Headers.DROPPED)) {
-      var unused = gate.after(limitNanos, () -> end(trailers));
+      var unused = gate.schedule(limitNanos, () -> timeOut(trailers));
     } else if (inTime) {
       super.onClose(status, trailers);
     } else {
-      end(trailers);
+      timeOut(trailers);
     }
   }
 
-  private void end(Metadata trailers) {
+  private void timeOut(Metadata trailers) {
     delegate().onClose(Status.DEADLINE_EXCEEDED, trailers);
   }
 }

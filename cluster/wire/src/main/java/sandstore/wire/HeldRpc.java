@@ -4,15 +4,15 @@ import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
 
 /**
- * A message that waits in this process for the lab's word.
+ * A message that this process holds until the lab releases it.
  *
- * @param number counts what this process has held, from 1
- * @param reply it is the callee's reply; else the caller's request
- * @param detail what it says, as far as it is one of Raft's
- * @param copyOf the number of the message that it is a copy of; 0 for an original
+ * @param number counts the held messages of this process, from 1
+ * @param reply true for a reply, false for a request
+ * @param detail the Raft fields of the message, if it has any
+ * @param copyOf the number of the original message; 0 if this is an original
  */
 public record HeldRpc(long number, RpcTap.Rpc rpc, boolean reply, RpcDetail detail, long copyOf) {
-  /** The way that the message itself goes. */
+  /** Returns the link from the sender of this message to its receiver. */
   public Link link() {
     Link call = new Link(rpc.from(), rpc.to());
     return reply ? call.reversed() : call;

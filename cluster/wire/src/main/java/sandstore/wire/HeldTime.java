@@ -5,25 +5,26 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How long the lab held the request of a call: time that whoever waits for the answer does not
- * count, since it passed for nobody. Threads may share it.
+ * Measures how long the lab held a request. The caller's timeout does not count this time.
+ * Thread-safe.
  */
 public final class HeldTime {
   private static final CallOptions.Key<HeldTime> KEY = CallOptions.Key.create("held-time");
 
   private final AtomicLong nanos = new AtomicLong();
 
-  /** Options of a call that is to note here how long it was held. */
-  public CallOptions notedBy(CallOptions options) {
+  /** Returns options that make a call record its held time here. */
+  public CallOptions attachTo(CallOptions options) {
     return options.withOption(KEY, this);
   }
 
-  /** Zero for a call that was not held, or still is. */
-  public Duration whole() {
+  /** Returns zero if the request was not held, or is still held. */
+  public Duration total() {
     return Duration.ofNanos(nanos.get());
   }
 
-  static void add(CallOptions options, long heldNanos) {
+  /** Adds to the time that is attached to these options, if there is one. */
+  public static void add(CallOptions options, long heldNanos) {
     HeldTime time = options.getOption(KEY);
     if (time != null) {
       time.nanos.addAndGet(heldNanos);

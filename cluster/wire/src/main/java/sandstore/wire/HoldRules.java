@@ -6,11 +6,11 @@ import sandstore.proto.HoldRule;
 import sandstore.proto.HoldTerm;
 import sandstore.proto.RpcDetail;
 
-/** Which messages wait for the lab's word. Immutable and pure; compiled from the lab's orders. */
+/** Decides which messages to hold. Immutable and pure. Built from the fault configuration. */
 public final class HoldRules {
   public static final HoldRules NONE = new HoldRules(List.of());
 
-  /** How it may be compared; the longer ones first. */
+  /** The operators of a {@code where} clause, longer ones first. */
   public static final List<String> COMPARISONS = List.of("<=", "==", "!=", ">=", "<", ">");
 
   private final List<HoldRule> rules;
@@ -27,25 +27,21 @@ public final class HoldRules {
     return rules.isEmpty();
   }
 
-  /** Whether some message on this link might have to wait: a request, or a reply. */
-  boolean touch(Link link, boolean reply) {
+  /** Whether a rule could hold a request, or a reply, on this link. */
+  boolean mayHold(Link link, boolean reply) {
     return rules.stream().anyMatch(r -> r.getReply() == reply && isOn(r, link));
   }
 
   /**
-   * Whether this message has to wait.
+   * Whether a rule holds this message.
    *
-   * @param link the way that the message itself goes, which for a reply is the caller's reversed
-   * @param detail what it says, as far as its kind has terms
+   * @param link from the sender of the message to its receiver, also for a reply
+   * @param detail the Raft fields of the message, if it has any
    */
   public boolean hold(Link link, String kind, boolean reply, RpcDetail detail) {
     return rules.stream()
-        .anyMatch(
-            r ->
-                r.getReply() == reply
-                    && r.getKind().equals(kind)
-                    && isOn(r, link)
-                    && r.getWhereList().stream().allMatch(t -> isTrue(t, kind, reply, detail)));
+        .filter(r -> r.getReply() == reply && r.getKind().equals(kind) && isOn(r, link))
+        .anyMatch(r -> r.getWhereList().stream().allMatch(t -> isTrue(t, kind, reply, detail)));
   }
 
   private static boolean isOn(HoldRule rule, Link link) {
@@ -53,7 +49,7 @@ public final class HoldRules {
         && (rule.getTo().isEmpty() || rule.getTo().equals(link.to().name()));
   }
 
-  /** Of a number that such messages do not have nothing is true. */
+  /** A comparison is false if this kind of message does not have the field. */
   private static boolean isTrue(HoldTerm term, String kind, boolean reply, RpcDetail detail) {
     if (!MessageFields.of(kind, reply).contains(term.getField())) {
       return false;
@@ -67,9 +63,9 @@ public final class HoldRules {
     };
   }
 
-  /** Of one of the entries that it carries; a message that carries none has no index. */
+  /** Matches the index of any entry in the message. An append without entries has no index. */
   private static boolean index(HoldTerm term, String kind, boolean reply, RpcDetail detail) {
-    if (reply || !RpcKinds.bringsEntries(kind)) {
+    if (reply || !RpcKinds.carriesEntries(kind)) {
       return between(term, detail.getLastIndex(), detail.getLastIndex());
     }
     return detail.getEntries() > 0
@@ -77,7 +73,7 @@ public final class HoldRules {
             term, detail.getPreviousIndex() + 1, detail.getPreviousIndex() + detail.getEntries());
   }
 
-  /** Whether it is true of some number from first to last. */
+  /** Whether the comparison is true for some number from first to last. */
   private static boolean between(HoldTerm term, long first, long last) {
     long value = term.getValue();
     return switch (term.getComparison()) {

@@ -14,44 +14,24 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.RpcDetail;
 
 /**
- * Keeps replies that the lab holds. The caller hears at once that its reply waits, by a header, so
- * that its time stands still.
+ * Holds replies. It sends a header at once, so that the caller can pause its timeout.
+ *
+ * @param ungated full names of the services whose replies are never held
  */
-final class HoldServerInterceptor implements ServerInterceptor {
+record HoldServerInterceptor(NodeId self, MessageHolds holds, RpcTap tap, Set<String> ungated)
+    implements ServerInterceptor {
   private static final RpcDetail NO_DETAIL = RpcDetail.getDefaultInstance();
-
-  private final NodeId self;
-  private final MessageHolds messageHolds;
-  private final RpcTap tap;
-  private final Set<String> free;
-
-  /**
-   * @param free full names of services whose replies are never held
-   */
-  HoldServerInterceptor(NodeId self, MessageHolds messageHolds, RpcTap tap, Set<String> free) {
-    this.self = self;
-    this.messageHolds = messageHolds;
-    this.tap = tap;
-    this.free = free;
-  }
 
   @Override
   public <A, B> ServerCall.Listener<A> interceptCall(
       ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
     String from = headers.get(Headers.FROM);
-    if (from == null
-        || messageHolds
-            .rules()
-            .isEmpty() // what has begun by then is not touched by a rule that comes
-        || free.contains(call.getMethodDescriptor().getServiceName())) {
+    String service = call.getMethodDescriptor().getServiceName();
+    // If a call starts while there are no rules, a later rule does not affect it.
+    if (from == null || holds.rules().isEmpty() || ungated.contains(service)) {
       return next.startCall(call, headers);
     }
-    HoldableReply<A, B> reply =
-        new HoldableReply<>(
-            call,
-            new NodeId(from),
-            LinkServerInterceptor.id(headers),
-            headers.containsKey(Headers.PATIENT));
+    HoldableReply<A, B> reply = new HoldableReply<>(call, new NodeId(from), headers);
     return new SimpleForwardingServerCallListener<A>(next.startCall(reply, headers)) {
       @Override
       public void onMessage(A message) {
@@ -61,32 +41,32 @@ final class HoldServerInterceptor implements ServerInterceptor {
 
       @Override
       public void onCancel() {
-        reply.abandoned();
+        reply.cancel();
         super.onCancel();
       }
     };
   }
 
   private final class HoldableReply<A, B> extends SimpleForwardingServerCall<A, B>
-      implements MessageHolds.Waiting {
+      implements MessageHolds.Message {
     private final NodeId caller;
     private final long id;
-    private final boolean patient;
+    private final boolean callerPausesTimeout;
     private final List<B> messages = new ArrayList<>();
     private String kind = "";
     private @Nullable Metadata headers;
     private @Nullable Status end;
     private Metadata trailers = new Metadata();
-    private boolean judged;
-    private boolean waits;
+    private boolean decided;
+    private boolean held;
     private boolean dropped;
     private long number;
 
-    HoldableReply(ServerCall<A, B> call, NodeId caller, long id, boolean patient) {
+    HoldableReply(ServerCall<A, B> call, NodeId caller, Metadata requestHeaders) {
       super(call);
       this.caller = caller;
-      this.id = id;
-      this.patient = patient;
+      this.id = LinkServerInterceptor.id(requestHeaders);
+      this.callerPausesTimeout = requestHeaders.containsKey(Headers.PAUSES_TIMEOUT);
     }
 
     synchronized void received(A message) {
@@ -95,21 +75,21 @@ final class HoldServerInterceptor implements ServerInterceptor {
       }
     }
 
-    void abandoned() {
+    void cancel() {
       boolean waiting;
       synchronized (this) {
-        waiting = waits;
+        waiting = held;
         dropped = true;
       }
       if (waiting) {
-        messageHolds.gone(number, "its caller gave up");
+        holds.cancel(number, "its caller gave up");
       }
     }
 
-    /** With the first message or the end, when it is known whether they wait. */
+    /** Defers the headers until it is known whether the reply is held. */
     @Override
     public synchronized void sendHeaders(Metadata newHeaders) {
-      if (judged) {
+      if (decided) {
         super.sendHeaders(newHeaders);
       } else {
         headers = newHeaders;
@@ -118,11 +98,11 @@ final class HoldServerInterceptor implements ServerInterceptor {
 
     @Override
     public synchronized void sendMessage(B message) {
-      RpcDetail detail = judged || messageHolds.rules().isEmpty() ? NO_DETAIL : tap.detail(message);
-      if (mustWait(detail)) {
+      RpcDetail detail = decided || holds.rules().isEmpty() ? NO_DETAIL : tap.detail(message);
+      if (decideToHold(detail)) {
         messages.add(message);
-        wait(detail);
-      } else if (waits) {
+        hold(detail);
+      } else if (held) {
         messages.add(message);
       } else if (!dropped) {
         super.sendMessage(message);
@@ -131,27 +111,27 @@ final class HoldServerInterceptor implements ServerInterceptor {
 
     @Override
     public synchronized void close(Status status, Metadata newTrailers) {
-      boolean first = mustWait(NO_DETAIL);
-      if (first || waits) {
+      boolean first = decideToHold(NO_DETAIL);
+      if (first || held) {
         end = status;
         trailers = newTrailers;
         if (first) {
-          wait(NO_DETAIL);
+          hold(NO_DETAIL);
         }
       } else if (!dropped) {
         super.close(status, newTrailers);
       }
     }
 
-    /** Asked once, at the first that would leave; the headers go before it in any case. */
-    private boolean mustWait(RpcDetail detail) {
-      if (judged) {
+    /** Decides once, at the first message or status. Sends the headers in either case. */
+    private boolean decideToHold(RpcDetail detail) {
+      if (decided) {
         return false;
       }
-      judged = true;
+      decided = true;
       Metadata first = headers;
       boolean hold =
-          !kind.isEmpty() && messageHolds.keeps(new Link(self, caller), kind, true, detail);
+          !kind.isEmpty() && holds.shouldHold(new Link(self, caller), kind, true, detail);
       if (hold) {
         Metadata marked = first == null ? new Metadata() : first;
         marked.put(Headers.HELD, "1");
@@ -162,19 +142,19 @@ final class HoldServerInterceptor implements ServerInterceptor {
       return hold;
     }
 
-    private void wait(RpcDetail detail) {
-      waits = true;
-      number = messageHolds.hold(new RpcTap.Rpc(id, caller, self, kind), true, detail, this, tap);
+    private void hold(RpcDetail detail) {
+      held = true;
+      number = holds.hold(new RpcTap.Rpc(id, caller, self, kind), true, detail, this, tap);
     }
 
     @Override
     public synchronized boolean isReady() {
-      return !waits && super.isReady();
+      return !held && super.isReady();
     }
 
     @Override
     public synchronized void deliver() {
-      waits = false;
+      held = false;
       if (dropped) {
         return;
       }
@@ -187,14 +167,14 @@ final class HoldServerInterceptor implements ServerInterceptor {
 
     @Override
     public synchronized void drop() {
-      waits = false;
+      held = false;
       dropped = true;
       messages.clear();
-      if (patient) {
+      if (callerPausesTimeout) {
         Metadata last = new Metadata();
         last.put(Headers.DROPPED, "1");
         super.close(Status.DEADLINE_EXCEEDED, last);
-      } // else silence, until its caller's own time is over
+      } // Otherwise send nothing: the caller's own deadline ends the call.
     }
   }
 }

@@ -9,8 +9,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -18,15 +20,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call whose request, or whose reply, the lab may hold. It is made only when its first message
- * may leave, and its time begins then: whoever waited for it waited for the lab, not for the
- * network. If a reply might be held the time is kept here instead of by gRPC, and stands still
- * while the callee says that it holds the reply.
+ * A call whose request or reply the lab may hold. The real call and its timeout start only when the
+ * first message is released. If the reply may be held, {@link HeldReplyListener} runs the timeout
+ * instead of gRPC.
  *
- * <p>A request that is dropped makes the call and sends nothing on it, as a cut link does: the
- * caller cannot know that.
+ * <p>For a dropped request, the real call starts but sends nothing. The caller sees the same as on
+ * a cut link.
  */
-public final class HoldableCall<A, B> extends ClientCall<A, B> implements MessageHolds.Waiting {
+public final class HoldableCall<A, B> extends ClientCall<A, B> implements MessageHolds.Message {
   private static final long NO_LIMIT = -1;
 
   private final LinkGate gate;
@@ -34,7 +35,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
   private final RpcTap tap;
   private final MethodDescriptor<A, B> method;
   private final CallOptions options;
-  private final Function<CallOptions, ClientCall<A, B>> make;
+  private final Function<CallOptions, ClientCall<A, B>> factory;
   private final Consumer<Runnable> flush;
   private final long id = LinkClientInterceptor.nextId();
   private final long limitNanos;
@@ -47,16 +48,16 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
   private long number;
   private long heldSince;
 
-  // Read without the lock: whoever asks may have one that the listener needs.
+  // Read without the lock, because the reader may hold a lock that the listener needs.
   private volatile boolean begun;
-  private volatile boolean waits;
-  private volatile boolean over;
-  private volatile @Nullable ClientCall<A, B> made;
+  private volatile boolean held;
+  private volatile boolean ended;
+  private volatile @Nullable ClientCall<A, B> delegate;
 
   /**
-   * @param make makes the call itself; called on delivery, since the callee may listen elsewhere by
-   *     then
-   * @param flush makes the callee send what it has for this process, and then runs something
+   * @param factory creates the real call. It runs on delivery, because the server may have a new
+   *     address by then
+   * @param flush makes the server send its buffered headers, then runs the callback
    */
   HoldableCall(
       LinkGate gate,
@@ -64,7 +65,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
       RpcTap tap,
       MethodDescriptor<A, B> method,
       CallOptions options,
-      Function<CallOptions, ClientCall<A, B>> make,
+      Function<CallOptions, ClientCall<A, B>> factory,
       Consumer<Runnable> flush) {
     this.flush = flush;
     this.gate = gate;
@@ -72,14 +73,14 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
     this.tap = tap;
     this.method = method;
     this.options = options.withOption(LinkClientInterceptor.ID, id);
-    this.make = make;
+    this.factory = factory;
     Deadline deadline = options.getDeadline();
     this.limitNanos = deadline == null ? NO_LIMIT : deadline.timeRemaining(TimeUnit.NANOSECONDS);
   }
 
-  /** Whether its request waits for the lab's word. */
-  public boolean waits() {
-    return waits;
+  /** Whether the request is held now. */
+  public boolean isHeld() {
+    return held;
   }
 
   @Override
@@ -90,7 +91,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
 
   @Override
   public synchronized void request(int count) {
-    ClientCall<A, B> call = made;
+    ClientCall<A, B> call = delegate;
     if (call == null) {
       requested += count;
     } else {
@@ -100,10 +101,10 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
 
   @Override
   public synchronized void sendMessage(A message) {
-    if (over) {
+    if (ended) {
       return;
     }
-    ClientCall<A, B> call = made;
+    ClientCall<A, B> call = delegate;
     if (call != null) {
       call.sendMessage(message);
       return;
@@ -113,149 +114,143 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
     if (messages.size() > 1) {
       return;
     }
-    RpcTap.Rpc rpc =
-        new RpcTap.Rpc(id, link.from(), link.to(), tap.kind(bareName(method), message));
-    if (gate.messageHolds().keeps(link, rpc.kind(), false, tap.detail(message))) {
+    RpcTap.Rpc rpc = rpc(id, message);
+    if (gate.messageHolds().shouldHold(link, rpc.kind(), false, tap.detail(message))) {
       heldSince = System.nanoTime();
-      waits = true;
+      held = true;
       number = gate.messageHolds().hold(rpc, false, tap.detail(message), this, tap);
     } else {
       deliver();
     }
   }
 
-  private static String bareName(MethodDescriptor<?, ?> method) {
-    return String.valueOf(method.getBareMethodName());
+  private RpcTap.Rpc rpc(long rpcId, A message) {
+    String kind = tap.kind(String.valueOf(method.getBareMethodName()), message);
+    return new RpcTap.Rpc(rpcId, link.from(), link.to(), kind);
   }
 
   @Override
   public synchronized void halfClose() {
-    if (over) {
+    if (ended) {
       return;
     }
-    ClientCall<A, B> call = made;
+    ClientCall<A, B> call = delegate;
     if (call != null) {
       call.halfClose();
       return;
     }
     halfClosed = true;
-    if (!waits) {
+    if (!held) {
       deliver();
     }
   }
 
   @Override
   public void cancel(@Nullable String why, @Nullable Throwable cause) {
-    Listener<B> told;
+    Listener<B> toClose;
     synchronized (this) {
-      ClientCall<A, B> call = made;
+      ClientCall<A, B> call = delegate;
       if (call != null) {
         call.cancel(why, cause);
         return;
       }
-      if (over) {
+      if (ended) {
         return;
       }
-      over = true;
-      told = listener;
+      ended = true;
+      toClose = listener;
     }
-    if (waits()) {
-      gate.messageHolds().gone(number, "its sender gave up");
+    if (held) {
+      gate.messageHolds().cancel(number, "its sender gave up");
     }
-    told.onClose(Status.CANCELLED.withDescription(why).withCause(cause), new Metadata());
+    toClose.onClose(Status.CANCELLED.withDescription(why).withCause(cause), new Metadata());
   }
 
   @Override
   public boolean isReady() {
-    ClientCall<A, B> call = made;
-    return call == null ? !begun && !over : call.isReady();
+    ClientCall<A, B> call = delegate;
+    return call == null ? !begun && !ended : call.isReady();
   }
 
   @Override
   public Attributes getAttributes() {
-    ClientCall<A, B> call = made;
+    ClientCall<A, B> call = delegate;
     return call == null ? Attributes.EMPTY : call.getAttributes();
   }
 
   @Override
   public synchronized void deliver() {
-    goesOn();
-    if (over || made != null) {
+    endHold();
+    if (ended || delegate != null) {
       return;
     }
-    boolean patient = limitNanos != NO_LIMIT && mayHoldReply();
-    if (patient) {
-      headers.put(Headers.PATIENT, "1");
+    boolean pausable =
+        limitNanos != NO_LIMIT && gate.messageHolds().rules().mayHold(link.reversed(), true);
+    if (pausable) {
+      headers.put(Headers.PAUSES_TIMEOUT, "1");
     }
-    HeldReplyListener<B> patience =
-        new HeldReplyListener<>(listener, limitNanos, gate, flush, this::giveUp);
+    var timeout = new HeldReplyListener<>(listener, limitNanos, gate, flush, this::timeOut);
     boolean underway =
-        patient ? begin(options.withDeadline(null), patience) : begin(limited(), listener);
+        pausable
+            ? startCall(options.withDeadline(null), timeout)
+            : startCall(withTimeout(), listener);
     if (underway) {
-      messages.forEach(m -> use().sendMessage(m));
+      messages.forEach(m -> delegate().sendMessage(m));
       messages.clear();
       if (halfClosed) {
-        use().halfClose();
+        delegate().halfClose();
       }
-      if (patient) {
-        patience.run();
+      if (pausable) {
+        timeout.startTimer();
       }
     }
   }
 
-  private void goesOn() {
-    if (waits) {
-      waits = false;
+  private void endHold() {
+    if (held) {
+      held = false;
       HeldTime.add(options, System.nanoTime() - heldSince);
     }
   }
 
-  private void giveUp() {
+  private void timeOut() {
     synchronized (this) {
-      over = true; // nothing may be sent on a call that was cancelled
+      ended = true; // nothing may be sent on a call that was cancelled
     }
-    use().cancel("no answer in time", null);
-  }
-
-  private boolean mayHoldReply() {
-    return gate.messageHolds().rules().touch(link.reversed(), true);
+    delegate().cancel("no answer in time", null);
   }
 
   @Override
   public synchronized void drop() {
-    goesOn();
-    if (!over && made == null && begin(limited(), listener)) {
+    endHold();
+    if (!ended && delegate == null && startCall(withTimeout(), listener)) {
       messages.clear();
-      over = true; // for what is sent; it may still be cancelled, and ends by its deadline
+      ended = true; // sends nothing more; a cancel or the deadline ends the call
     }
   }
 
-  private CallOptions limited() {
+  private CallOptions withTimeout() {
     return limitNanos == NO_LIMIT
         ? options
         : options.withDeadlineAfter(limitNanos, TimeUnit.NANOSECONDS);
   }
 
-  private ClientCall<A, B> use() {
-    ClientCall<A, B> call = made;
-    if (call == null) {
-      throw new IllegalStateException("not made yet");
-    }
-    return call;
+  private ClientCall<A, B> delegate() {
+    return Objects.requireNonNull(delegate, "the call has not started");
   }
 
-  /** False when there is nobody to call any more, which the listener is told. */
-  private boolean begin(CallOptions with, Listener<B> heard) {
+  /** Returns false, and closes the listener, if the peer has no address any more. */
+  private boolean startCall(CallOptions callOptions, Listener<B> callListener) {
     try {
-      ClientCall<A, B> call = make.apply(with);
-      made = call;
-      call.start(heard, headers);
+      ClientCall<A, B> call = factory.apply(callOptions);
+      delegate = call;
+      call.start(callListener, headers);
       if (requested > 0) {
         call.request(requested);
       }
       return true;
     } catch (StatusRuntimeException e) {
-      over = true;
+      ended = true;
       Metadata trailers = e.getTrailers();
       listener.onClose(e.getStatus(), trailers == null ? new Metadata() : trailers);
       return false;
@@ -263,25 +258,21 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
   }
 
   @Override
-  public Optional<MessageHolds.Copy> copy() {
-    synchronized (this) {
-      if (method.getType() != MethodType.UNARY || messages.isEmpty()) {
-        return Optional.empty();
-      }
-      A message = messages.get(0);
-      long copyId = LinkClientInterceptor.nextId();
-      RpcTap.Rpc rpc =
-          new RpcTap.Rpc(copyId, link.from(), link.to(), tap.kind(bareName(method), message));
-      return Optional.of(new MessageHolds.Copy(rpc, new Second(copyId, message)));
+  public synchronized Optional<MessageHolds.Copy> copy() {
+    if (method.getType() != MethodType.UNARY || messages.isEmpty()) {
+      return Optional.empty();
     }
+    A message = messages.get(0);
+    long copyId = LinkClientInterceptor.nextId();
+    return Optional.of(new MessageHolds.Copy(rpc(copyId, message), new Duplicate(copyId, message)));
   }
 
-  /** The same request as a call of its own, whose answer is nobody's. */
-  private final class Second implements MessageHolds.Waiting {
+  /** Sends the same request as a separate call, and ignores the reply. */
+  private final class Duplicate implements MessageHolds.Message {
     private final long copyId;
     private final A message;
 
-    Second(long copyId, A message) {
+    Duplicate(long copyId, A message) {
       this.copyId = copyId;
       this.message = message;
     }
@@ -289,14 +280,10 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
     @Override
     public void deliver() {
       try {
-        ClientCall<A, B> call = make.apply(limited().withOption(LinkClientInterceptor.ID, copyId));
-        call.start(new Listener<>() {}, new Metadata());
-        call.request(1);
-        call.sendMessage(message);
-        call.halfClose();
-      } catch (StatusRuntimeException e) {
-        // Nobody is there to get it, and nobody waits for its answer.
-        drop();
+        CallOptions copyOptions = withTimeout().withOption(LinkClientInterceptor.ID, copyId);
+        var unused = ClientCalls.futureUnaryCall(factory.apply(copyOptions), message);
+      } catch (StatusRuntimeException unreachable) {
+        // The peer is gone, and no caller waits for this reply.
       }
     }
 

@@ -11,30 +11,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Finds connections that are dead although neither end closed them: a NAT or a VPN forgot them, or
- * the machine slept. While a call is open and nothing arrives, the caller sends a ping every 10
- * seconds. Without an answer it closes the connection: open calls fail as on any broken connection,
- * and the next call connects anew.
+ * Detects dead connections that neither end closed, for example after a NAT or VPN timeout, or
+ * after the machine slept. While a call is open and nothing arrives, the caller sends a ping every
+ * 10 seconds. Without a reply it closes the connection. Open calls then fail, and the next call
+ * reconnects.
  *
- * <p>Connections within this machine have no keepalive. They cannot be forgotten, and a paused
- * process must keep them: it answers no ping, and goes on with its calls when it is resumed.
+ * <p>Connections within this machine have no keepalive. No NAT can drop them, and a paused process
+ * must keep them: it answers no ping, but continues its calls when it resumes.
  *
- * @param leavesMachine whether a connection to this address passes a network
- * @param patience how long a ping may remain unanswered. On a slow line it waits behind the data
- *     that was sent before it
+ * @param leavesMachine whether a connection to this address crosses a network
+ * @param timeout how long to wait for the reply to a ping. On a slow line, a ping waits behind
+ *     earlier data
  */
-public record Keepalive(Predicate<InetAddress> leavesMachine, Duration patience) {
+public record Keepalive(Predicate<InetAddress> leavesMachine, Duration timeout) {
   public static final Keepalive STANDARD =
-      new Keepalive(Keepalive::isElsewhere, Duration.ofSeconds(20));
+      new Keepalive(Keepalive::isRemote, Duration.ofSeconds(20));
 
-  /** gRPC sends no pings more often than this. */
+  /** The shortest interval that gRPC supports. */
   private static final long INTERVAL_SECONDS = 10;
 
-  /** Pings that arrive more often close the connection. Jitter of the network is no reason to. */
+  /** A server closes a connection with more frequent pings. The margin allows for jitter. */
   private static final long SHORTEST_SECONDS = INTERVAL_SECONDS / 2;
 
   /** False for loopback and for the addresses of this machine's own interfaces. */
-  static boolean isElsewhere(InetAddress address) {
+  static boolean isRemote(InetAddress address) {
     if (address.isLoopbackAddress() || address.isAnyLocalAddress()) {
       return false;
     }
@@ -45,16 +45,16 @@ public record Keepalive(Predicate<InetAddress> leavesMachine, Duration patience)
     }
   }
 
-  NettyChannelBuilder watch(NettyChannelBuilder channel, InetSocketAddress peer) {
+  public NettyChannelBuilder watch(NettyChannelBuilder channel, InetSocketAddress peer) {
     return peer.isUnresolved() || !leavesMachine.test(peer.getAddress())
         ? channel
         : channel
             .keepAliveTime(INTERVAL_SECONDS, TimeUnit.SECONDS)
-            .keepAliveTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
+            .keepAliveTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Otherwise a server closes connections with more than a ping in five minutes. */
-  static NettyServerBuilder permit(NettyServerBuilder server) {
+  /** Allows these pings. By default a server accepts only one ping in five minutes. */
+  public static NettyServerBuilder permit(NettyServerBuilder server) {
     return server.permitKeepAliveTime(SHORTEST_SECONDS, TimeUnit.SECONDS);
   }
 }

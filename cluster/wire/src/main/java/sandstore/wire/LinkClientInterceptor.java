@@ -13,24 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the requests of one process to one peer through the gate, and tells the tap. */
-final class LinkClientInterceptor implements ClientInterceptor {
-  /** The id of a call that was given one before it comes here. */
+/** Applies the link rules to the requests to one peer, and reports them to the tap. */
+record LinkClientInterceptor(NodeId self, NodeId peer, LinkGate gate, RpcTap tap)
+    implements ClientInterceptor {
+  /** Sets the id of a call. Without this option the call gets a new id. */
   static final CallOptions.Key<Long> ID = CallOptions.Key.create("sandstore-rpc");
 
   private static final AtomicLong IDS = new AtomicLong();
-
-  private final NodeId self;
-  private final NodeId peer;
-  private final LinkGate gate;
-  private final RpcTap tap;
-
-  LinkClientInterceptor(NodeId self, NodeId peer, LinkGate gate, RpcTap tap) {
-    this.self = self;
-    this.peer = peer;
-    this.gate = gate;
-    this.tap = tap;
-  }
 
   /** An id that no other call of this process has. */
   static long nextId() {
@@ -49,9 +38,9 @@ final class LinkClientInterceptor implements ClientInterceptor {
     private final MethodDescriptor<A, B> method;
     private final CallOptions options;
     private final Channel next;
-    private final LinkGate.Lane lane = gate.new Lane(new Link(self, peer));
+    private final LinkGate.DelayQueue queue = gate.new DelayQueue(new Link(self, peer));
     private volatile RpcTap.@Nullable Rpc rpc;
-    private volatile boolean swallowed;
+    private volatile boolean dropped;
 
     GatedCall(MethodDescriptor<A, B> method, CallOptions options, Channel next) {
       super(next.newCall(method, options));
@@ -96,7 +85,7 @@ final class LinkClientInterceptor implements ClientInterceptor {
 
     @Override
     public void sendMessage(A message) {
-      if (swallowed) {
+      if (dropped) {
         return;
       }
       boolean first = rpc == null;
@@ -105,22 +94,22 @@ final class LinkClientInterceptor implements ClientInterceptor {
         known = new RpcTap.Rpc(id, self, peer, tap.kind(method.getBareMethodName(), message));
         rpc = known;
       }
-      LinkRules.Fate fate = gate.judge(new Link(self, peer));
+      LinkRules.Decision decision = gate.decide(new Link(self, peer));
       if (first) {
-        tap.sent(known, message, fate.delayMillis());
+        tap.sent(known, message, decision.delayMillis());
       }
-      if (fate.dropped()) {
-        swallowed = true;
-        tap.dropped(known, false, fate.rule());
+      if (decision.dropped()) {
+        dropped = true;
+        tap.dropped(known, false, decision.rule());
         return;
       }
-      lane.pass(fate.delayMillis(), () -> super.sendMessage(message));
-      if (fate.copies() > 1 && method.getType() == MethodDescriptor.MethodType.UNARY) {
-        lane.pass(fate.delayMillis(), () -> sendAgain(message));
+      queue.send(decision.delayMillis(), () -> super.sendMessage(message));
+      if (decision.copies() > 1 && method.getType() == MethodDescriptor.MethodType.UNARY) {
+        queue.send(decision.delayMillis(), () -> sendAgain(message));
       }
     }
 
-    /** The same request a second time; whatever it answers is nobody's. */
+    /** Sends a duplicate of the request, and ignores its reply. */
     private void sendAgain(A message) {
       ClientCall<A, B> again = next.newCall(method, options);
       Metadata headers = new Metadata();
@@ -133,14 +122,14 @@ final class LinkClientInterceptor implements ClientInterceptor {
 
     @Override
     public void halfClose() {
-      if (!swallowed) {
-        lane.pass(0, super::halfClose);
+      if (!dropped) {
+        queue.send(0, super::halfClose);
       }
     }
 
     @Override
     public boolean isReady() {
-      return super.isReady() && !lane.full();
+      return super.isReady() && !queue.isFull();
     }
 
     @Override

@@ -10,8 +10,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The one place through which a process sends. Holds the rules in force and the delay lines, one a
- * link, that keep delayed messages in order.
+ * Every message of a process leaves through this gate. It has the current link rules, and keeps the
+ * delayed messages of each link in order.
  */
 public final class LinkGate {
   private volatile LinkRules rules = LinkRules.NONE;
@@ -24,7 +24,7 @@ public final class LinkGate {
     timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  /** From the next message on. Messages already delayed keep their delay. */
+  /** Applies these rules from the next message on. Delayed messages keep their delay. */
   public void obey(LinkRules newRules) {
     rules = newRules;
   }
@@ -33,29 +33,27 @@ public final class LinkGate {
     return rules;
   }
 
-  /** The messages that wait for the lab's word before any rule of a link is asked. */
+  /** Returns the held messages. Hold rules apply before link rules. */
   public MessageHolds messageHolds() {
     return messageHolds;
   }
 
-  /** Runs it so much later, if this process still runs. */
-  Future<?> after(long nanos, Runnable run) {
+  /** Runs a task after a delay. */
+  Future<?> schedule(long nanos, Runnable run) {
     return timer.schedule(run, Math.max(0, nanos), TimeUnit.NANOSECONDS);
   }
 
-  LinkRules.Fate judge(Link link) {
+  /** Decides what happens to the next message on a link. */
+  public LinkRules.Decision decide(Link link) {
     LinkRules now = rules;
     if (now.isEmpty()) {
-      return LinkRules.Fate.PASSES;
+      return LinkRules.Decision.PASSES;
     }
     ThreadLocalRandom random = ThreadLocalRandom.current();
-    return now.judge(link, random.nextDouble(), random.nextDouble());
+    return now.decide(link, random.nextDouble(), random.nextDouble());
   }
 
-  /**
-   * When a message sent now on this link may leave, in {@link System#nanoTime}: first in, first
-   * out.
-   */
+  /** Returns the {@link System#nanoTime} at which a new message may leave. A link is FIFO. */
   private long due(Link link, long delayMillis) {
     long now = System.nanoTime();
     if (delayMillis == 0 && lastDue.isEmpty()) {
@@ -68,43 +66,34 @@ public final class LinkGate {
     }
   }
 
-  /** The messages of one call in one direction, in order, each no sooner than its delay. */
-  final class Lane {
+  /** Sends the messages of one call in one direction in order, each after its delay. */
+  public final class DelayQueue {
     private static final int FULL = 16;
     private final Link link;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
-    Lane(Link link) {
+    public DelayQueue(Link link) {
       this.link = link;
     }
 
-    /** Runs {@code send} at once, or after what waits before it. */
-    void pass(long delayMillis, Runnable send) {
-      synchronized (this) {
-        long wait = due(link, delayMillis) - System.nanoTime();
-        if (waiting.isEmpty() && wait <= 0) {
-          send.run();
-          return;
-        }
+    /** Runs {@code send} after the delay and after all earlier messages; at once if possible. */
+    public synchronized void send(long delayMillis, Runnable send) {
+      long wait = due(link, delayMillis) - System.nanoTime();
+      if (waiting.isEmpty() && wait <= 0) {
+        send.run();
+      } else {
         waiting.add(send);
-        timer.schedule(this::next, Math.max(0, wait), TimeUnit.NANOSECONDS);
+        var unused = schedule(wait, this::sendNext);
       }
     }
 
-    private void next() {
-      synchronized (this) {
-        Runnable send = waiting.poll();
-        if (send != null) {
-          send.run();
-        }
-      }
+    private synchronized void sendNext() {
+      waiting.remove().run(); // each message has scheduled one call
     }
 
-    /** So many wait that a polite sender should pause. */
-    boolean full() {
-      synchronized (this) {
-        return waiting.size() >= FULL;
-      }
+    /** Whether the sender should pause. */
+    public synchronized boolean isFull() {
+      return waiting.size() >= FULL;
     }
   }
 }

@@ -3,12 +3,11 @@ package sandstore.wire;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import sandstore.proto.LinkRule;
 
 /**
- * What each directed link does to the messages on it. Immutable; a link without a rule is perfect.
- * Compiled from the lab's orders.
+ * What each directed link does to its messages. A link without a rule has no faults. Immutable.
+ * Built from the fault configuration.
  */
 public final class LinkRules {
   public static final LinkRules NONE = new LinkRules(Map.of());
@@ -32,39 +31,35 @@ public final class LinkRules {
     return byLink.isEmpty();
   }
 
-  public @Nullable LinkRule on(Link link) {
-    return byLink.get(link);
-  }
-
   /**
    * What happens to one message.
    *
    * @param chance uniform in [0, 1): decides loss
    * @param chance2 uniform in [0, 1): decides duplication and jitter
    */
-  public Fate judge(Link link, double chance, double chance2) {
+  public Decision decide(Link link, double chance, double chance2) {
     LinkRule rule = byLink.get(link);
     if (rule == null) {
-      return Fate.PASSES;
+      return Decision.PASSES;
     }
     if (rule.getCut()) {
-      return new Fate(true, 0, 1, "cut " + link);
+      return new Decision(true, 0, 1, "cut " + link);
     }
     if (chance < rule.getLoss()) {
-      return new Fate(true, 0, 1, "lose " + link);
+      return new Decision(true, 0, 1, "lose " + link);
     }
     double jitter = (2 * chance2 - 1) * rule.getJitterMillis();
     long delay = Math.max(0, Math.round(rule.getDelayMillis() + jitter));
-    return new Fate(false, delay, chance2 < rule.getDuplicate() ? 2 : 1, "");
+    return new Decision(false, delay, chance2 < rule.getDuplicate() ? 2 : 1, "");
   }
 
   /**
-   * @param dropped it never arrives
-   * @param delayMillis it is held so long before it is sent
-   * @param copies how often it arrives: 1, or 2 when duplicated
-   * @param rule the rule that dropped it, in words; else empty
+   * @param dropped whether the message is lost
+   * @param delayMillis the delay before it is sent
+   * @param copies 1, or 2 if it is duplicated
+   * @param rule describes the rule that dropped it; otherwise empty
    */
-  public record Fate(boolean dropped, long delayMillis, int copies, String rule) {
-    static final Fate PASSES = new Fate(false, 0, 1, "");
+  public record Decision(boolean dropped, long delayMillis, int copies, String rule) {
+    public static final Decision PASSES = new Decision(false, 0, 1, "");
   }
 }

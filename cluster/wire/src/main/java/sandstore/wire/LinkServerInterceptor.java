@@ -12,29 +12,19 @@ import io.grpc.Status;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the replies of one process through the gate, tells the tap, and names the caller. */
-final class LinkServerInterceptor implements ServerInterceptor {
-  private final NodeId self;
-  private final LinkGate gate;
-  private final RpcTap tap;
-  private final Set<String> ungated;
-
-  /**
-   * @param ungated full names of services that no rule touches
-   */
-  LinkServerInterceptor(NodeId self, LinkGate gate, RpcTap tap, Set<String> ungated) {
-    this.self = self;
-    this.gate = gate;
-    this.tap = tap;
-    this.ungated = ungated;
-  }
-
+/**
+ * Applies the link rules to replies, reports calls to the tap, and sets the {@link CallerId}.
+ *
+ * @param ungated full names of the services that no rule affects
+ */
+record LinkServerInterceptor(NodeId self, LinkGate gate, RpcTap tap, Set<String> ungated)
+    implements ServerInterceptor {
   @Override
   public <A, B> ServerCall.Listener<A> interceptCall(
       ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
     String from = headers.get(Headers.FROM);
-    NodeId caller = new NodeId(from == null ? "?" : from);
-    Context context = Context.current().withValue(Headers.CALLER, caller);
+    NodeId caller = from == null ? CallerId.UNKNOWN : new NodeId(from);
+    Context context = Context.current().withValue(CallerId.KEY, caller);
     if (from == null || ungated.contains(call.getMethodDescriptor().getServiceName())) {
       return Contexts.interceptCall(context, call, headers, next);
     }
@@ -61,15 +51,15 @@ final class LinkServerInterceptor implements ServerInterceptor {
   private final class GatedReply<A, B> extends SimpleForwardingServerCall<A, B> {
     private final Link link;
     private final long id;
-    private final LinkGate.Lane lane;
+    private final LinkGate.DelayQueue queue;
     private volatile RpcTap.@Nullable Rpc rpc;
-    private volatile boolean swallowed;
+    private volatile boolean dropped;
 
     GatedReply(ServerCall<A, B> call, NodeId caller, long id) {
       super(call);
       this.link = new Link(self, caller);
       this.id = id;
-      this.lane = gate.new Lane(link);
+      this.queue = gate.new DelayQueue(link);
     }
 
     void received(A message) {
@@ -81,42 +71,37 @@ final class LinkServerInterceptor implements ServerInterceptor {
       }
     }
 
-    /** False when the link swallows it, and with it the rest of the call. */
-    private boolean passes(LinkRules.Fate fate) {
-      if (swallowed) {
-        return false;
+    /** After the link has dropped one message, it drops the rest of the call too. */
+    private void send(LinkRules.Decision decision, Runnable send) {
+      if (dropped) {
+        return;
       }
-      if (fate.dropped()) {
-        swallowed = true;
+      if (decision.dropped()) {
+        dropped = true;
         RpcTap.Rpc known = rpc;
         if (known != null) {
-          tap.dropped(known, true, fate.rule());
+          tap.dropped(known, true, decision.rule());
         }
-        return false;
+      } else {
+        queue.send(decision.delayMillis(), send);
       }
-      return true;
     }
 
     @Override
     public void sendMessage(B message) {
-      LinkRules.Fate fate = gate.judge(link);
-      if (passes(fate)) {
-        lane.pass(fate.delayMillis(), () -> super.sendMessage(message));
-      }
+      send(gate.decide(link), () -> super.sendMessage(message));
     }
 
     @Override
     public void close(Status status, Metadata trailers) {
       // A status without a message before it (an error) is itself a message on the link.
-      LinkRules.Fate fate = status.isOk() ? LinkRules.Fate.PASSES : gate.judge(link);
-      if (passes(fate)) {
-        lane.pass(fate.delayMillis(), () -> super.close(status, trailers));
-      }
+      LinkRules.Decision decision = status.isOk() ? LinkRules.Decision.PASSES : gate.decide(link);
+      send(decision, () -> super.close(status, trailers));
     }
 
     @Override
     public boolean isReady() {
-      return super.isReady() && !lane.full();
+      return super.isReady() && !queue.isFull();
     }
   }
 }

@@ -3,20 +3,19 @@ package sandstore.wire;
 import java.util.List;
 
 /**
- * The numbers in a message of a log, about which a {@code where} may ask: Raft's, and what a
- * primary and its backups say to each other.
+ * The fields that a {@code where} clause can test in Raft and primary-backup messages.
  *
- * <p>{@code index} is that of an entry which the message brings, else that of the last one in the
- * sender's log or snapshot; {@code entries} is how many it brings; {@code committed} is up to where
- * its sender knows entries to be committed.
+ * <p>{@code index} is the index of an entry in the message, or else the last index of the sender's
+ * log or snapshot. {@code entries} is the number of entries in the message. {@code committed} is
+ * the sender's commit index.
  */
 public final class MessageFields {
-  /** Each that some message has. */
+  /** The fields of all kinds of messages. */
   public static final List<String> ALL = List.of("index", "term", "entries", "committed");
 
   private MessageFields() {}
 
-  /** Those that the requests of a kind have, or its replies; none if it has to do with no log. */
+  /** Returns the fields of a request or reply; none if the kind is not about a log. */
   public static List<String> of(String kind, boolean reply) {
     return reply ? ofReplies(kind) : ofRequests(kind);
   }

@@ -12,116 +12,108 @@ import sandstore.proto.HeldFate;
 import sandstore.proto.RpcDetail;
 
 /**
- * The messages that wait in one process, and the rules by which they do. A message whose rule is
- * taken back goes on its way, the oldest first: nothing is ever forgotten here. Threads may share
- * it.
+ * The held messages of one process, and the hold rules. When a rule is removed, its messages are
+ * delivered, oldest first. No message is forgotten. Thread-safe.
  *
- * <p>A tap is told that a message waits before anybody can let go of it, and never under a lock.
+ * <p>The tap learns of a hold before the message can be released. This class never calls the tap
+ * under its lock.
  */
 public final class MessageHolds {
-  /** What waits. Called once, for one of the two. */
-  interface Waiting {
-    /** It goes on its way. */
+  /** A held message. It is delivered or dropped at most once. */
+  public interface Message {
     void deliver();
 
-    /** It never arrives. */
     void drop();
 
-    /** The same once more, as a message of its own; none where that makes no sense. */
+    /** Returns a duplicate, or nothing if this kind of message cannot be duplicated. */
     default Optional<Copy> copy() {
       return Optional.empty();
     }
   }
 
   /** A copy and the call that it makes. */
-  record Copy(RpcTap.Rpc rpc, Waiting waiting) {}
+  public record Copy(RpcTap.Rpc rpc, Message message) {}
 
-  private record Held(HeldRpc rpc, Waiting waiting, RpcTap tap) {}
+  private record Held(HeldRpc rpc, Message message, RpcTap tap) {}
 
-  static final int MOST = 1_000;
+  static final int MAX_HELD = 1_000;
 
   private final TreeMap<Long, Held> held = new TreeMap<>();
-  private final Set<Long> untold = new HashSet<>();
+  private final Set<Long> unreported = new HashSet<>();
   private volatile HoldRules rules = HoldRules.NONE;
   private volatile List<HeldRpc> list = List.of();
   private long last;
 
-  /** From the next message on; what need not wait any more does not. */
+  /** Replaces the rules, and delivers the messages that they no longer hold. */
   public void obey(HoldRules newRules) {
     rules = newRules;
-    for (HeldRpc free : list()) {
-      if (!mustWait(free)) {
-        release(free.number(), HeldFate.DELIVERED, "it is held no more");
+    for (HeldRpc rpc : list()) {
+      if (!matchesRule(rpc)) {
+        release(rpc.number(), HeldFate.DELIVERED, "it is held no more");
       }
     }
   }
 
-  private boolean mustWait(HeldRpc rpc) {
+  private boolean matchesRule(HeldRpc rpc) {
     return rules.hold(rpc.link(), rpc.rpc().kind(), rpc.reply(), rpc.detail());
   }
 
-  HoldRules rules() {
+  public HoldRules rules() {
     return rules;
   }
 
-  /** Whether this message has to wait here. When too many do, the rest passes. */
-  boolean keeps(Link link, String kind, boolean reply, RpcDetail detail) {
-    return rules.hold(link, kind, reply, detail) && list.size() < MOST;
+  /** Whether to hold this message. While {@link #MAX_HELD} messages are held, all others pass. */
+  public boolean shouldHold(Link link, String kind, boolean reply, RpcDetail detail) {
+    return rules.hold(link, kind, reply, detail) && list.size() < MAX_HELD;
   }
 
-  /** What waits now, the oldest first. */
+  /** Returns the held messages, oldest first. */
   public List<HeldRpc> list() {
     return list;
   }
 
-  /**
-   * Keeps a message; it may have left again by the time that this returns.
-   *
-   * @return its number
-   */
-  long hold(RpcTap.Rpc rpc, boolean reply, RpcDetail detail, Waiting waiting, RpcTap tap) {
-    return hold(new Held(new HeldRpc(next(), rpc, reply, detail, 0), waiting, tap));
+  /** Holds a message and returns its number. It may be released before this method returns. */
+  public long hold(RpcTap.Rpc rpc, boolean reply, RpcDetail detail, Message message, RpcTap tap) {
+    return hold(new Held(new HeldRpc(next(), rpc, reply, detail, 0), message, tap));
   }
 
   private synchronized long next() {
     return ++last;
   }
 
-  private long hold(Held one) {
-    long number = one.rpc().number();
+  private long hold(Held entry) {
+    long number = entry.rpc().number();
     synchronized (this) {
-      held.put(number, one);
-      untold.add(number);
-      listAnew();
+      held.put(number, entry);
+      unreported.add(number);
+      updateList();
     }
-    one.tap().held(one.rpc());
+    entry.tap().held(entry.rpc());
     synchronized (this) {
-      untold.remove(number);
+      unreported.remove(number);
       notifyAll();
     }
-    if (!mustWait(one.rpc())) { // taken back meanwhile
+    if (!matchesRule(entry.rpc())) { // the rule was removed meanwhile
       release(number, HeldFate.DELIVERED, "it is held no more");
     }
     return number;
   }
 
-  private void listAnew() {
+  private void updateList() {
     list = held.values().stream().map(Held::rpc).toList();
   }
 
-  private Optional<Held> take(long number) {
-    synchronized (this) {
-      awaitTold(number);
-      Held one = held.remove(number);
-      listAnew();
-      return Optional.ofNullable(one);
-    }
+  private synchronized @Nullable Held take(long number) {
+    awaitReported(number);
+    Held entry = held.remove(number);
+    updateList();
+    return entry;
   }
 
-  /** That it leaves is told after that it waits, which is about to be told. */
-  private synchronized void awaitTold(long number) {
+  /** Makes sure that the tap sees the hold before the release. The wait is short. */
+  private synchronized void awaitReported(long number) {
     boolean interrupted = false;
-    while (untold.contains(number)) {
+    while (unreported.contains(number)) {
       try {
         wait();
       } catch (InterruptedException e) {
@@ -134,10 +126,10 @@ public final class MessageHolds {
   }
 
   /**
-   * Lets messages go.
+   * Releases messages.
    *
    * @param fate delivered or dropped
-   * @return the numbers of those that had waited until now
+   * @return the numbers of the messages that were still held
    */
   public List<Long> release(Collection<Long> numbers, HeldFate fate) {
     List<Long> done = new ArrayList<>();
@@ -150,23 +142,23 @@ public final class MessageHolds {
   }
 
   private boolean release(long number, HeldFate fate, String reason) {
-    Optional<Held> one = take(number);
-    one.ifPresent(
-        h -> {
-          h.tap().released(h.rpc(), fate, reason);
-          if (fate == HeldFate.DELIVERED) {
-            h.waiting().deliver();
-          } else if (fate == HeldFate.DROPPED) {
-            h.waiting().drop();
-          }
-        });
-    return one.isPresent();
+    Held entry = take(number);
+    if (entry == null) {
+      return false;
+    }
+    entry.tap().released(entry.rpc(), fate, reason);
+    if (fate == HeldFate.DELIVERED) {
+      entry.message().deliver();
+    } else if (fate == HeldFate.DROPPED) {
+      entry.message().drop();
+    }
+    return true;
   }
 
   /**
-   * Makes copies, which wait beside their originals.
+   * Duplicates messages, and holds the copies too.
    *
-   * @return the numbers of those that could be copied
+   * @return the numbers of the messages that were duplicated
    */
   public List<Long> copy(Collection<Long> numbers) {
     List<Long> done = new ArrayList<>();
@@ -175,26 +167,19 @@ public final class MessageHolds {
       synchronized (this) {
         original = held.get(number);
       }
-      if (original != null && copied(original)) {
+      Copy copy = original == null ? null : original.message().copy().orElse(null);
+      if (original != null && copy != null) {
+        HeldRpc rpc = original.rpc();
+        HeldRpc second = new HeldRpc(next(), copy.rpc(), rpc.reply(), rpc.detail(), number);
+        hold(new Held(second, copy.message(), original.tap()));
         done.add(number);
       }
     }
     return done;
   }
 
-  private boolean copied(Held original) {
-    Optional<Copy> copy = original.waiting().copy();
-    copy.ifPresent(
-        c -> {
-          HeldRpc rpc = original.rpc();
-          HeldRpc second = new HeldRpc(next(), c.rpc(), rpc.reply(), rpc.detail(), rpc.number());
-          hold(new Held(second, c.waiting(), original.tap()));
-        });
-    return copy.isPresent();
-  }
-
-  /** Whoever waited for the message does so no more. */
-  void gone(long number, String reason) {
+  /** Removes a message whose call was cancelled. */
+  public void cancel(long number, String reason) {
     release(number, HeldFate.GIVEN_UP, reason);
   }
 }

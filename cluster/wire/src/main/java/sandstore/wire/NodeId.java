@@ -7,26 +7,26 @@ public record NodeId(String name) implements Comparable<NodeId> {
   /** The lab's client, as link rules name it. */
   public static final NodeId CLIENT = new NodeId("client");
 
-  /** The lab itself: it observes and commands, and no fault touches it. */
+  /** The lab, which observes and sends commands. No fault affects it. */
   public static final NodeId LAB = new NodeId("lab");
 
   private static final String PREFIX = "node";
-  private static final int MOST_DIGITS = 4;
+  private static final int MAX_DIGITS = 4;
 
   /** {@code NodeId.of(3)} is {@code node3}. */
   public static NodeId of(int number) {
     return new NodeId("node" + number);
   }
 
-  /** True for {@code node1} and its like; false for {@code client} and {@code lab}. */
+  /** True for names such as {@code node1}; false for {@code client} and {@code lab}. */
   public boolean isNode() {
     return number() > 0;
   }
 
-  /** The 3 of {@code node3}; -1 for what is not a node. */
+  /** Returns 3 for {@code node3}, and -1 if this is not a node. */
   public int number() {
     int digits = name.length() - PREFIX.length();
-    if (digits < 1 || digits > MOST_DIGITS || !name.startsWith(PREFIX)) {
+    if (digits < 1 || digits > MAX_DIGITS || !name.startsWith(PREFIX)) {
       return -1;
     }
     int number = 0;
@@ -46,8 +46,8 @@ public record NodeId(String name) implements Comparable<NodeId> {
     return byNumber != 0 ? byNumber : name.compareTo(other.name);
   }
 
-  // Written out, since it keys most maps: those that the compiler makes for a record are linked at
-  // their first call, which costs each start 15 ms.
+  // Most maps use this key. The generated methods of a record are linked at their first call, which
+  // adds 15 ms to each start.
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof NodeId that && name.equals(that.name);

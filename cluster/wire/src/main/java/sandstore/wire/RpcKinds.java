@@ -1,7 +1,6 @@
 package sandstore.wire;
 
 import io.grpc.MethodDescriptor;
-import io.grpc.ServiceDescriptor;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,18 +21,15 @@ import sandstore.proto.RepairServiceGrpc;
 import sandstore.proto.StatChunksRequest;
 import sandstore.proto.WriteFrame;
 
-/** What people call the RPCs: the method's name, but where two services share one. */
+/** The names of RPCs that users see. A kind is the method name, unless that is ambiguous. */
 public final class RpcKinds {
-  /** What Raft peers say to each other, but for heartbeats and what only looks. */
+  /** The Raft RPCs, without heartbeats and reads. */
   public static final List<String> RAFT =
       List.of("PreVote", "RequestVote", "AppendEntries", "InstallSnapshot", "TimeoutNow");
 
-  /** What a primary says to a backup: entries, or that it is there. */
-  private static final String REPLICATE = "Replicate";
-
   private RpcKinds() {}
 
-  /** The kind of a call that is none of Raft's. */
+  /** Returns the kind of a call that is not a Raft RPC. */
   public static String of(String method, @Nullable Object request) {
     if (request instanceof HeartbeatRequest) {
       return "MemberHeartbeat";
@@ -50,27 +46,24 @@ public final class RpcKinds {
     return request instanceof StatChunksRequest ? "StatChunks" : method;
   }
 
-  /** Whether its requests bring entries of a log. */
-  static boolean bringsEntries(String kind) {
-    return switch (kind) {
-      case "AppendEntries", "Heartbeat", REPLICATE -> true;
-      default -> false;
-    };
+  /** Whether requests of this kind can carry log entries. */
+  public static boolean carriesEntries(String kind) {
+    return MessageFields.of(kind, false).contains("entries");
   }
 
-  /** All that link rules touch, in alphabetical order. */
+  /** Returns all kinds that link rules affect, in alphabetical order. */
   public static List<String> all() {
     return Known.ALL;
   }
 
-  /** The kind that is written so, in whatever case. */
+  /** Finds a kind by name, ignoring case. */
   public static Optional<String> named(String typed) {
     return Known.ALL.stream().filter(k -> k.equalsIgnoreCase(typed)).findFirst();
   }
 
-  /** Only the lab asks for these; the descriptors are not read while a node starts. */
+  /** Loaded lazily: only the lab needs the list, so a node does not build it at start. */
   private static final class Known {
-    static final List<String> MORE_OF_RAFT = List.of("Heartbeat", "ReadIndex", "GetFile");
+    static final List<String> OTHER_RAFT_KINDS = List.of("Heartbeat", "ReadIndex", "GetFile");
 
     private static final Map<String, String> RENAMED =
         Map.of(
@@ -84,7 +77,7 @@ public final class RpcKinds {
 
     private static List<String> kinds() {
       TreeSet<String> kinds = new TreeSet<>(RAFT);
-      kinds.addAll(MORE_OF_RAFT);
+      kinds.addAll(OTHER_RAFT_KINDS);
       Stream.of(
               BackupServiceGrpc.getServiceDescriptor(),
               ChunkServiceGrpc.getServiceDescriptor(),
@@ -93,8 +86,7 @@ public final class RpcKinds {
               MemberServiceGrpc.getServiceDescriptor(),
               MetadataServiceGrpc.getServiceDescriptor(),
               RepairServiceGrpc.getServiceDescriptor())
-          .map(ServiceDescriptor::getMethods)
-          .flatMap(methods -> methods.stream().map(Known::kind))
+          .flatMap(service -> service.getMethods().stream().map(Known::kind))
           .forEach(kinds::add);
       return List.copyOf(kinds);
     }

@@ -4,50 +4,50 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.HeldFate;
 import sandstore.proto.RpcDetail;
 
-/** Told of every call that passes a gated channel or server. Must not block. */
+/** Observes every call on a gated channel or server. Its methods must not block. */
 public interface RpcTap {
   /**
-   * @param id given by the caller, unique there
+   * @param id assigned by the caller, and unique in its process
    * @param from the caller
-   * @param to the callee
-   * @param kind what {@link #kind} made of it
+   * @param to the server
+   * @param kind the result of {@link RpcTap#kind}
    */
   record Rpc(long id, NodeId from, NodeId to, String kind) {}
 
-  /** The name under which people know this call: {@code RequestVote}, not {@code call}. */
+  /** Returns the name that users see: {@code RequestVote}, not {@code call}. */
   default String kind(String method, @Nullable Object request) {
     return RpcKinds.of(method, request);
   }
 
-  /** What a request or a reply says, as far as it is one of Raft's. */
+  /** Returns the Raft fields of a request or reply, if it has any. */
   default RpcDetail detail(Object message) {
     return RpcDetail.getDefaultInstance();
   }
 
-  /** Seen by the caller when the request leaves. */
+  /** Runs in the caller when it sends the request. */
   default void sent(Rpc rpc, Object request, long delayMillis) {}
 
-  /** Seen by the callee when the first message is there. */
+  /** Runs in the server when the first message arrives. */
   default void received(Rpc rpc) {}
 
-  /** Seen by the caller when a reply is there. */
+  /** Runs in the caller when a reply arrives. */
   default void answered(Rpc rpc, Object reply, long tookMicros) {}
 
-  /** Seen by whoever did not send it, because of a link rule. */
+  /** Runs in the sender when a link rule drops its message. */
   default void dropped(Rpc rpc, boolean reply, String rule) {}
 
-  /** Seen by the caller. */
+  /** Runs in the caller when the call fails. */
   default void failed(Rpc rpc, String reason) {}
 
-  /** Seen by whoever has it: from now on it waits for the lab's word. */
+  /** Runs in the sender when it starts to hold a message. */
   default void held(HeldRpc held) {}
 
-  /** Seen there, too: it does not wait any more. */
+  /** Runs in the sender when a held message is delivered, dropped or cancelled. */
   default void released(HeldRpc held, HeldFate fate, String reason) {}
 
   RpcTap SILENT = new RpcTap() {};
 
-  /** Tells this one, and then the other one; the name of a call is this one's. */
+  /** Returns a tap that calls this tap and then the other. This tap gives kind and detail. */
   default RpcTap and(RpcTap other) {
     return new CombinedRpcTap(this, other);
   }

@@ -3,7 +3,7 @@ package sandstore.wire;
 import java.util.function.IntUnaryOperator;
 
 /** Cuts the middle out of a text that is too long, between two characters. */
-final class ShortText {
+public final class ShortText {
   private static final String GAP = " .. ";
 
   private ShortText() {}
@@ -11,26 +11,27 @@ final class ShortText {
   /**
    * Returns the text, or its beginning and its end.
    *
-   * @param most what the result may cost
-   * @param cost of a code point; never negative
+   * @param limit the maximum cost of the result
+   * @param cost the cost of a code point; never negative
    */
-  static String within(int most, String text, IntUnaryOperator cost) {
-    if (fitting(text, most, cost) == text.length()) {
+  public static String within(int limit, String text, IntUnaryOperator cost) {
+    if (prefixLength(text, limit, cost) == text.length()) {
       return text;
     }
     int gap = GAP.codePoints().map(cost).sum();
-    if (most < gap) {
+    if (limit < gap) {
       return "";
     }
-    int half = (most - gap) / 2;
-    String beginning = text.substring(0, fitting(text, half, cost));
-    String end = text.substring(text.length() - fittingAtEnd(text, half, cost));
+    int half = (limit - gap) / 2;
+    String beginning = text.substring(0, prefixLength(text, half, cost));
+    String reversed = new StringBuilder(text).reverse().toString(); // keeps surrogate pairs
+    String end = text.substring(text.length() - prefixLength(reversed, half, cost));
     return beginning + GAP + end;
   }
 
-  /** How many characters from the beginning on cost so much at most. */
-  private static int fitting(String text, int most, IntUnaryOperator cost) {
-    int left = most;
+  /** Returns the length of the longest prefix that costs at most {@code limit}. */
+  private static int prefixLength(String text, int limit, IntUnaryOperator cost) {
+    int left = limit;
     int at = 0;
     while (at < text.length()) {
       int c = text.codePointAt(at);
@@ -43,30 +44,16 @@ final class ShortText {
     return at;
   }
 
-  private static int fittingAtEnd(String text, int most, IntUnaryOperator cost) {
-    int left = most;
-    int at = text.length();
-    while (at > 0) {
-      int c = text.codePointBefore(at);
-      left -= cost.applyAsInt(c);
-      if (left < 0) {
-        break;
-      }
-      at -= Character.charCount(c);
-    }
-    return text.length() - at;
-  }
-
   /** Bytes of a code point in UTF-8. */
-  static int utf8(int c) {
+  public static int utf8(int c) {
     if (c < 0x80) {
       return 1;
     }
     return c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;
   }
 
-  /** The same as gRPC writes the text of a status: {@code %C3%A4}. */
-  static int percentEncoded(int c) {
+  /** Bytes of a code point in the text of a gRPC status, such as {@code %C3%A4}. */
+  public static int percentEncoded(int c) {
     return c >= ' ' && c < '~' && c != '%' ? 1 : 3 * utf8(c);
   }
 }

@@ -1,16 +1,22 @@
 package sandstore.wire;
 
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Failure;
 
 /**
- * An operation did not succeed. Which of the two kinds it is decides what a caller may do: after a
- * {@link DefiniteFailure} nothing happened; after an {@link UnknownOutcome} only a retry with the
- * same id, or a read, can tell.
+ * An operation did not succeed. After a {@link DefiniteFailure}, it did not happen. After an {@link
+ * UnknownOutcome}, it may have happened: only a read, or a retry with the same id, shows whether it
+ * did.
  */
 public abstract sealed class StoreException extends RuntimeException
     permits DefiniteFailure, UnknownOutcome {
   private static final long serialVersionUID = 1L;
+
+  /** The limit for the message in a status. Trailers above 8 KiB close the connection. */
+  private static final int MAX_TEXT_BYTES = 4_000;
 
   private final transient Failure failure;
 
@@ -19,7 +25,7 @@ public abstract sealed class StoreException extends RuntimeException
     this.failure = failure;
   }
 
-  /** As it crosses the wire. */
+  /** Returns the failure as a protocol message. */
   public Failure failure() {
     return failure;
   }
@@ -28,7 +34,15 @@ public abstract sealed class StoreException extends RuntimeException
     return failure.getCode();
   }
 
-  /** The exception for a failure as it crossed the wire. */
+  /** Returns the gRPC status that carries this failure. A long message is shortened. */
+  public StatusRuntimeException toStatus() {
+    String text = ShortText.within(MAX_TEXT_BYTES, failure.getMessage(), ShortText::utf8);
+    Metadata trailers = new Metadata();
+    trailers.put(Headers.FAILURE, failure.toBuilder().setMessage(text).build().toByteArray());
+    return Status.FAILED_PRECONDITION.withDescription(text).asRuntimeException(trailers);
+  }
+
+  /** Returns the exception for a received failure. */
   public static StoreException of(Failure failure) {
     return failure.getDefinite() ? new DefiniteFailure(failure) : new UnknownOutcome(failure);
   }

@@ -7,20 +7,21 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import java.io.File;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the connections of a process are protected: not at all, as on loopback, where the token is
- * enough; or by TLS 1.3, by which both ends prove who they are.
+ * The transport security of a process: mutual TLS 1.3, or none on loopback, where the token is
+ * enough.
  *
- * <p>Who is called has to show a certificate for the name under which it is called, {@code node2}:
- * another node's will not do, wherever it listens. Who calls has to show one of the same authority,
- * and its own to call itself a node or the lab. The token is asked for all the same.
+ * <p>A server must present a certificate for its own name, such as {@code node2}, at any address. A
+ * caller must present a certificate of the same authority. To use the name of a node or of the lab,
+ * it needs the certificate for that name. The token is still required.
  *
- * <p>It is the JDK's TLS. That of gRPC's Netty would unpack a library into the temporary folder at
- * each start.
+ * <p>This is the JDK's TLS. Netty's TLS would unpack a library into the temporary folder at each
+ * start.
  */
 public final class Tls {
   /** For loopback. */
@@ -36,52 +37,44 @@ public final class Tls {
     this.client = client;
   }
 
-  /** {@link #NONE} without papers. */
-  public static Tls of(Optional<TlsCredentials> papers) throws IOException {
-    return papers.isPresent() ? of(papers.get()) : NONE;
+  /** Returns {@link #NONE} if there are no credentials. */
+  public static Tls of(Optional<TlsCredentials> credentials) throws IOException {
+    return credentials.isPresent() ? of(credentials.get()) : NONE;
   }
 
   /**
-   * @throws IOException in one line: what is wrong with the papers
+   * @throws IOException with one line that says what is wrong with the credentials
    */
-  public static Tls of(TlsCredentials tlsCredentials) throws IOException {
-    tlsCredentials.check();
+  public static Tls of(TlsCredentials credentials) throws IOException {
+    credentials.check();
+    File certificate = credentials.certificate().toFile();
+    File key = credentials.key().toFile();
     try {
-      SslContextBuilder server =
-          SslContextBuilder.forServer(
-                  tlsCredentials.certificate().toFile(), tlsCredentials.key().toFile())
-              .trustManager(tlsCredentials.authority().toFile())
-              .clientAuth(ClientAuth.REQUIRE)
-              .protocols(VERSION);
-      SslContextBuilder client =
-          SslContextBuilder.forClient()
-              .keyManager(tlsCredentials.certificate().toFile(), tlsCredentials.key().toFile())
-              .trustManager(tlsCredentials.authority().toFile())
-              .protocols(VERSION);
-      return new Tls(
-          GrpcSslContexts.configure(server, SslProvider.JDK).build(),
-          GrpcSslContexts.configure(client, SslProvider.JDK).build());
+      var server = SslContextBuilder.forServer(certificate, key).clientAuth(ClientAuth.REQUIRE);
+      var client = SslContextBuilder.forClient().keyManager(certificate, key);
+      return new Tls(build(server, credentials), build(client, credentials));
     } catch (IllegalArgumentException e) {
-      throw new IOException(
-          tlsCredentials.key()
-              + " does not belong to "
-              + tlsCredentials.certificate()
-              + ", or is no key",
-          e);
+      throw new IOException(key + " does not belong to " + certificate + ", or is not a key", e);
     }
   }
 
-  /** Whether nothing may travel beside it. */
+  private static SslContext build(SslContextBuilder builder, TlsCredentials credentials)
+      throws IOException {
+    builder.trustManager(credentials.authority().toFile()).protocols(VERSION);
+    return GrpcSslContexts.configure(builder, SslProvider.JDK).build();
+  }
+
+  /** Whether TLS is on. If so, no data may use a plain connection. */
   public boolean protects() {
     return client != null;
   }
 
-  NettyServerBuilder protect(NettyServerBuilder door) {
-    return server == null ? door : door.sslContext(server);
+  public NettyServerBuilder configure(NettyServerBuilder builder) {
+    return server == null ? builder : builder.sslContext(server);
   }
 
-  /** Whoever answers has to prove that it is that node. */
-  NettyChannelBuilder protect(NettyChannelBuilder channel, NodeId peer) {
+  /** Under TLS, the server must prove that it is {@code peer}. */
+  NettyChannelBuilder configure(NettyChannelBuilder channel, NodeId peer) {
     return client == null
         ? channel.usePlaintext()
         : channel.sslContext(client).overrideAuthority(peer.name());

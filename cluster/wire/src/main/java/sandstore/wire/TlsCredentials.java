@@ -12,19 +12,17 @@ import java.security.cert.X509Certificate;
 import java.util.Set;
 
 /**
- * What a process shows to prove who it is, and by what it judges others: files in PEM, as {@code
- * lab certs} makes them.
+ * The PEM files with which a process proves its identity and verifies others. {@code lab certs}
+ * creates them.
  *
- * @param certificate its own, for its name
- * @param key to it, unencrypted, PKCS #8; readable by nobody but its owner
- * @param authority the certificate of whoever signed everybody's
+ * @param certificate the certificate for the name of the process
+ * @param key its private key: unencrypted PKCS #8, readable only by the owner
+ * @param authority the certificate of the authority that signed all certificates
  */
 public record TlsCredentials(Path certificate, Path key, Path authority) {
   private static final String AUTHORITY = "authority";
 
-  /**
-   * Those of {@code node1}, {@code node2}, .., or {@code lab}, in a folder of {@code lab certs}.
-   */
+  /** Returns the files of a node or of the lab in a folder that {@code lab certs} wrote. */
   public static TlsCredentials in(Path folder, NodeId name) {
     return new TlsCredentials(
         certificate(folder, name.name()), key(folder, name.name()), authority(folder));
@@ -47,11 +45,9 @@ public record TlsCredentials(Path certificate, Path key, Path authority) {
   }
 
   /**
-   * Looks at them before anything is opened: what is wrong with them would otherwise show as
-   * connections that fail.
+   * Checks the files early. Otherwise a problem would show only as failed connections.
    *
-   * @throws IOException in one line: what is missing, not private, out of date, or signed by
-   *     another
+   * @throws IOException if a file is missing, not private, expired, or from another authority
    */
   void check() throws IOException {
     X509Certificate own = read(certificate);
@@ -81,7 +77,7 @@ public record TlsCredentials(Path certificate, Path key, Path authority) {
     try (InputStream in = Files.newInputStream(file)) {
       return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
     } catch (GeneralSecurityException e) {
-      throw new IOException(file + " is no certificate: " + e.getMessage(), e);
+      throw new IOException(file + " is not a certificate: " + e.getMessage(), e);
     }
   }
 }

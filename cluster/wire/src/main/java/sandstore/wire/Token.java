@@ -36,14 +36,14 @@ public record Token(String hex) {
     return "Token[..]";
   }
 
-  /** Whether this is the secret. Takes the same time wherever they differ. */
+  /** Compares a text with the secret in constant time. */
   public boolean matches(@Nullable String presented) {
     byte[] mine = hex.getBytes(StandardCharsets.US_ASCII);
     byte[] theirs = (presented == null ? "" : presented).getBytes(StandardCharsets.US_ASCII);
     return MessageDigest.isEqual(mine, theirs);
   }
 
-  /** Adds to each call the token, and whom it is meant for: ports are used again by others. */
+  /** Adds the token and the receiver's name to each call. Another node may have reused the port. */
   CallCredentials credentials(NodeId peer) {
     return new CallCredentials() {
       @Override
@@ -56,8 +56,8 @@ public record Token(String hex) {
     };
   }
 
-  /** Refuses each call without the token or for another node, before anything of it is read. */
-  ServerInterceptor guard(NodeId self) {
+  /** Rejects a call without the token, or for another node, before it reads any message. */
+  public ServerInterceptor interceptor(NodeId self) {
     return new ServerInterceptor() {
       @Override
       public <A, B> ServerCall.Listener<A> interceptCall(

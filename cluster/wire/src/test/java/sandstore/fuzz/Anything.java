@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/** Makes inputs that nobody expects, the same ones from the same seed. */
+/** Generates unexpected inputs. The same seed gives the same inputs. */
 public final class Anything {
   private static final int DEEPEST = 4;
   private static final int MOST_REPEATED = 4;
@@ -106,7 +106,7 @@ public final class Anything {
     return both;
   }
 
-  /** The same of text, with words in it that mean something to somebody. */
+  /** Damages a text, and inserts words that have a special meaning to parsers. */
   public String damaged(String good) {
     StringBuilder bad = new StringBuilder(good);
     for (int i = 1 + below(4); i > 0; i--) {

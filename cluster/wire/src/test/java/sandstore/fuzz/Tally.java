@@ -10,14 +10,14 @@ public final class Tally {
   private int refused;
 
   /**
-   * @param refusals how whoever reads says that it does not like what it read
+   * @param refusals the exceptions with which the tested code may reject an input
    */
   public Tally(String what, Set<Class<?>> refusals) {
     this.what = what;
     this.refusals = refusals;
   }
 
-  /** Gives somebody an input. */
+  /** Passes one input to the tested code. */
   public interface Giver {
     void give() throws Exception;
   }
@@ -42,7 +42,7 @@ public final class Tally {
     return refused;
   }
 
-  /** How many were tried; told, too. */
+  /** Prints and returns the number of inputs. */
   public int total() {
     System.out.printf("fuzz: %-12s %6d inputs, %6d refused, 0 crashes%n", what, tried, refused);
     return tried;

@@ -1,8 +1,7 @@
 /**
- * What comes through a door may be anything: messages, files, names and command lines are made at
- * random and by damaging good ones, from seeds that are told when something goes wrong. Whoever
- * reads them may refuse, in its own words; it may not crash, hang, fill the memory, or touch what
- * is outside of its folder.
+ * Generates messages, files, names and command lines, at random or by damaging valid ones. A
+ * failure prints its seed. The tested code may reject an input with its own error. It must not
+ * crash, hang, run out of memory, or touch anything outside its folder.
  */
 @NullMarked
 package sandstore.fuzz;

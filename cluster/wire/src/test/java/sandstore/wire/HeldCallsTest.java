@@ -37,7 +37,7 @@ class HeldCallsTest {
   private final Token token = Token.random();
   private final LinkGate caller = new LinkGate();
   private final LinkGate callee = new LinkGate();
-  private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+  private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
   private final AtomicInteger served = new AtomicInteger();
   private final BlockingQueue<Integer> servings = new LinkedBlockingQueue<>();
   private final ExecutorService handlers = Executors.newCachedThreadPool();
@@ -48,12 +48,12 @@ class HeldCallsTest {
     return new RpcTap() {
       @Override
       public void held(HeldRpc held) {
-        told.add(who + " holds " + held.number() + (held.reply() ? " reply" : ""));
+        events.add(who + " holds " + held.number() + (held.reply() ? " reply" : ""));
       }
 
       @Override
       public void released(HeldRpc held, HeldFate fate, String reason) {
-        told.add(who + " " + fate + " " + held.number() + ": " + reason);
+        events.add(who + " " + fate + " " + held.number() + ": " + reason);
       }
     };
   }
@@ -115,19 +115,19 @@ class HeldCallsTest {
   }
 
   private String heard() throws InterruptedException {
-    return String.valueOf(told.poll(20, TimeUnit.SECONDS));
+    return String.valueOf(events.poll(20, TimeUnit.SECONDS));
   }
 
   /** Longer than the caller would wait for the network. */
   private void outlastTheLimit() throws InterruptedException {
     BlockingQueue<String> later = new LinkedBlockingQueue<>();
     var unused =
-        caller.after(TimeUnit.MILLISECONDS.toNanos(2 * LIMIT_MILLIS), () -> later.add("now"));
+        caller.schedule(TimeUnit.MILLISECONDS.toNanos(2 * LIMIT_MILLIS), () -> later.add("now"));
     assertThat(later.poll(20, TimeUnit.SECONDS)).isEqualTo("now");
   }
 
   @Test
-  void aRequestWaitsForAsLongAsItTakesAndItsTimeBeginsThen() throws Exception {
+  void theTimeoutOfAHeldRequestStartsOnDelivery() throws Exception {
     obey(REQUESTS);
     ListenableFuture<ProposeResponse> answer = call();
     assertThat(heard()).isEqualTo("client holds 1");
@@ -143,7 +143,7 @@ class HeldCallsTest {
   }
 
   @Test
-  void aReplyWaitsInTheCalleeAndTheCallersTimeStandsStill() throws Exception {
+  void aHeldReplyPausesTheCallersTimeout() throws Exception {
     obey(REPLIES);
     ListenableFuture<ProposeResponse> answer = call();
     assertThat(heard()).isEqualTo("node1 holds 1 reply");
@@ -156,7 +156,7 @@ class HeldCallsTest {
   }
 
   @Test
-  void aDroppedReplyIsSilenceUntilTheCallersTimeIsOver() throws Exception {
+  void aDroppedReplyTimesOut() throws Exception {
     obey(REPLIES);
     ListenableFuture<ProposeResponse> answer = call();
     assertThat(heard()).isEqualTo("node1 holds 1 reply");
@@ -171,7 +171,7 @@ class HeldCallsTest {
   }
 
   @Test
-  void aDroppedRequestIsSilenceTooAndNobodyServedIt() throws Exception {
+  void aDroppedRequestTimesOutAndIsNotServed() throws Exception {
     obey(REQUESTS);
     ListenableFuture<ProposeResponse> answer = call();
     assertThat(heard()).isEqualTo("client holds 1");
@@ -185,7 +185,7 @@ class HeldCallsTest {
   }
 
   @Test
-  void whatNeedNotWaitAnyMoreGoesOnItsWay() throws Exception {
+  void removingARuleDeliversItsMessages() throws Exception {
     obey(REQUESTS, REPLIES);
     ListenableFuture<ProposeResponse> first = call();
     ListenableFuture<ProposeResponse> second = call();
@@ -197,7 +197,7 @@ class HeldCallsTest {
   }
 
   @Test
-  void aCopyIsServedByItselfAndItsAnswerIsNobodys() throws Exception {
+  void aCopyIsServedAndItsReplyIsIgnored() throws Exception {
     obey(REQUESTS);
     ListenableFuture<ProposeResponse> answer = call();
     assertThat(heard()).isEqualTo("client holds 1");
@@ -215,15 +215,15 @@ class HeldCallsTest {
   @Test
   void whenTooManyWaitTheRestPasses() throws Exception {
     obey(REQUESTS);
-    for (int i = 0; i < MessageHolds.MOST; i++) {
+    for (int i = 0; i < MessageHolds.MAX_HELD; i++) {
       var unused = call();
     }
-    assertThat(caller.messageHolds().list()).hasSize(MessageHolds.MOST);
+    assertThat(caller.messageHolds().list()).hasSize(MessageHolds.MAX_HELD);
     assertThat(index(call())).isEqualTo(1);
   }
 
   @Test
-  void whoeverGivesUpTakesHisMessageAlong() throws Exception {
+  void cancellingACallRemovesItsHeldMessage() throws Exception {
     obey(REQUESTS);
     ListenableFuture<ProposeResponse> answer = call();
     assertThat(heard()).isEqualTo("client holds 1");

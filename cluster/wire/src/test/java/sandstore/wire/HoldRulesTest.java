@@ -45,9 +45,9 @@ class HoldRulesTest {
     assertThat(rules.hold(ONE_TWO, "Heartbeat", false, NOTHING)).isFalse();
     assertThat(rules.hold(ONE_TWO, "AppendEntries", true, NOTHING)).as("a reply").isFalse();
     assertThat(rules.hold(ONE_TWO.reversed(), "AppendEntries", false, NOTHING)).isFalse();
-    assertThat(rules.touch(ONE_TWO, false)).isTrue();
-    assertThat(rules.touch(ONE_TWO, true)).isFalse();
-    assertThat(rules.touch(ONE_TWO.reversed(), false)).isFalse();
+    assertThat(rules.mayHold(ONE_TWO, false)).isTrue();
+    assertThat(rules.mayHold(ONE_TWO, true)).isFalse();
+    assertThat(rules.mayHold(ONE_TWO.reversed(), false)).isFalse();
   }
 
   @Test
@@ -107,7 +107,7 @@ class HoldRulesTest {
   }
 
   @Test
-  void ofWhatAMessageDoesNotHaveNothingIsTrue() {
+  void aMissingFieldNeverMatches() {
     HoldRule none = where("entries", "==", 0).toBuilder().setKind("RequestVote").build();
     HoldRules rules = HoldRules.of(List.of(none));
 

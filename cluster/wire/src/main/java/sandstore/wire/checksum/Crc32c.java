@@ -8,11 +8,11 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** CRC-32C (Castagnoli, RFC 3720), the checksum of everything here that has one. */
+/** CRC-32C (Castagnoli, RFC 3720), the checksum of chunks, logs and files. */
 public final class Crc32c {
   private Crc32c() {}
 
-  /** Of the remaining bytes; leaves the buffer as it was. */
+  /** Returns the checksum of the remaining bytes. Does not change the buffer. */
   public static int of(ByteBuffer bytes) {
     CRC32C crc = new CRC32C();
     crc.update(bytes.duplicate());
@@ -30,17 +30,17 @@ public final class Crc32c {
   }
 
   /**
-   * Of bytes and more behind them. Costs a microsecond, however many they are.
+   * Returns the checksum of two concatenated parts. Takes about a microsecond for any length.
    *
-   * @param first of the bytes in front; 0 if there are none
-   * @param second of those behind
-   * @param secondLength how many are behind
+   * @param first the checksum of the first part; 0 if it is empty
+   * @param second the checksum of the second part
+   * @param secondLength the bytes in the second part
    */
   public static int join(int first, int second, int secondLength) {
     return Crc32cMath.join(first, second, secondLength);
   }
 
-  /** Of a message's bytes, where they lie: no copy is made. */
+  /** Returns the checksum without copying the bytes. */
   public static int of(ByteString bytes) {
     Sum sum = new Sum();
     try {

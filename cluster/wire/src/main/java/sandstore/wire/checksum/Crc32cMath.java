@@ -1,17 +1,17 @@
 package sandstore.wire.checksum;
 
 /**
- * Checksums of joined bytes out of those of their parts, without the bytes. A CRC is a remainder of
- * polynomials over GF(2): to put n bytes behind others multiplies the remainder of these by x^8n.
- * The product of two remainders is 32 steps, and x^8n is a product of at most 31 known powers.
- * Polynomials have their highest power in the lowest bit, as CRC-32C is defined (RFC 3720, B.4).
+ * Computes the checksum of concatenated parts from their checksums alone. A CRC is the remainder of
+ * a polynomial over GF(2). Appending n bytes multiplies the remainder by x^8n. A product of two
+ * remainders takes 32 steps, and x^8n is a product of at most 31 known powers. The highest power is
+ * in the lowest bit, as CRC-32C defines it (RFC 3720, B.4).
  */
 final class Crc32cMath {
   private static final int POLYNOMIAL = 0x82F6_3B78;
   private static final int ONE = 1 << 31;
   private static final int X = 1 << 30;
-  private static final int BITS_OF_A_BYTE_AS_POWER_OF_TWO = 3;
-  private static final int POWERS = 31 + BITS_OF_A_BYTE_AS_POWER_OF_TWO;
+  private static final int LOG2_BITS_PER_BYTE = 3;
+  private static final int POWERS = 31 + LOG2_BITS_PER_BYTE;
 
   /** At i, x^(2^i). */
   private static final int[] SQUARES = squares();
@@ -45,7 +45,7 @@ final class Crc32cMath {
    */
   private static int shift(int n) {
     int shift = ONE;
-    int power = BITS_OF_A_BYTE_AS_POWER_OF_TWO;
+    int power = LOG2_BITS_PER_BYTE;
     for (int rest = n; rest != 0; rest >>>= 1) {
       if ((rest & 1) != 0) {
         shift = times(SQUARES[power], shift);

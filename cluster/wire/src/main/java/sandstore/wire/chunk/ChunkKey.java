@@ -6,15 +6,15 @@ import java.util.regex.Pattern;
 import sandstore.proto.ChunkId;
 
 /**
- * A chunk's identity: which upload, which position in the file, which attempt. Immutable bytes
- * stand behind it; a second attempt at the same position is another chunk.
+ * Identifies a chunk. Its bytes never change: a second attempt at the same position is another
+ * chunk.
  *
- * @param upload 16 hexadecimal digits, chosen by the client, unique
- * @param index position in the file, 0..65535
- * @param attempt from 0
+ * @param upload 16 hexadecimal digits, unique, chosen by the client
+ * @param index the position in the file, 0..65535
+ * @param attempt 0..99999
  */
 public record ChunkKey(String upload, int index, int attempt) implements Comparable<ChunkKey> {
-  /** At most so many chunks a file. */
+  /** The maximum number of chunks in a file. */
   public static final int MAX_CHUNKS = 65_536;
 
   private static final Pattern UPLOAD = Pattern.compile("[0-9a-f]{16}");
@@ -37,7 +37,11 @@ public record ChunkKey(String upload, int index, int attempt) implements Compara
     return new ChunkKey(id.getUpload(), id.getIndex(), id.getAttempt());
   }
 
-  /** The key that {@link #toString} wrote; {@code null}-free: throws on anything else. */
+  /**
+   * Parses the result of {@link #toString}.
+   *
+   * @throws IllegalArgumentException for any other text
+   */
   public static ChunkKey parse(String name) {
     Matcher m = FILE_NAME.matcher(name);
     if (!m.matches()) {
@@ -46,7 +50,7 @@ public record ChunkKey(String upload, int index, int attempt) implements Compara
     return new ChunkKey(m.group(1), Integer.parseInt(m.group(2)), Integer.parseInt(m.group(3)));
   }
 
-  /** Whether {@link #parse} would accept it. */
+  /** Whether the text has the form of a chunk name. */
   public static boolean isName(String name) {
     return FILE_NAME.matcher(name).matches();
   }

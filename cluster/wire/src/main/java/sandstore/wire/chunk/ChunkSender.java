@@ -27,36 +27,36 @@ import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
 /**
- * One {@code ChunkService.Write} as its caller sees it: frames out, as fast as the other end takes
- * them, and one result back. The client uses it to the first node of a chain, each node to the
- * next.
+ * The caller's side of one {@code ChunkService.Write}. It sends frames as fast as the receiver
+ * accepts them, and gets one result. The client uses it for the first node of a chain, and each
+ * node for the next.
  *
- * <p>Memory is bounded by asking {@link #awaitReady} before each {@link #send}: not more than
- * {@link #WINDOW_BYTES} and one frame wait in this process. One thread at a time may use it.
+ * <p>Call {@link #awaitReady} before each {@link #send}. Then this process buffers at most {@link
+ * #WINDOW_BYTES} and one frame. Only one thread at a time may use a sender.
  */
 public final class ChunkSender {
-  /** Data of one frame; half of what the protocol allows, so that two hops overlap within it. */
+  /** The data in one gRPC frame: half the protocol's limit, so that two hops overlap. */
   public static final int FRAME_BYTES = 512 << 10;
 
-  /** The same where the data goes by a conduit: what costs there is to announce it. */
+  /** The data in one frame on a data connection. It is larger, to need fewer announcements. */
   public static final int CONDUIT_FRAME_BYTES = 1 << 20;
 
   /**
-   * How long a sender waits without any progress, for each node that is still ahead in the chain.
-   * The last but one gives up first and can still say so to those before it.
+   * How long a sender waits without progress, for each remaining node of the chain. The sender
+   * nearest to the end times out first, and can still report that to the earlier ones.
    */
-  public static final Duration PATIENCE_PER_HOP = Duration.ofSeconds(2);
+  public static final Duration TIMEOUT_PER_HOP = Duration.ofSeconds(2);
 
   private static final int WINDOW_BYTES = 1 << 20;
 
-  /** A delay line that drains says nothing, so readiness is also looked at this often. */
+  /** A delay queue gives no signal when it drains, so the sender also polls. */
   private static final long POLL_MILLIS = 10;
 
-  /** Of a conduit that broke: its call is over in a moment, and says why. */
-  private static final Duration LAST_WORD = Duration.ofMillis(500);
+  /** After the data connection breaks, how long to wait for the status that gives the reason. */
+  private static final Duration STATUS_WAIT = Duration.ofMillis(500);
 
   private final ClientCall<WriteFrame, WriteResult> call;
-  private final @Nullable DataConnection dataConnection;
+  private final @Nullable DataConnection connection;
   private final Object monitor = new Object();
   private @Nullable WriteResult result;
   private @Nullable StoreException failure;
@@ -66,68 +66,59 @@ public final class ChunkSender {
   private volatile long finishedNanos;
   private long closedNanos;
 
-  /** The conduit broke while the call still ran. */
+  /** Whether the data connection broke while the call was running. */
   private boolean broken;
 
   private boolean allSent = true;
   private boolean released;
 
   private ChunkSender(
-      ClientCall<WriteFrame, WriteResult> call, @Nullable DataConnection dataConnection) {
+      ClientCall<WriteFrame, WriteResult> call, @Nullable DataConnection connection) {
     this.call = call;
-    this.dataConnection = dataConnection;
+    this.connection = connection;
   }
 
-  /** How long to wait, without progress, on a chain of which so many nodes are still ahead. */
+  /** Returns how long to wait without progress when this many nodes of the chain remain. */
   public static Duration patience(int nodesAhead) {
-    return PATIENCE_PER_HOP.multipliedBy(Math.max(1, nodesAhead));
+    return TIMEOUT_PER_HOP.multipliedBy(Math.max(1, nodesAhead));
   }
 
   /**
-   * The data goes by a conduit if there is one.
+   * Starts a write. It uses a data connection if one is available.
    *
-   * @param node takes the frames
-   * @param limit of the whole call
-   * @throws sandstore.wire.StoreException if the node has no address
+   * @param limit the timeout of the whole call
+   * @throws StoreException if the node has no address
    */
   public static ChunkSender open(Channels channels, NodeId node, Duration limit) {
-    DataConnection dataConnection = channels.conduit(node);
-    boolean opened = false;
-    try {
-      ChunkSender sender = open(channels.to(node), limit, dataConnection);
-      opened = true;
-      return sender;
-    } finally {
-      if (!opened && dataConnection != null) {
-        dataConnection.close();
-      }
-    }
+    return open(channels.to(node), limit, channels.conduit(node));
   }
 
-  /** The data goes in the call's frames. */
+  /** Starts a write that carries the data in gRPC frames. */
   public static ChunkSender open(Channel channel, Duration limit) {
     return open(channel, limit, null);
   }
 
   private static ChunkSender open(
-      Channel channel, Duration limit, @Nullable DataConnection dataConnection) {
+      Channel channel, Duration limit, @Nullable DataConnection connection) {
     CallOptions options =
         CallOptions.DEFAULT
             .withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)
             .withOnReadyThreshold(WINDOW_BYTES);
-    ClientCall<WriteFrame, WriteResult> call;
     try {
-      call = channel.newCall(ChunkServiceGrpc.getWriteMethod(), options);
+      var call = channel.newCall(ChunkServiceGrpc.getWriteMethod(), options);
+      ChunkSender sender = new ChunkSender(call, connection);
+      call.start(sender.new ResultListener(), new Metadata());
+      call.request(2); // as in gRPC's stubs, to detect a second result as an error
+      return sender;
     } catch (RuntimeException e) {
+      if (connection != null) {
+        connection.close();
+      }
       throw Failures.fromStatus(e, false);
     }
-    ChunkSender sender = new ChunkSender(call, dataConnection);
-    call.start(sender.new Answers(), new Metadata());
-    call.request(2); // one result; a second one would be an error that the call must see
-    return sender;
   }
 
-  private final class Answers extends ClientCall.Listener<WriteResult> {
+  private final class ResultListener extends ClientCall.Listener<WriteResult> {
     @Override
     public void onMessage(WriteResult message) {
       synchronized (monitor) {
@@ -158,21 +149,21 @@ public final class ChunkSender {
   /**
    * Waits until a frame may be sent.
    *
-   * @return false if the call is over
-   * @throws sandstore.wire.StoreException if the other end takes nothing for so long
+   * @return false if the call has ended
+   * @throws StoreException if the receiver accepts nothing within the timeout
    */
-  public boolean awaitReady(Duration patience) throws InterruptedException {
+  public boolean awaitReady(Duration timeout) throws InterruptedException {
     if (broken) {
       awaitEnd();
       return false;
     }
-    long until = System.nanoTime() + patience.toNanos();
+    long until = System.nanoTime() + timeout.toNanos();
     synchronized (monitor) {
       while (!closed && !call.isReady()) {
-        if (heldByTheLab()) {
-          until = System.nanoTime() + patience.toNanos();
+        if (isHeld()) {
+          until = System.nanoTime() + timeout.toNanos();
         } else if (System.nanoTime() - until >= 0) {
-          throw stalled(patience);
+          throw stalled(timeout);
         }
         monitor.wait(POLL_MILLIS);
       }
@@ -180,81 +171,73 @@ public final class ChunkSender {
     }
   }
 
-  /** Its request waits for the lab's word: then nobody's patience runs out. */
-  private boolean heldByTheLab() {
-    return call instanceof HoldableCall<?, ?> holdable && holdable.waits();
+  /** While the request is held, the timeouts are paused. */
+  private boolean isHeld() {
+    return call instanceof HoldableCall<?, ?> holdable && holdable.isHeld();
   }
 
-  private static UnknownOutcome stalled(Duration patience) {
+  private static UnknownOutcome stalled(Duration timeout) {
     return new UnknownOutcome(
-        Failure.Code.TIMEOUT, "no progress for " + patience.toMillis() + " ms");
+        Failure.Code.TIMEOUT, "no progress for " + timeout.toMillis() + " ms");
   }
 
-  /** How much data a frame has at most. */
+  /** Returns the maximum number of data bytes in a frame. */
   public int frameBytes() {
-    return dataConnection == null ? FRAME_BYTES : CONDUIT_FRAME_BYTES;
+    return connection == null ? FRAME_BYTES : CONDUIT_FRAME_BYTES;
   }
 
-  /** The first frame. */
+  /** Sends the first frame. */
   public void send(WriteHeader header) {
-    WriteHeader.Builder theirs = header.toBuilder().clearConduit();
-    if (dataConnection != null) {
-      theirs.setConduit(dataConnection.id());
+    WriteHeader.Builder builder = header.toBuilder().clearConduit();
+    if (connection != null) {
+      builder.setConduit(connection.id());
     }
-    send(WriteFrame.newBuilder().setHeader(theirs).build());
+    send(WriteFrame.newBuilder().setHeader(builder).build());
   }
 
   /**
-   * Hands over data. By a conduit it has left this process on return, else it may not have: then a
-   * direct buffer is copied, and an array must not change until the call is over.
+   * Sends data. With a data connection, the data has left this process on return. Without one, a
+   * direct buffer is copied, and a heap buffer must not change until the call ends.
    *
-   * @param offset within the chunk
-   * @param data at most {@link #frameBytes}; left as it was
-   * @param crc32c of data
-   * @throws sandstore.wire.StoreException if the other end takes nothing for as long as {@code
-   *     patience}
+   * @param offset the position in the chunk
+   * @param data at most {@link #frameBytes}; not changed
+   * @param crc32c the checksum of the data
+   * @throws StoreException if the receiver accepts nothing within the timeout
    */
-  public void send(long offset, ByteBuffer data, int crc32c, Duration patience) {
-    send(offset, data, crc32c, patience, null);
+  public void send(long offset, ByteBuffer data, int crc32c, Duration timeout) {
+    send(offset, data, crc32c, timeout, null);
   }
 
   /**
-   * The same.
+   * Sends data that is also available from a source.
    *
-   * @param same hands over the same bytes by itself, where that is of use; null if nobody does
+   * @param source writes the same bytes directly to the data connection; null to use the buffer
    */
   public void send(
       long offset,
       ByteBuffer data,
       int crc32c,
-      Duration patience,
-      DataConnection.@Nullable Source same) {
+      Duration timeout,
+      DataConnection.@Nullable Source source) {
     DataFrame.Builder frame = DataFrame.newBuilder().setOffset(offset).setCrc32C(crc32c);
-    if (dataConnection == null) {
+    if (connection == null) {
       frame.setData(
           data.isDirect()
               ? ByteString.copyFrom(data.duplicate())
               : UnsafeByteOperations.unsafeWrap(data.duplicate()));
-    } else {
-      frame.setLength(data.remaining());
+      send(WriteFrame.newBuilder().setData(frame).build());
+      return;
     }
-    send(WriteFrame.newBuilder().setData(frame).build());
-    if (dataConnection != null) {
-      push(dataConnection, data.duplicate(), same, patience);
-    }
-  }
-
-  private void push(
-      DataConnection by, ByteBuffer data, DataConnection.@Nullable Source same, Duration patience) {
-    DataConnection.Patience lasting = idle -> lasts(idle, patience);
+    send(WriteFrame.newBuilder().setData(frame.setLength(data.remaining())).build());
+    DataConnection.Patience policy = idle -> keepWaiting(idle, timeout);
     boolean sent = false;
     try {
       sent =
           !broken
               && !isOver()
-              && (same == null
-                  ? by.write(data, lasting)
-                  : by.write(same, data.remaining(), lasting));
+              && (source == null
+                  ? connection.write(data.duplicate(), policy)
+                  : connection.write(source, data.remaining(), policy));
     } catch (IOException e) {
       broken = !isOver();
     } finally {
@@ -262,21 +245,21 @@ public final class ChunkSender {
     }
   }
 
-  private boolean lasts(long idleNanos, Duration patience) {
-    if (idleNanos > patience.toNanos() && !heldByTheLab()) {
-      throw stalled(patience);
+  private boolean keepWaiting(long idleNanos, Duration timeout) {
+    if (idleNanos > timeout.toNanos() && !isHeld()) {
+      throw stalled(timeout);
     }
     return !isOver();
   }
 
-  /** Hands over a frame; after the call is over, nothing. */
+  /** Sends a frame. Does nothing after the call has ended. */
   public void send(WriteFrame frame) {
     if (!isOver()) {
       call.sendMessage(frame);
     }
   }
 
-  /** No frame follows. */
+  /** Signals that no frame follows. */
   public void finish() {
     if (!finished && !isOver()) {
       finished = true;
@@ -293,23 +276,22 @@ public final class ChunkSender {
   }
 
   /**
-   * What became of the chunk on each node from there on.
+   * Waits for the outcome on each remaining node of the chain.
    *
-   * @throws sandstore.wire.StoreException if the call failed, or has not ended within {@code
-   *     patience}
+   * @throws StoreException if the call fails, or does not end within the timeout
    */
-  public WriteResult result(Duration patience) throws InterruptedException {
+  public WriteResult result(Duration timeout) throws InterruptedException {
     if (broken) {
       awaitEnd();
     }
-    WriteResult all = await(patience);
+    WriteResult all = await(timeout);
     release(true);
     return all;
   }
 
-  /** A conduit breaks when its call ends, or before: what the call says is the reason. */
+  /** Waits for the status of the call, which says why the data connection broke. */
   private void awaitEnd() throws InterruptedException {
-    long until = System.nanoTime() + LAST_WORD.toNanos();
+    long until = System.nanoTime() + STATUS_WAIT.toNanos();
     synchronized (monitor) {
       while (!closed) {
         long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
@@ -322,22 +304,22 @@ public final class ChunkSender {
   }
 
   private void release(boolean answered) {
-    if (dataConnection != null && !released) {
+    if (connection != null && !released) {
       released = true;
-      dataConnection.release(answered && finished && allSent);
+      connection.release(answered && finished && allSent);
     }
   }
 
-  private WriteResult await(Duration patience) throws InterruptedException {
-    long until = System.nanoTime() + patience.toNanos();
+  private WriteResult await(Duration timeout) throws InterruptedException {
+    long until = System.nanoTime() + timeout.toNanos();
     synchronized (monitor) {
       while (!closed) {
         long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
-        if (heldByTheLab()) {
-          until = System.nanoTime() + patience.toNanos();
+        if (isHeld()) {
+          until = System.nanoTime() + timeout.toNanos();
           left = POLL_MILLIS;
         } else if (left <= 0) {
-          throw stalled(patience);
+          throw stalled(timeout);
         }
         monitor.wait(left);
       }
@@ -352,8 +334,8 @@ public final class ChunkSender {
   }
 
   /**
-   * How long the next node took, as seen from here: from the last frame until it answered, without
-   * what it waited for the nodes behind it. 0 if there is no answer, or it was not asked for all.
+   * Returns the latency of the next node: from the last frame to its reply, minus its own wait for
+   * later nodes. Returns 0 if there is no reply, or if not all frames were sent.
    */
   public long waitedMicros() {
     synchronized (monitor) {
@@ -365,7 +347,7 @@ public final class ChunkSender {
     }
   }
 
-  /** Ends the call if it still runs. The other end discards what it has. */
+  /** Cancels the call if it is running. The receiver discards the data. */
   public void cancel(String why) {
     release(false);
     if (!isOver()) {

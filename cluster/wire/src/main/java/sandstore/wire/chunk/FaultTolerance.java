@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 import sandstore.wire.NodeId;
 
 /**
- * What may still be lost, all at once, without losing more than that. Pure arithmetic over those
- * that are alive: two copies in one zone survive a node, in two zones a zone.
+ * How many simultaneous failures the data or the quorum survives. It counts only live nodes. Two
+ * copies in one zone survive the loss of a node; in two zones, the loss of a zone.
  *
- * @param nodes any so many; negative: too few are left already
- * @param zones any so many, with all the nodes in them; negative likewise
+ * @param nodes any this many nodes may fail; negative if too few are left already
+ * @param zones any this many whole zones may fail; negative in the same case
  */
 public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTolerance> {
-  /** Of what has no bytes. */
+  /** The tolerance of an empty file. */
   public static final FaultTolerance NOTHING_TO_LOSE =
       new FaultTolerance(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
@@ -26,20 +26,16 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
   private static final List<String> NUMBERS = List.of("no", "one", "two", "three", "four");
 
   /**
-   * @param alive the zone of each live copy (of each live voter)
-   * @param needed how many must be left: 1 of copies, a majority of voters
+   * @param alive the zone of each live copy or voter
+   * @param needed how many must remain: one copy, or a majority of the voters
    */
   public static FaultTolerance of(Collection<String> alive, int needed) {
     if (alive.size() < needed) {
       return new FaultTolerance(-1, -1);
     }
-    List<Long> largestFirst =
-        alive.stream()
-            .collect(Collectors.groupingBy(zone -> zone, Collectors.counting()))
-            .values()
-            .stream()
-            .sorted(Comparator.reverseOrder())
-            .toList();
+    Map<String, Long> perZone =
+        alive.stream().collect(Collectors.groupingBy(zone -> zone, Collectors.counting()));
+    List<Long> largestFirst = perZone.values().stream().sorted(Comparator.reverseOrder()).toList();
     long left = alive.size();
     int zones = 0;
     while (zones < largestFirst.size() && left - largestFirst.get(zones) >= needed) {
@@ -49,49 +45,45 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
     return new FaultTolerance(alive.size() - needed, zones);
   }
 
-  /** Of a chunk. */
+  /** Returns the tolerance of a chunk that has copies on these nodes. */
   public static FaultTolerance ofCopies(Collection<NodeId> alive, Map<NodeId, String> zones) {
     return of(alive.stream().map(n -> zones.getOrDefault(n, n.name())).toList(), 1);
   }
 
-  /** Of two things together, as of the chunks of a file: what both survive. */
+  /** Returns what both survive, for example two chunks of one file. */
   public FaultTolerance and(FaultTolerance other) {
     return new FaultTolerance(Math.min(nodes, other.nodes), Math.min(zones, other.zones));
   }
 
-  /** Whether all of it is there now. */
+  /** Whether enough copies or voters are alive now. */
   public boolean kept() {
     return nodes >= 0;
   }
 
   /**
-   * In words, of a file.
+   * Describes the tolerance of a file.
    *
-   * @param zonesCount whether there are zones of several nodes, so that to speak of them says more
+   * @param byZone whether to count zones. That is useful only if a zone has several nodes
    */
-  public String words(boolean zonesCount) {
+  public String words(boolean byZone) {
     if (equals(NOTHING_TO_LOSE)) {
       return "empty: nothing to lose";
     }
     if (nodes < 0) {
       return "lost for now: a chunk has no live copy";
     }
-    return nodes == 0 ? "one copy: survives nothing" : survives(zonesCount);
+    return nodes == 0 ? "one copy: survives nothing" : survives(byZone);
   }
 
-  /** {@code survives any one zone}. */
-  public String survives(boolean zonesCount) {
-    int most = zonesCount && zones > 0 ? zones : nodes;
-    String what = zonesCount && zones > 0 ? "zone" : "node";
-    return most <= 0 ? "survives nothing" : "survives any " + number(most) + plural(what, most);
-  }
-
-  private static String number(int n) {
-    return n < NUMBERS.size() ? NUMBERS.get(n) : Integer.toString(n);
-  }
-
-  private static String plural(String what, int n) {
-    return " " + what + (n == 1 ? "" : "s");
+  /** Returns a text such as {@code survives any one zone}. */
+  public String survives(boolean byZone) {
+    int count = byZone && zones > 0 ? zones : nodes;
+    String unit = byZone && zones > 0 ? "zone" : "node";
+    if (count <= 0) {
+      return "survives nothing";
+    }
+    String number = count < NUMBERS.size() ? NUMBERS.get(count) : Integer.toString(count);
+    return "survives any " + number + " " + unit + (count == 1 ? "" : "s");
   }
 
   @Override

@@ -17,12 +17,9 @@ import sandstore.proto.Places;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
-/**
- * A file's chunks behind their packed form: each is made when it is asked for. Reads any part in
- * constant time; immutable.
- */
+/** An immutable list view of packed chunks. It decodes a chunk on demand, in constant time. */
 public final class PackedChunkList extends AbstractList<ChunkRef> implements RandomAccess {
-  /** Up to so many chunks a message names each in full, for people to read. */
+  /** A message lists up to this many chunks unpacked, so that people can read it. */
   public static final int PLAIN = 256;
 
   private static final int BYTES = 8;
@@ -34,9 +31,9 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
   private final long length;
 
   /**
-   * @param chunkSize bytes of every chunk but the last
-   * @param length bytes of all of them
-   * @throws sandstore.wire.DefiniteFailure BAD_REQUEST when the parts do not fit each other
+   * @param chunkSize the bytes of every chunk except the last
+   * @param length the bytes of all chunks
+   * @throws DefiniteFailure BAD_REQUEST if the parts are inconsistent
    */
   public PackedChunkList(PackedChunks packed, int chunkSize, long length) {
     this.packed = packed;
@@ -70,15 +67,9 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
 
   @Override
   public ChunkRef get(int index) {
-    ChunkRef.Builder ref =
-        ChunkRef.newBuilder()
-            .setId(
-                ChunkId.newBuilder()
-                    .setUpload(HexFormat.of().toHexDigits(upload(index)))
-                    .setIndex(index)
-                    .setAttempt(attempt(index)))
-            .setLength(length(index))
-            .setCrc32C(crc32c(index));
+    String upload = HexFormat.of().toHexDigits(upload(index));
+    var id = ChunkId.newBuilder().setUpload(upload).setIndex(index).setAttempt(attempt(index));
+    var ref = ChunkRef.newBuilder().setId(id).setLength(length(index)).setCrc32C(crc32c(index));
     for (int node : nodes(index)) {
       ref.addReplicas(NodeId.of(node).name());
     }
@@ -93,7 +84,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     return packed.getAttempts(source(index));
   }
 
-  /** Bytes. */
+  /** Returns the length of a chunk in bytes. */
   public int length(int index) {
     return index < size() - 1 ? chunkSize : (int) (length - (long) index * chunkSize);
   }
@@ -102,7 +93,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     return (number(index * BYTES) << 16) | number(index * BYTES + 2);
   }
 
-  /** The numbers of the nodes that have it. */
+  /** Returns the numbers of the nodes that store a chunk. */
   public List<Integer> nodes(int index) {
     return packed.getPlaces(places(index)).getNodesList();
   }
@@ -119,7 +110,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     return ((chunks.byteAt(at) & 0xFF) << 8) | (chunks.byteAt(at + 1) & 0xFF);
   }
 
-  /** The chunks that a message lists, in whichever of the two ways. */
+  /** Returns the chunks of a message, whether it lists them plain or packed. */
   public static List<ChunkRef> either(
       List<ChunkRef> plain, PackedChunks packed, int chunkSize, long length) {
     return packed.getChunks().isEmpty() ? plain : new PackedChunkList(packed, chunkSize, length);
@@ -131,7 +122,8 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
   }
 
   /**
-   * @throws sandstore.wire.DefiniteFailure BAD_REQUEST when a chunk's id or a node's name is none
+   * @throws DefiniteFailure BAD_REQUEST if a node name is invalid
+   * @throws IllegalArgumentException if a chunk id is invalid
    */
   public static PackedChunks pack(List<ChunkRef> chunks) {
     Packer packer = new Packer(chunks.size());
@@ -151,7 +143,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     return packer.done();
   }
 
-  /** Makes the packed form, chunk by chunk in order; sources and places as they first occur. */
+  /** Packs chunks in file order. It numbers uploads and replica lists as they first occur. */
   public static final class Packer {
     private record Source(long upload, int attempt) {}
 

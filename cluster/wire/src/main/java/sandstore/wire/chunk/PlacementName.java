@@ -5,17 +5,16 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * A placement policy as everybody may know it: by its name. What it decides is the nodes' business;
- * the lab has to know only which there are. Found by {@link ServiceLoader}.
+ * The name of a placement policy. The nodes implement the policies; the lab needs only their names.
+ * Found by {@link ServiceLoader}.
  */
 public interface PlacementName {
-  /** The policy of whoever asks for none. */
   String DEFAULT = "spread";
 
   /** As typed after {@code --placement}. */
   String name();
 
-  /** All that there are: the default first, the others by name. */
+  /** Returns all names: the default first, then in alphabetical order. */
   static List<String> all() {
     return ServiceLoader.load(PlacementName.class, PlacementName.class.getClassLoader()).stream()
         .map(provider -> provider.get().name())

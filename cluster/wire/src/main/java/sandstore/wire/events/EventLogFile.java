@@ -3,7 +3,6 @@ package sandstore.wire.events;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -23,8 +22,8 @@ public final class EventLogFile {
   private EventLogFile() {}
 
   /**
-   * The events that are still in the ring, in the order in which they happened, over all
-   * incarnations. A last one that is half written is left out. Empty when there is no file yet.
+   * Returns the events in the ring, oldest first, over all incarnations. Skips a half-written last
+   * event. Returns an empty list if the file does not exist.
    */
   public static List<Event> read(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
@@ -34,11 +33,6 @@ public final class EventLogFile {
     }
   }
 
-  /** The events in an image of the file. */
-  public static List<Event> read(ByteBuffer image) {
-    return parse(RingFormat.read(image));
-  }
-
   /** Each record is one event. */
   public static List<Event> parse(List<byte[]> records) {
     List<Event> events = new ArrayList<>(records.size());
@@ -46,7 +40,7 @@ public final class EventLogFile {
       try {
         events.add(Event.parseFrom(record));
       } catch (InvalidProtocolBufferException e) {
-        throw new UncheckedIOException("a record with a valid checksum is no event", e);
+        throw new UncheckedIOException("a record has a valid checksum but is not an event", e);
       }
     }
     return events;

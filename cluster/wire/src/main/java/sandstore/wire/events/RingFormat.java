@@ -11,24 +11,23 @@ import org.jspecify.annotations.Nullable;
 import sandstore.wire.checksum.Crc32c;
 
 /**
- * How a ring of records lies in a file of fixed size. Pure: it sees the file only as bytes.
+ * The format of a ring of records in a file of fixed size. Pure: it works on buffers.
  *
- * <p>The file is {@link #SEGMENTS} equal segments, filled one after the other, round and round. A
- * segment begins with a header
+ * <p>The file has {@link #SEGMENTS} equal segments, which are filled in rotation. A segment starts
+ * with a header:
  *
  * <pre>  magic (8) | generation (8), counted from 1 | CRC-32C of these (4) | 0 (4)</pre>
  *
- * and goes on with records that never cross its end
+ * Records follow. They never cross the end of the segment:
  *
  * <pre>  length (4), not 0 | CRC-32C (4) of generation, length and bytes | bytes</pre>
  *
- * up to the first place that holds no whole record. Since the checksum covers the generation, what
- * an earlier lap left behind is never taken for a record, and neither is one that is half written.
+ * The first invalid record ends the segment. The checksum covers the generation, so a record from
+ * an earlier rotation is invalid, like a half-written one.
  *
- * <p>Nothing needs a lock between one writer and many readers, in one process or in several: {@link
- * #read} goes from the newest segment back. When a segment exists, the one before it is complete;
- * so a reader gets a run of records without a hole, which at worst ends a little early and starts a
- * little late.
+ * <p>One writer and many readers need no lock, even across processes. {@link #read} starts at the
+ * newest segment and goes back. If a segment exists, the one before it is complete. So a reader
+ * gets records without a gap. At worst it misses a few at either end.
  */
 public final class RingFormat {
   public static final int SEGMENTS = 8;
@@ -39,7 +38,7 @@ public final class RingFormat {
 
   private RingFormat() {}
 
-  /** Starts a segment over. */
+  /** Resets a segment for a new generation. */
   public static void writeHeader(ByteBuffer segment, long generation) {
     segment.putLong(0, MAGIC);
     segment.putLong(8, generation);
@@ -60,9 +59,9 @@ public final class RingFormat {
   }
 
   /**
-   * Puts a record at this place.
+   * Writes a record at an offset.
    *
-   * @return where the next one goes; -1 when this one does not fit any more, and nothing was done
+   * @return the offset of the next record; -1 if this one does not fit, and nothing was written
    */
   public static int writeRecord(ByteBuffer segment, long generation, int at, byte[] record) {
     int end = at + RECORD_HEADER_BYTES + record.length;
@@ -75,7 +74,7 @@ public final class RingFormat {
     return end;
   }
 
-  /** A copy of the record at this place; null when no whole one of this generation is there. */
+  /** Returns a copy of the record at an offset; null if it is not valid for this generation. */
   public static byte @Nullable [] readRecord(ByteBuffer segment, long generation, int at) {
     if (at + RECORD_HEADER_BYTES > segment.capacity()) {
       return null;
@@ -112,7 +111,7 @@ public final class RingFormat {
   public static long newest(ByteBuffer file) {
     long newest = 0;
     if (file.capacity() < SEGMENTS * HEADER_BYTES) {
-      return newest; // about to be made
+      return newest; // the file is being created
     }
     for (int slot = 0; slot < SEGMENTS; slot++) {
       newest = Math.max(newest, generation(segment(file, slot)));
@@ -126,10 +125,10 @@ public final class RingFormat {
   }
 
   /**
-   * The newest records, oldest first, whole segments at a time.
+   * Returns the newest records, oldest first, in whole segments.
    *
-   * @param enough asked with the first record of each segment, from the newest back: whether
-   *     segments before this one are of no interest
+   * @param enough gets the first record of each segment, newest segment first. True skips all older
+   *     segments
    */
   public static List<byte[]> read(ByteBuffer file, Predicate<byte[]> enough) {
     Deque<List<byte[]>> segments = new ArrayDeque<>();
@@ -145,7 +144,7 @@ public final class RingFormat {
         break;
       }
       if (records.isEmpty() && g != newest) {
-        break; // damaged: what is before it would leave a hole
+        break; // damaged: older segments would leave a gap
       }
     }
     List<byte[]> all = new ArrayList<>();
@@ -153,14 +152,14 @@ public final class RingFormat {
     return all;
   }
 
-  private static List<byte[]> records(ByteBuffer segment, long generation) {
+  /** Returns the valid records of one segment, oldest first. */
+  public static List<byte[]> records(ByteBuffer segment, long generation) {
     List<byte[]> records = new ArrayList<>();
     int at = HEADER_BYTES;
-    for (byte[] r = readRecord(segment, generation, at);
-        r != null;
-        r = readRecord(segment, generation, at)) {
-      records.add(r);
-      at += RECORD_HEADER_BYTES + r.length;
+    byte[] record;
+    while ((record = readRecord(segment, generation, at)) != null) {
+      records.add(record);
+      at += RECORD_HEADER_BYTES + record.length;
     }
     return records;
   }

@@ -18,30 +18,25 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
 import sandstore.proto.TrunkServiceGrpc;
+import sandstore.wire.Headers;
 
-/** Takes trunks, as a service among a server's others, and serves the calls on them. */
+/** The gRPC service that accepts multiplexed streams and dispatches their calls. */
 public final class MultiplexService implements AutoCloseable {
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
-  private final Predicate<MethodDescriptor<?, ?>> prompt;
-  private final Executor patient;
-  private final Metadata.Key<String> from;
-  private final Metadata.Key<String> id;
-  private final Set<MultiplexedStreamServer> ends = ConcurrentHashMap.newKeySet();
+  private final Predicate<MethodDescriptor<?, ?>> direct;
+  private final Executor executor;
+  private final Set<MultiplexedStreamServer> servers = ConcurrentHashMap.newKeySet();
   private volatile boolean closing;
 
   /**
-   * @param services with all interceptors through which their calls are to go
-   * @param prompt methods whose handlers never block: they run where the message is read
-   * @param patient runs the others
-   * @param from the header of a trunk that says who calls: it becomes one of each call
-   * @param id the header of a call that travels with it
+   * @param services the services, with all interceptors that their calls must pass
+   * @param direct selects the methods whose handlers never block. They run on the network thread
+   * @param executor runs the other handlers
    */
   public MultiplexService(
       Collection<ServerServiceDefinition> services,
-      Predicate<MethodDescriptor<?, ?>> prompt,
-      Executor patient,
-      Metadata.Key<String> from,
-      Metadata.Key<String> id) {
+      Predicate<MethodDescriptor<?, ?>> direct,
+      Executor executor) {
     for (ServerServiceDefinition service : services) {
       for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
         if (method.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY) {
@@ -49,72 +44,59 @@ public final class MultiplexService implements AutoCloseable {
         }
       }
     }
-    this.prompt = prompt;
-    this.patient = patient;
-    this.from = from;
-    this.id = id;
+    this.direct = direct;
+    this.executor = executor;
   }
 
-  /** The service to which trunks are calls. Its handler never blocks. */
+  /** Returns the definition to add to a server. Its handler never blocks. */
   public ServerServiceDefinition definition() {
     return ServerServiceDefinition.builder(TrunkServiceGrpc.getServiceDescriptor())
-        .addMethod(TrunkServiceGrpc.getCarryMethod(), this::carry)
+        .addMethod(TrunkServiceGrpc.getCarryMethod(), this::accept)
         .build();
   }
 
-  private ServerCall.Listener<TrunkRequest> carry(
-      ServerCall<TrunkRequest, TrunkReply> stream, Metadata introduction) {
-    String caller = introduction.get(from);
+  private ServerCall.Listener<TrunkRequest> accept(
+      ServerCall<TrunkRequest, TrunkReply> stream, Metadata headers) {
+    String caller = headers.get(Headers.FROM);
     if (caller == null || closing) {
-      stream.close(
-          closing
-              ? MultiplexedStreamServer.CLOSING
-              : Status.INVALID_ARGUMENT.withDescription("who calls?"),
-          new Metadata());
+      Status unnamed = Status.INVALID_ARGUMENT.withDescription("the caller's name is missing");
+      stream.close(closing ? MultiplexedStreamServer.CLOSING : unnamed, new Metadata());
       return new ServerCall.Listener<>() {};
     }
-    MultiplexedStreamServer end = new MultiplexedStreamServer(this, stream, caller);
-    ends.add(end);
-    stream.sendHeaders(new Metadata()); // the first word, on which the caller waits
-    stream.request(Integer.MAX_VALUE); // as many as a server would take calls: all
-    if (closing) { // meanwhile, and did not see this one
-      end.endWhenIdle();
+    MultiplexedStreamServer server = new MultiplexedStreamServer(this, stream, caller);
+    servers.add(server);
+    stream.sendHeaders(new Metadata()); // the caller waits for them before it uses the stream
+    stream.request(Integer.MAX_VALUE); // a server does not limit ordinary calls either
+    if (closing) { // close() ran meanwhile and may have missed this stream
+      server.closeWhenIdle();
     }
-    return end;
+    return server;
   }
 
-  /** Null if there is none, or none with one message each way. */
+  /** Returns null if there is no unary method of this name. */
   @Nullable ServerMethodDefinition<?, ?> method(String fullName) {
     return methods.get(fullName);
   }
 
   /** Runs one call's steps in order. */
   Executor executor(MethodDescriptor<?, ?> method) {
-    return prompt.test(method)
+    return direct.test(method)
         ? MoreExecutors.directExecutor()
-        : MoreExecutors.newSequentialExecutor(patient);
-  }
-
-  /** Of one call. */
-  Metadata headers(String caller, String callId) {
-    Metadata headers = new Metadata();
-    headers.put(from, caller);
-    headers.put(id, callId);
-    return headers;
+        : MoreExecutors.newSequentialExecutor(executor);
   }
 
   boolean isClosing() {
     return closing;
   }
 
-  void ended(MultiplexedStreamServer end) {
-    ends.remove(end);
+  void remove(MultiplexedStreamServer server) {
+    servers.remove(server);
   }
 
-  /** Takes no more calls; each trunk ends with the last call that is under way on it. */
+  /** Rejects new calls. Each stream closes after its last running call. */
   @Override
   public void close() {
     closing = true;
-    ends.forEach(MultiplexedStreamServer::endWhenIdle);
+    servers.forEach(MultiplexedStreamServer::closeWhenIdle);
   }
 }

@@ -1,6 +1,5 @@
 package sandstore.wire.multiplex;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
@@ -18,49 +17,47 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
+import sandstore.wire.Headers;
 
 /**
- * One call on a trunk: a message there, a message back. If its message is large, or the trunk is
- * full or has ended before it could leave, it travels by itself after all.
+ * One unary call on a multiplexed stream. It falls back to an ordinary gRPC call if the request is
+ * large, or if the stream is full or closes before the request is sent.
  */
 final class MultiplexedCall<A, B> extends ClientCall<A, B> {
   private static final long NO_LIMIT = -1;
 
-  private final MultiplexedStream multiplexedStream;
-  private final Channel otherwise;
+  private final MultiplexedStream stream;
+  private final Channel channel;
   private final MethodDescriptor<A, B> method;
   private final CallOptions options;
-  private final Metadata.Key<String> id;
   private final long number;
-  private final AtomicBoolean over = new AtomicBoolean();
+  private final AtomicBoolean completed = new AtomicBoolean();
 
   private Listener<B> listener = new Listener<>() {};
   private Metadata headers = new Metadata();
   private long due = Long.MAX_VALUE;
   private @Nullable A message;
   private volatile boolean sent;
-  private volatile boolean unwanted;
-  private volatile @Nullable ClientCall<A, B> apart;
+  private volatile boolean cancelled;
+  private volatile @Nullable ClientCall<A, B> fallback;
 
   MultiplexedCall(
-      MultiplexedStream multiplexedStream,
-      Channel otherwise,
+      MultiplexedStream stream,
+      Channel channel,
       MethodDescriptor<A, B> method,
-      CallOptions options,
-      Metadata.Key<String> id) {
-    this.multiplexedStream = multiplexedStream;
-    this.otherwise = otherwise;
+      CallOptions options) {
+    this.stream = stream;
+    this.channel = channel;
     this.method = method;
     this.options = options;
-    this.id = id;
-    this.number = multiplexedStream.number();
+    this.number = stream.number();
   }
 
   long number() {
     return number;
   }
 
-  /** In the trunk's time. */
+  /** The deadline, on the clock of {@link MultiplexedStream#now}. */
   long due() {
     return due;
   }
@@ -69,9 +66,9 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
   public void start(Listener<B> newListener, Metadata newHeaders) {
     listener = newListener;
     headers = newHeaders;
-    // Nobody knows from here on whether it left: what a cut link swallows is not told either.
-    for (ClientStreamTracer.Factory watcher : options.getStreamTracerFactories()) {
-      watcher
+    // From here on the request counts as possibly sent, as it does on a cut link.
+    for (ClientStreamTracer.Factory tracer : options.getStreamTracerFactories()) {
+      tracer
           .newClientStreamTracer(ClientStreamTracer.StreamInfo.newBuilder().build(), headers)
           .streamCreated(Attributes.EMPTY, headers);
     }
@@ -79,15 +76,15 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
     long limit =
         deadline == null ? NO_LIMIT : Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS));
     if (limit != NO_LIMIT) {
-      due = multiplexedStream.now() + limit;
+      due = stream.now() + limit;
     }
-    multiplexedStream.expect(this, limit);
+    stream.register(this, limit);
   }
 
-  /** There is one answer, and it is wanted. */
+  /** The single reply needs no flow control, except in a fallback call. */
   @Override
   public void request(int count) {
-    ClientCall<A, B> other = apart;
+    ClientCall<A, B> other = fallback;
     if (other != null) {
       other.request(count);
     }
@@ -100,22 +97,21 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
 
   @Override
   public void halfClose() {
-    A whole = message;
-    if (whole == null) {
-      giveUp(Status.INTERNAL.withDescription("a call without a message"));
+    A request = message;
+    if (request == null) {
+      abort(Status.INTERNAL.withDescription("a call without a message"));
       return;
     }
-    MessageLite body = (MessageLite) whole;
+    MessageLite body = (MessageLite) request;
     sent = true;
-    boolean fits =
-        body.getSerializedSize() <= MultiplexedChannel.MAX_BYTES && multiplexedStream.isReady();
-    if (!fits || !multiplexedStream.send(request(body))) {
-      travelApart(whole);
+    boolean fits = body.getSerializedSize() <= MultiplexedChannel.MAX_BYTES && stream.isReady();
+    if (!fits || !stream.send(request(body))) {
+      fallBack(request);
     }
   }
 
   private TrunkRequest request(MessageLite body) {
-    String name = headers.get(id);
+    String name = headers.get(Headers.RPC_ID);
     return TrunkRequest.newBuilder()
         .setCall(number)
         .setMethod(method.getFullMethodName())
@@ -124,25 +120,25 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
         .build();
   }
 
-  private void travelApart(A whole) {
-    if (multiplexedStream.forget(this)) { // else it was given up, and its listener knows
-      ClientCall<A, B> other = made();
-      apart = other;
+  private void fallBack(A request) {
+    if (stream.unregister(this)) { // otherwise the call has ended, and its listener is closed
+      ClientCall<A, B> other = newFallbackCall();
+      fallback = other;
       other.start(listener, headers);
-      other.request(2); // as gRPC asks for one answer: a second one would be an error to tell
-      other.sendMessage(whole);
+      other.request(2); // as in gRPC's stubs, to detect a second reply as an error
+      other.sendMessage(request);
       other.halfClose();
-      if (unwanted) { // by another thread, meanwhile
+      if (cancelled) { // another thread cancelled it meanwhile
         other.cancel("cancelled", null);
       }
     }
   }
 
-  /** Not part of a call that the current thread may be serving: it would end with that one. */
-  private ClientCall<A, B> made() {
+  /** Detaches the call from the RPC that this thread may be serving, so that it can outlive it. */
+  private ClientCall<A, B> newFallbackCall() {
     Context before = Context.ROOT.attach();
     try {
-      return otherwise.newCall(method, options);
+      return channel.newCall(method, options);
     } finally {
       Context.ROOT.detach(before);
     }
@@ -150,40 +146,39 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
 
   @Override
   public void cancel(@Nullable String why, @Nullable Throwable cause) {
-    unwanted = true;
-    ClientCall<A, B> other = apart;
+    cancelled = true;
+    ClientCall<A, B> other = fallback;
     if (other == null) {
-      giveUp(Status.CANCELLED.withDescription(why).withCause(cause));
+      abort(Status.CANCELLED.withDescription(why).withCause(cause));
     } else {
       other.cancel(why, cause);
     }
   }
 
-  /** The callee is told, if it may have heard of the call. */
-  void giveUp(Status status) {
-    if (multiplexedStream.forget(this)) {
+  /** Ends the call. Cancels it on the server too, if the request may have been sent. */
+  void abort(Status status) {
+    if (stream.unregister(this)) {
       if (sent) {
-        var unused = multiplexedStream.send(TrunkRequest.newBuilder().setCall(number).build());
+        var unused = stream.send(TrunkRequest.newBuilder().setCall(number).build());
       }
       end(status);
     }
   }
 
-  void answered(TrunkReply reply) {
+  void onReply(TrunkReply reply) {
     Status status = ReplyStatus.status(reply);
     if (!status.isOk()) {
-      tell(() -> listener.onClose(status, ReplyStatus.trailers(reply)));
+      complete(() -> listener.onClose(status, ReplyStatus.trailers(reply)));
       return;
     }
     B answer;
     try {
-      ByteString bytes = reply.getMessage();
-      answer = method.parseResponse(bytes.newInput());
+      answer = method.parseResponse(reply.getMessage().newInput());
     } catch (RuntimeException unreadable) {
       end(Status.INTERNAL.withDescription("an unreadable answer").withCause(unreadable));
       return;
     }
-    tell(
+    complete(
         () -> {
           listener.onHeaders(new Metadata());
           listener.onMessage(answer);
@@ -192,25 +187,25 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
   }
 
   void end(Status status) {
-    tell(() -> listener.onClose(status, new Metadata()));
+    complete(() -> listener.onClose(status, new Metadata()));
   }
 
   /**
-   * Once. Where the caller wants to hear it: a blocking stub waits for work of its own executor.
+   * Notifies the listener once. Uses the caller's executor, because a blocking stub waits on it.
    */
-  private void tell(Runnable last) {
-    if (over.compareAndSet(false, true)) {
-      Executor wanted = options.getExecutor();
-      if (wanted == null) {
-        last.run();
+  private void complete(Runnable callback) {
+    if (completed.compareAndSet(false, true)) {
+      Executor executor = options.getExecutor();
+      if (executor == null) {
+        callback.run();
       } else {
-        wanted.execute(last);
+        executor.execute(callback);
       }
     }
   }
 
   @Override
   public String toString() {
-    return "TrunkCall[" + number + " " + method.getBareMethodName() + "]";
+    return "MultiplexedCall[" + number + " " + method.getBareMethodName() + "]";
   }
 }

@@ -1,5 +1,6 @@
 package sandstore.wire.multiplex;
 
+import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -11,58 +12,55 @@ import io.grpc.Status;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkServiceGrpc;
+import sandstore.wire.Headers;
 
-/** A connection whose small calls go on a trunk, as soon as and as long as one is open. */
+/** A channel that sends small unary calls on one shared stream while that stream is open. */
 public final class MultiplexedChannel extends Channel {
-  /** What a call may bring to travel on a trunk, and how much may wait there to leave. */
+  /** The limit for one multiplexed request, and for the send buffer of the stream. */
   public static final int MAX_BYTES = 256 << 10;
 
-  /** A call with this option travels by itself. */
-  public static final CallOptions.Key<Boolean> ALONE =
+  /** A call with this option is not multiplexed. */
+  public static final CallOptions.Key<Boolean> OWN_STREAM =
       CallOptions.Key.createWithDefault("sandstore-alone", false);
 
-  /** So long nobody tries again after a trunk could not be opened. */
+  /** The pause between the end of a stream and the next attempt to open one. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final ManagedChannel connection;
-  private final Supplier<CallOptions> opening;
-  private final Supplier<Metadata> introduction;
-  private final Metadata.Key<String> id;
-  private final ScheduledExecutorService clock;
-  private final AtomicReference<@Nullable MultiplexedStream> trunk = new AtomicReference<>();
+  private final CallOptions streamOptions;
+  private final String caller;
+  private final ScheduledExecutorService timer;
+  private final AtomicReference<@Nullable MultiplexedStream> stream = new AtomicReference<>();
   private volatile boolean refused;
   private volatile long notBefore = System.nanoTime();
 
   /**
-   * @param opening for the call that is the trunk
-   * @param introduction its headers: who calls
-   * @param id the one header of a call that travels with it
-   * @param clock ends calls that are late
+   * @param credentials authenticate the shared stream
+   * @param caller the name of this process
+   * @param timer runs the timeouts of the calls
    */
   public MultiplexedChannel(
       ManagedChannel connection,
-      Supplier<CallOptions> opening,
-      Supplier<Metadata> introduction,
-      Metadata.Key<String> id,
-      ScheduledExecutorService clock) {
+      CallCredentials credentials,
+      String caller,
+      ScheduledExecutorService timer) {
     this.connection = connection;
-    this.opening = opening;
-    this.introduction = introduction;
-    this.id = id;
-    this.clock = clock;
+    this.streamOptions =
+        CallOptions.DEFAULT.withCallCredentials(credentials).withOnReadyThreshold(MAX_BYTES);
+    this.caller = caller;
+    this.timer = timer;
   }
 
   @Override
   public <A, B> ClientCall<A, B> newCall(MethodDescriptor<A, B> method, CallOptions options) {
-    if (method.getType() != MethodDescriptor.MethodType.UNARY || options.getOption(ALONE)) {
+    if (method.getType() != MethodDescriptor.MethodType.UNARY || options.getOption(OWN_STREAM)) {
       return connection.newCall(method, options);
     }
-    MultiplexedStream open = trunk.get();
-    if (open != null && open.carries()) {
-      return new MultiplexedCall<>(open, connection, method, options, id);
+    MultiplexedStream open = stream.get();
+    if (open != null && open.isOpen()) {
+      return new MultiplexedCall<>(open, connection, method, options);
     }
     if (open == null && !refused) {
       open();
@@ -75,21 +73,19 @@ public final class MultiplexedChannel extends Channel {
         || System.nanoTime() - notBefore < 0) {
       return;
     }
-    MultiplexedStream fresh =
-        new MultiplexedStream(
-            connection.newCall(
-                TrunkServiceGrpc.getCarryMethod(), opening.get().withOnReadyThreshold(MAX_BYTES)),
-            clock,
-            this::ended);
-    if (trunk.compareAndSet(null, fresh)) {
-      fresh.open(introduction.get());
+    var call = connection.newCall(TrunkServiceGrpc.getCarryMethod(), streamOptions);
+    MultiplexedStream fresh = new MultiplexedStream(call, timer, this::onClose);
+    if (stream.compareAndSet(null, fresh)) {
+      Metadata headers = new Metadata();
+      headers.put(Headers.FROM, caller);
+      fresh.open(headers);
     }
   }
 
-  private void ended(MultiplexedStream which, Status status) {
+  private void onClose(MultiplexedStream closed, Status status) {
     refused |= status.getCode() == Status.Code.UNIMPLEMENTED;
     notBefore = System.nanoTime() + PAUSE_NANOS;
-    trunk.compareAndSet(which, null);
+    stream.compareAndSet(closed, null);
   }
 
   @Override

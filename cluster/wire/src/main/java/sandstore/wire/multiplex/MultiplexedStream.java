@@ -13,79 +13,80 @@ import java.util.function.BiConsumer;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
 
-/** The caller's end of a trunk: one stream, and the calls on it that are not answered yet. */
+/** The caller's end of a multiplexed stream, with the calls that wait for a reply. */
 final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   private static final long NEVER = Long.MAX_VALUE;
+  private static final Status LOST = Status.UNAVAILABLE.withDescription("the connection was lost");
 
   private final ClientCall<TrunkRequest, TrunkReply> stream;
-  private final ScheduledExecutorService clock;
-  private final BiConsumer<MultiplexedStream, Status> ended;
+  private final ScheduledExecutorService timer;
+  private final BiConsumer<MultiplexedStream, Status> closeListener;
   private final Map<Long, MultiplexedCall<?, ?>> waiting = new ConcurrentHashMap<>();
   private final AtomicLong numbers = new AtomicLong();
 
-  /** When calls are looked through for late ones: no later than the first one is due. */
-  private final AtomicLong nextLook = new AtomicLong(NEVER);
+  /** The time of the next timeout check. It is never later than the earliest deadline. */
+  private final AtomicLong nextCheck = new AtomicLong(NEVER);
 
   private final long origin = System.nanoTime();
-  private volatile boolean up;
-  private volatile boolean over;
+  private volatile boolean accepted;
+  private volatile boolean closed;
 
   /**
-   * @param ended told once, with the stream's last word
+   * @param closeListener called once, with the final status of the stream
    */
   MultiplexedStream(
       ClientCall<TrunkRequest, TrunkReply> stream,
-      ScheduledExecutorService clock,
-      BiConsumer<MultiplexedStream, Status> ended) {
+      ScheduledExecutorService timer,
+      BiConsumer<MultiplexedStream, Status> closeListener) {
     this.stream = stream;
-    this.clock = clock;
-    this.ended = ended;
+    this.timer = timer;
+    this.closeListener = closeListener;
   }
 
-  void open(Metadata introduction) {
-    stream.start(this, introduction);
-    stream.request(Integer.MAX_VALUE); // an answer is for somebody who waits for it
+  void open(Metadata headers) {
+    stream.start(this, headers);
+    stream.request(Integer.MAX_VALUE); // each reply has a caller that waits for it
   }
 
-  /** The peer has said that it takes calls here, and the stream has not ended. */
-  boolean carries() {
-    return up && !over;
+  /** Whether the peer has accepted the stream, and the stream has not ended. */
+  boolean isOpen() {
+    return accepted && !closed;
   }
 
-  /** A name for a call on this trunk. */
+  /** Returns a new call number, unique on this stream. */
   long number() {
     return numbers.incrementAndGet();
   }
 
   /**
-   * From now on the call is ended when it is late, or with the stream.
+   * Registers a call, so that its deadline or the end of the stream ends it.
    *
-   * @param limitNanos from now; negative = as long as it takes
+   * @param limitNanos the timeout from now; negative for none
    */
-  void expect(MultiplexedCall<?, ?> call, long limitNanos) {
+  void register(MultiplexedCall<?, ?> call, long limitNanos) {
     waiting.put(call.number(), call);
     if (limitNanos >= 0) {
-      look(now() + limitNanos);
+      scheduleCheck(now() + limitNanos);
     }
-    if (over && forget(call)) {
-      call.end(lost());
+    if (closed && unregister(call)) {
+      call.end(LOST);
     }
   }
 
-  /** False if it was not expected any more. */
-  boolean forget(MultiplexedCall<?, ?> call) {
+  /** Returns false if the call was no longer registered. */
+  boolean unregister(MultiplexedCall<?, ?> call) {
     return waiting.remove(call.number(), call);
   }
 
-  /** What was handed over last has left, or nearly all of it. */
+  /** Whether the send buffer has room. */
   boolean isReady() {
     return stream.isReady();
   }
 
   /** False if it was not sent and never will be. */
   boolean send(TrunkRequest request) {
-    synchronized (stream) { // which takes one message at a time
-      if (over) {
+    synchronized (stream) { // sendMessage is not thread-safe
+      if (closed) {
         return false;
       }
       stream.sendMessage(request);
@@ -93,73 +94,63 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
     }
   }
 
-  /** In nanoseconds since this trunk was made. */
+  /** Returns the nanoseconds since this stream was created. */
   long now() {
     return System.nanoTime() - origin;
   }
 
-  /** One look serves all calls: with the usual deadline of a second, it comes once a second. */
-  private void look(long at) {
-    long planned = nextLook.get();
-    while (at < planned) {
-      if (nextLook.compareAndSet(planned, at)) {
-        try {
-          var unused =
-              clock.schedule(() -> endLate(at), Math.max(0, at - now()), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException closing) {
-          return; // and the stream with it, which ends its calls
-        }
-        return;
+  /** One check serves all calls. With the usual timeout of a second, it runs once a second. */
+  private void scheduleCheck(long at) {
+    if (at < nextCheck.get() && at < nextCheck.getAndAccumulate(at, Math::min)) {
+      try {
+        var unused = timer.schedule(() -> expireCalls(at), at - now(), TimeUnit.NANOSECONDS);
+      } catch (RejectedExecutionException closing) {
+        // The stream closes too, and that ends its calls.
       }
-      planned = nextLook.get();
     }
   }
 
-  private void endLate(long planned) {
-    if (!nextLook.compareAndSet(planned, NEVER)) {
-      return; // an earlier look was planned after this one, and planned the next
+  private void expireCalls(long planned) {
+    if (!nextCheck.compareAndSet(planned, NEVER)) {
+      return; // an earlier check replaced this one, and has scheduled the next
     }
     long now = now();
     long first = NEVER;
     for (MultiplexedCall<?, ?> call : waiting.values()) {
       if (call.due() <= now) {
-        call.giveUp(Status.DEADLINE_EXCEEDED.withDescription("no answer in time"));
+        call.abort(Status.DEADLINE_EXCEEDED.withDescription("no answer in time"));
       } else {
         first = Math.min(first, call.due());
       }
     }
     if (first != NEVER) {
-      look(first);
+      scheduleCheck(first);
     }
   }
 
   @Override
   public void onHeaders(Metadata headers) {
-    up = true;
+    accepted = true;
   }
 
   @Override
   public void onMessage(TrunkReply reply) {
     MultiplexedCall<?, ?> call = waiting.remove(reply.getCall());
     if (call != null) {
-      call.answered(reply);
+      call.onReply(reply);
     }
   }
 
   @Override
   public void onClose(Status status, Metadata trailers) {
     synchronized (stream) {
-      over = true;
+      closed = true;
     }
-    ended.accept(this, status);
+    closeListener.accept(this, status);
     for (MultiplexedCall<?, ?> call : waiting.values()) {
-      if (forget(call)) {
-        call.end(lost());
+      if (unregister(call)) {
+        call.end(LOST);
       }
     }
-  }
-
-  private static Status lost() {
-    return Status.UNAVAILABLE.withDescription("the connection was lost");
   }
 }

@@ -10,20 +10,21 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
+import sandstore.wire.Headers;
 
-/** The callee's end of a trunk: what comes is served, what was served is answered. */
+/** The server's end of a multiplexed stream. It dispatches requests and sends replies. */
 final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
-  static final Status CLOSING = Status.UNAVAILABLE.withDescription("the server ends");
+  static final Status CLOSING = Status.UNAVAILABLE.withDescription("the server is shutting down");
 
-  private final MultiplexService server;
+  private final MultiplexService service;
   private final ServerCall<TrunkRequest, TrunkReply> stream;
   private final String caller;
   private final Map<Long, ServerCallAdapter<?, ?>> serving = new ConcurrentHashMap<>();
-  private boolean over;
+  private boolean closed;
 
   MultiplexedStreamServer(
-      MultiplexService server, ServerCall<TrunkRequest, TrunkReply> stream, String caller) {
-    this.server = server;
+      MultiplexService service, ServerCall<TrunkRequest, TrunkReply> stream, String caller) {
+    this.service = service;
     this.stream = stream;
     this.caller = caller;
   }
@@ -31,16 +32,16 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
   @Override
   public void onMessage(TrunkRequest request) {
     if (request.getMethod().isEmpty()) {
-      ServerCallAdapter<?, ?> unwanted = serving.remove(request.getCall());
-      if (unwanted != null) {
-        unwanted.abandoned();
+      ServerCallAdapter<?, ?> cancelled = serving.remove(request.getCall());
+      if (cancelled != null) {
+        cancelled.cancel();
       }
       return;
     }
-    ServerMethodDefinition<?, ?> method = server.method(request.getMethod());
+    ServerMethodDefinition<?, ?> method = service.method(request.getMethod());
     if (method == null) {
       refuse(request, Status.UNIMPLEMENTED.withDescription("no call " + request.getMethod()));
-    } else if (server.isClosing()) {
+    } else if (service.isClosing()) {
       refuse(request, CLOSING);
     } else {
       serve(method, request);
@@ -48,22 +49,17 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
   }
 
   private <A, B> void serve(ServerMethodDefinition<A, B> method, TrunkRequest request) {
-    Executor executor = server.executor(method.getMethodDescriptor());
-    ServerCallAdapter<A, B> call =
-        new ServerCallAdapter<>(
-            this,
-            request.getCall(),
-            method.getMethodDescriptor(),
-            stream.getAttributes(),
-            executor);
-    serving.put(request.getCall(), call);
+    var descriptor = method.getMethodDescriptor();
+    Executor executor = service.executor(descriptor);
+    long number = request.getCall();
+    var call = new ServerCallAdapter<>(this, number, descriptor, stream.getAttributes(), executor);
+    Metadata headers = new Metadata();
+    headers.put(Headers.FROM, caller);
+    headers.put(Headers.RPC_ID, request.getId());
+    serving.put(number, call);
     try {
       executor.execute(
-          () ->
-              call.serve(
-                  method.getServerCallHandler(),
-                  server.headers(caller, request.getId()),
-                  request.getMessage()));
+          () -> call.serve(method.getServerCallHandler(), headers, request.getMessage()));
     } catch (RejectedExecutionException closing) {
       call.close(CLOSING, new Metadata());
     }
@@ -73,49 +69,45 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
     answer(ReplyStatus.of(request.getCall(), status, new Metadata()));
   }
 
-  /** The last word of a call. */
+  /** Sends the reply that ends a call. */
   void answer(TrunkReply reply) {
     serving.remove(reply.getCall());
-    synchronized (this) { // the stream takes one message at a time
-      if (!over) {
+    synchronized (this) { // sendMessage is not thread-safe
+      if (!closed) {
         stream.sendMessage(reply);
       }
     }
-    if (server.isClosing()) {
-      endWhenIdle();
+    if (service.isClosing()) {
+      closeWhenIdle();
     }
   }
 
-  void endWhenIdle() {
+  void closeWhenIdle() {
     synchronized (this) {
-      if (over || !serving.isEmpty()) {
+      if (closed || !serving.isEmpty()) {
         return;
       }
-      over = true;
+      closed = true;
       stream.close(CLOSING, new Metadata());
     }
-    server.ended(this);
+    service.remove(this);
   }
 
-  /** The caller needs it no more, nor the calls that are under way on it. */
+  /** The caller no longer needs the stream or its running calls. */
   @Override
   public void onHalfClose() {
-    leave();
+    onCancel();
     stream.close(Status.OK, new Metadata());
   }
 
-  /** The caller has gone, or the connection. */
+  /** The caller or the connection is gone. */
   @Override
   public void onCancel() {
-    leave();
-  }
-
-  private void leave() {
     synchronized (this) {
-      over = true;
+      closed = true;
     }
-    server.ended(this);
-    serving.values().forEach(ServerCallAdapter::abandoned);
+    service.remove(this);
+    serving.values().forEach(ServerCallAdapter::cancel);
     serving.clear();
   }
 }

@@ -5,8 +5,9 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import sandstore.proto.TrunkReply;
+import sandstore.wire.Headers;
 
-/** The end of a call, as a message. */
+/** Converts the status and trailers of a call to and from a reply message. */
 final class ReplyStatus {
   private ReplyStatus() {}
 
@@ -19,10 +20,10 @@ final class ReplyStatus {
     }
     for (String name : trailers.keys()) {
       if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
-        byte[] bytes = trailers.get(binary(name));
+        byte[] bytes = trailers.get(Headers.binary(name));
         reply.putTrailers(name, bytes == null ? ByteString.EMPTY : ByteString.copyFrom(bytes));
       } else {
-        String text = trailers.get(text(name));
+        String text = trailers.get(Headers.ascii(name));
         reply.putTrailers(name, ByteString.copyFromUtf8(text == null ? "" : text));
       }
     }
@@ -38,24 +39,14 @@ final class ReplyStatus {
 
   static Metadata trailers(TrunkReply reply) {
     Metadata trailers = new Metadata();
-    reply
-        .getTrailersMap()
-        .forEach(
-            (name, bytes) -> {
-              if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
-                trailers.put(binary(name), bytes.toByteArray());
-              } else {
-                trailers.put(text(name), bytes.toString(StandardCharsets.US_ASCII));
-              }
-            });
+    for (var entry : reply.getTrailersMap().entrySet()) {
+      String name = entry.getKey();
+      if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
+        trailers.put(Headers.binary(name), entry.getValue().toByteArray());
+      } else {
+        trailers.put(Headers.ascii(name), entry.getValue().toString(StandardCharsets.US_ASCII));
+      }
+    }
     return trailers;
-  }
-
-  private static Metadata.Key<byte[]> binary(String name) {
-    return Metadata.Key.of(name, Metadata.BINARY_BYTE_MARSHALLER);
-  }
-
-  private static Metadata.Key<String> text(String name) {
-    return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
   }
 }

@@ -15,19 +15,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.proto.TrunkReply;
 
-/** One call that came on a trunk, as the handlers of a server know calls. */
+/** Presents a multiplexed call to a handler as an ordinary {@link ServerCall}. */
 final class ServerCallAdapter<A, B> extends ServerCall<A, B> {
   private static final Logger LOG = LoggerFactory.getLogger(ServerCallAdapter.class);
 
-  /** gRPC takes messages of 4 MiB; what a trunk puts around an answer is less than 1 KiB. */
+  /** gRPC accepts messages of 4 MiB. The envelope of a reply takes less than 1 KiB. */
   private static final int MAX_ANSWER_BYTES = (4 << 20) - (1 << 10);
 
-  private final MultiplexedStreamServer end;
+  private final MultiplexedStreamServer server;
   private final long number;
   private final MethodDescriptor<A, B> method;
   private final Attributes attributes;
   private final Executor executor;
-  private volatile ServerCall.@Nullable Listener<A> handler;
+  private volatile Listener<A> listener = new Listener<>() {};
   private volatile boolean cancelled;
   private @Nullable B answer;
   private boolean closed;
@@ -36,59 +36,52 @@ final class ServerCallAdapter<A, B> extends ServerCall<A, B> {
    * @param executor runs the steps of this call one after the other
    */
   ServerCallAdapter(
-      MultiplexedStreamServer end,
+      MultiplexedStreamServer server,
       long number,
       MethodDescriptor<A, B> method,
       Attributes attributes,
       Executor executor) {
-    this.end = end;
+    this.server = server;
     this.number = number;
     this.method = method;
     this.attributes = attributes;
     this.executor = executor;
   }
 
-  void serve(ServerCallHandler<A, B> by, Metadata headers, ByteString message) {
+  void serve(ServerCallHandler<A, B> handler, Metadata headers, ByteString message) {
     if (cancelled) {
       return;
     }
     try {
       A request = method.parseRequest(message.newInput());
-      ServerCall.Listener<A> begun = by.startCall(this, headers);
-      handler = begun;
-      begun.onReady();
-      begun.onMessage(request);
-      begun.onHalfClose();
+      listener = handler.startCall(this, headers);
+      listener.onReady();
+      listener.onMessage(request);
+      listener.onHalfClose();
     } catch (RuntimeException e) {
-      LOG.error("serving {}", method.getFullMethodName(), e);
-      close(Status.UNKNOWN.withDescription("the handler broke"), new Metadata());
+      LOG.error("failed to serve {}", method.getFullMethodName(), e);
+      close(Status.UNKNOWN.withDescription("the handler failed"), new Metadata());
     }
   }
 
-  /** Its caller wants no answer. */
-  void abandoned() {
+  /** Notifies the handler that the caller has cancelled the call. */
+  void cancel() {
     cancelled = true;
     try {
-      executor.execute(
-          () -> {
-            ServerCall.Listener<A> begun = handler;
-            if (begun != null) {
-              begun.onCancel();
-            }
-          });
+      executor.execute(() -> listener.onCancel()); // serve() may set the field before this runs
     } catch (RejectedExecutionException closing) {
-      // Then whoever serves it ends, too.
+      // The executor is shutting down, and that ends the handler too.
     }
   }
 
   @Override
   public void request(int count) {
-    // It has come already.
+    // The only request has arrived already.
   }
 
   @Override
   public void sendHeaders(Metadata headers) {
-    // Nothing that a caller on a trunk needs.
+    // A multiplexed call needs no reply headers.
   }
 
   @Override
@@ -107,25 +100,20 @@ final class ServerCallAdapter<A, B> extends ServerCall<A, B> {
     if (cancelled) {
       return;
     }
-    end.answer(status.isOk() ? whole() : ReplyStatus.of(number, status, trailers));
-    ServerCall.Listener<A> begun = handler;
-    if (begun != null) {
-      begun.onComplete();
-    }
+    server.answer(status.isOk() ? reply() : ReplyStatus.of(number, status, trailers));
+    listener.onComplete();
   }
 
-  private TrunkReply whole() {
+  private TrunkReply reply() {
     if (!(answer instanceof MessageLite message)) {
       return ReplyStatus.of(number, Status.INTERNAL.withDescription("no answer"), new Metadata());
     }
-    // What the other end does not take would end the trunk, and not this call alone.
-    return message.getSerializedSize() > MAX_ANSWER_BYTES
-        ? ReplyStatus.of(
-            number,
-            Status.RESOURCE_EXHAUSTED.withDescription(
-                "an answer of " + message.getSerializedSize() + " bytes"),
-            new Metadata())
-        : TrunkReply.newBuilder().setCall(number).setMessage(message.toByteString()).build();
+    int size = message.getSerializedSize();
+    if (size > MAX_ANSWER_BYTES) { // the caller would close the whole stream, not just this call
+      Status tooLarge = Status.RESOURCE_EXHAUSTED.withDescription("a reply of " + size + " bytes");
+      return ReplyStatus.of(number, tooLarge, new Metadata());
+    }
+    return TrunkReply.newBuilder().setCall(number).setMessage(message.toByteString()).build();
   }
 
   @Override

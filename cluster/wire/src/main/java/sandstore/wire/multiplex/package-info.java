@@ -1,29 +1,35 @@
 /**
- * Small calls of one process to one peer, on one stream.
+ * Sends the small calls of one process to one peer on one stream.
  *
- * <p><b>Why.</b> A gRPC call is a stream of HTTP/2: headers are packed, sent and unpacked both
- * ways, the stream is entered and struck out at both ends, and its window is counted. For a chunk
- * that is nothing. For a message of Raft, of which one empty file needs four, it is nearly all the
- * work: by a profile of a follower while one client creates files, nine tenths of its network
- * threads' time. A trunk is one such stream that stays open. Each message on it is a call, or the
- * answer to one: a number, a method, the bytes.
+ * <p><b>Why.</b> A gRPC call is an HTTP/2 stream. Both ends encode and decode headers, register the
+ * stream, and track its window. For a chunk this cost is small. For a Raft message it is nearly all
+ * the work, and one empty file needs four of them. While one client creates files, it takes nine
+ * tenths of the time of a follower's network threads. A multiplexed stream ({@code TrunkService} in
+ * the protocol) stays open. Each message on it is a request or a reply: a number, a method and the
+ * bytes.
  *
- * <p><b>What stays.</b> {@link sandstore.wire.multiplex.MultiplexedChannel} is a gRPC channel, and
- * {@link sandstore.wire.multiplex.MultiplexService} calls the same handlers through the same
- * interceptors as the server does. So link rules, deadlines, cancellation, failures and everything
- * that watches calls work alike on both, and nobody above knows on which a call went.
+ * <p><b>What stays the same.</b> {@link MultiplexedChannel} is a gRPC channel. {@link
+ * MultiplexService} calls the same handlers through the same interceptors as the server. So link
+ * rules, deadlines, cancellation, failures and taps work alike on both paths.
  *
- * <p><b>Who travels otherwise.</b> A call with more than one message either way; one that is large
- * ({@link sandstore.wire.multiplex.MultiplexedChannel#MAX_BYTES}), since whatever is behind it
- * would wait; one that the lab may hold; one that finds the trunk full, since what a peer that has
- * stopped does not take would gather here, whereas a call that is given up is dropped; and every
- * call while no trunk is open. The first calls to a peer go like that, and what they learn of it
- * (nobody is there, the token is wrong) is gRPC's own word. A trunk is opened beside them, by
- * whoever finds the connection in order, and is used from the peer's first word on. A peer that
- * takes none is never asked again.
+ * <p><b>Calls that use their own stream.</b>
  *
- * <p><b>When it breaks</b>, with the connection or the peer, the calls on it fail as theirs would
- * have: {@code UNAVAILABLE}, and nobody knows whether they were served.
+ * <ul>
+ *   <li>Streaming calls.
+ *   <li>Large requests ({@link MultiplexedChannel#MAX_BYTES}), because they would block the calls
+ *       behind them.
+ *   <li>Calls that the lab may hold.
+ *   <li>Calls that find the stream full. Requests to a paused peer would pile up there, whereas
+ *       gRPC discards a cancelled call.
+ *   <li>All calls while no stream is open. So gRPC itself reports an unreachable peer or a wrong
+ *       token.
+ * </ul>
+ *
+ * <p>The first call that finds the connection ready opens the stream. Calls use it when the peer
+ * has sent its headers. The channel does not try again if the peer lacks the service.
+ *
+ * <p><b>Failure.</b> When the stream breaks, its calls fail with {@code UNAVAILABLE} like ordinary
+ * calls. They may have happened.
  */
 @NullMarked
 package sandstore.wire.multiplex;

@@ -8,17 +8,17 @@ import java.util.Optional;
 import sandstore.wire.TlsCredentials;
 
 /**
- * Where a node listens, and what protects its connections.
+ * Where a node listens, and its TLS credentials.
  *
- * @param host an address of this machine, or {@code 0.0.0.0} for all of them
- * @param papers none only on loopback
+ * @param host an address of this machine, or {@code 0.0.0.0} for all
+ * @param papers may be empty only on loopback
  */
 public record ListenAddress(String host, Optional<TlsCredentials> papers) {
   /** On loopback, where the token is enough. */
   public static final ListenAddress LOOPBACK = new ListenAddress("127.0.0.1", Optional.empty());
 
   /**
-   * @throws IOException in one line: the host is none, or beyond this machine without papers
+   * @throws IOException if the host is unknown, or is not loopback and has no credentials
    */
   public void check() throws IOException {
     if (papers.isEmpty() && !address().isLoopbackAddress()) {
@@ -27,12 +27,12 @@ public record ListenAddress(String host, Optional<TlsCredentials> papers) {
     }
   }
 
-  /** Where processes of this machine reach it. */
+  /** Returns the host to which processes of this machine connect. */
   public String reached() {
     return host.equals("0.0.0.0") ? LOOPBACK.host : host;
   }
 
-  /** As a server is told. */
+  /** Returns the address to bind, after {@link #check}. */
   public InetSocketAddress at(int port) throws IOException {
     check();
     return new InetSocketAddress(address(), port);

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +14,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
 
 /**
- * All that a node is told when it starts, as the lab writes it into {@code node.properties} in the
+ * The settings with which a node starts. The lab writes them to {@code node.properties} in the
  * node's folder.
  *
  * @param cluster id of the cluster; a folder of another cluster is refused
@@ -23,22 +22,22 @@ import sandstore.wire.TlsCredentials;
  * @param topology {@code basic}, {@code replicated} or {@code raft}
  * @param nodes all nodes of the cluster, this one among them, in order
  * @param zones the zone of each of {@code nodes}, in the same order
- * @param replicas copies wanted of each chunk
- * @param minReplicas copies without which a file is not committed
- * @param placement name of the policy that chooses nodes for chunks
- * @param chunkSize bytes
- * @param electionTimeout a follower that has heard no leader for this long (or up to twice it)
- *     campaigns; also when a backup takes over in {@code replicated}
- * @param heartbeat how often a leader, and every member, lets the others hear of it
- * @param folder the node's own; everything it keeps is below
- * @param tokenFile holds the lab's token
- * @param port where to listen; 0, or a port that is taken: the system chooses another
- * @param fresh true only at this node's first start in this cluster: only then may its folder be
- *     empty (a voter that forgot its vote could vote twice)
- * @param generation which life of this node this is, from 1: another after each loss of its data
- * @param founder whether this node was there at the cluster's beginning: only founders know by
- *     themselves who votes; whoever joins later is told by the log
- * @param listening at which address, and what protects its connections
+ * @param replicas the target number of copies of each chunk
+ * @param minReplicas the number of copies that a commit requires
+ * @param placement the name of the policy that chooses nodes for chunks
+ * @param chunkSize in bytes
+ * @param electionTimeout a follower campaigns after one to two times this without a leader. In
+ *     {@code replicated}, a backup takes over after it
+ * @param heartbeat the interval between heartbeats of the leader and of each member
+ * @param folder contains all data of the node
+ * @param tokenFile contains the lab's token
+ * @param port the port to listen on. If it is 0 or in use, the system chooses one
+ * @param fresh true only at the node's first start in this cluster. Only then may its folder be
+ *     empty, because a voter that lost its vote could vote twice
+ * @param generation starts at 1, and grows each time the node loses its data
+ * @param founder whether the node is in the initial configuration. A node that joins later learns
+ *     the voters from the log
+ * @param listenAddress the host and the TLS credentials
  */
 public record NodeSettings(
     String cluster,
@@ -59,15 +58,15 @@ public record NodeSettings(
     long generation,
     boolean founder,
     ListenAddress listenAddress) {
-  /** An election timeout that does not run out while a person plays the network. */
+  /** An election timeout that does not expire while the user delivers messages by hand. */
   public static final Duration NEVER = Duration.ofHours(4);
 
   public static final String FILE = "node.properties";
 
-  /** The orders in force when the node starts (a binary {@code Orders}), in the node's folder. */
+  /** The file in the node's folder with the fault configuration at start, as binary protobuf. */
   public static final String ORDERS_FILE = "orders";
 
-  /** In the folder of a node that left the cluster for good. */
+  /** Marks the folder of a node that has left the cluster permanently. */
   public static final String RETIRED_FILE = "retired";
 
   public NodeSettings {
@@ -90,7 +89,7 @@ public record NodeSettings(
     try {
       toProperties().store(text, "written by the lab at each start");
     } catch (IOException e) {
-      throw new UncheckedIOException("memory takes all that is written to it", e);
+      throw new UncheckedIOException("failed to write to memory", e);
     }
     return text.toByteArray();
   }
@@ -105,7 +104,7 @@ public record NodeSettings(
     try {
       p.load(new ByteArrayInputStream(text));
     } catch (IOException e) {
-      throw new UncheckedIOException("memory can always be read", e);
+      throw new UncheckedIOException("failed to read from memory", e);
     }
     return of(p);
   }
@@ -130,18 +129,16 @@ public record NodeSettings(
     p.setProperty("generation", Long.toString(generation));
     p.setProperty("founder", Boolean.toString(founder));
     p.setProperty("host", listenAddress.host());
-    listenAddress
-        .papers()
-        .ifPresent(
-            tlsCredentials -> {
-              p.setProperty("certificateFile", tlsCredentials.certificate().toString());
-              p.setProperty("keyFile", tlsCredentials.key().toString());
-              p.setProperty("authorityFile", tlsCredentials.authority().toString());
-            });
+    if (listenAddress.papers().isPresent()) {
+      TlsCredentials credentials = listenAddress.papers().get();
+      p.setProperty("certificateFile", credentials.certificate().toString());
+      p.setProperty("keyFile", credentials.key().toString());
+      p.setProperty("authorityFile", credentials.authority().toString());
+    }
     return p;
   }
 
-  /** Nobody campaigns by itself, and entries are sent one by one. */
+  /** Whether nodes campaign only on command, and send entries one by one. */
   public boolean manual() {
     return electionTimeout.compareTo(NEVER) >= 0;
   }
@@ -159,7 +156,7 @@ public record NodeSettings(
         text(p, "cluster"),
         new NodeId(text(p, "node")),
         text(p, "topology"),
-        nodes(text(p, "nodes")),
+        Arrays.stream(text(p, "nodes").split(",")).map(NodeId::new).toList(),
         Arrays.asList(text(p, "zones").split(",", -1)),
         (int) number(p, "replicas"),
         (int) number(p, "minReplicas"),
@@ -173,27 +170,17 @@ public record NodeSettings(
         Boolean.parseBoolean(p.getProperty("fresh", "false")),
         number(p, "generation"),
         Boolean.parseBoolean(text(p, "founder")),
-        new ListenAddress(p.getProperty("host", ListenAddress.LOOPBACK.host()), papers(p)));
+        new ListenAddress(p.getProperty("host", ListenAddress.LOOPBACK.host()), credentials(p)));
   }
 
-  /** All three, or none. */
-  private static Optional<TlsCredentials> papers(Properties p) {
-    return List.of("certificateFile", "keyFile", "authorityFile").stream()
-            .allMatch(key -> p.getProperty(key) == null)
-        ? Optional.empty()
-        : Optional.of(
-            new TlsCredentials(
-                Path.of(text(p, "certificateFile")),
-                Path.of(text(p, "keyFile")),
-                Path.of(text(p, "authorityFile"))));
-  }
-
-  private static List<NodeId> nodes(String names) {
-    List<NodeId> nodes = new ArrayList<>();
-    for (String name : names.split(",")) {
-      nodes.add(new NodeId(name));
+  /** Requires all three files or none. */
+  private static Optional<TlsCredentials> credentials(Properties p) {
+    List<String> keys = List.of("certificateFile", "keyFile", "authorityFile");
+    if (keys.stream().allMatch(key -> p.getProperty(key) == null)) {
+      return Optional.empty();
     }
-    return List.copyOf(nodes);
+    List<Path> files = keys.stream().map(key -> Path.of(text(p, key))).toList();
+    return Optional.of(new TlsCredentials(files.get(0), files.get(1), files.get(2)));
   }
 
   private static String text(Properties p, String key) {

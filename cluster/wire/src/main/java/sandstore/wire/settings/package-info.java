@@ -1,6 +1,4 @@
-/**
- * What a node is told when it starts. The lab writes {@code node.properties}; the node reads it.
- */
+/** The settings of a node. The lab writes {@code node.properties}; the node reads it at start. */
 @NullMarked
 package sandstore.wire.settings;
 

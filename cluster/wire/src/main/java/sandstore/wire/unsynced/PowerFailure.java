@@ -13,42 +13,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import sandstore.wire.unsynced.PowerLossSimulation.Step;
 
 /**
- * Does to a folder what the loss of power would have done. Only for a folder that no process uses.
+ * Applies a simulated power loss to a folder. No process may be using the folder.
  *
- * @param files cut short, or with overwritten places taken back
- * @param bytes that the files lost at their ends
- * @param names created, replaced, given away or deleted, and now as they were
+ * @param files the files that were truncated or lost overwrites
+ * @param bytes the bytes lost by truncation
+ * @param names the creations, replacements, renames and deletions that were undone
  */
 public record PowerFailure(int files, long bytes, int names) {
 
-  /** Afterwards all that is there is durable, and the ledger is gone. */
-  public static PowerFailure to(Path folder, Random chance) throws IOException {
+  /** Applies the power loss and deletes the ledger. All that remains counts as durable. */
+  public static PowerFailure to(Path folder, Random random) throws IOException {
     Path ledger = folder.resolve(UnsyncedWrites.FILE);
-    UnsyncedWrites unsyncedWrites = read(ledger);
+    UnsyncedWrites writes = read(ledger);
     Map<String, Long> sizes = sizes(folder);
-    List<PowerLossSimulation.Step> steps = PowerLossSimulation.of(unsyncedWrites, sizes, chance);
+    List<Step> steps = PowerLossSimulation.of(writes, sizes, random);
     long bytes = 0;
-    for (PowerLossSimulation.Step step : steps) {
+    for (Step step : steps) {
       if (step instanceof PowerLossSimulation.Truncate cut) {
         bytes += sizes.getOrDefault(cut.path(), 0L) - cut.length();
       }
       perform(folder, step);
     }
     Files.deleteIfExists(ledger);
-    return new PowerFailure(
-        (int)
-            steps.stream()
-                .filter(s -> !isName(s))
-                .map(PowerLossSimulation.Step::path)
-                .distinct()
-                .count(),
-        bytes,
-        (int) steps.stream().filter(PowerFailure::isName).count());
+    int files =
+        (int) steps.stream().filter(s -> !changesName(s)).map(Step::path).distinct().count();
+    int names = (int) steps.stream().filter(PowerFailure::changesName).count();
+    return new PowerFailure(files, bytes, names);
   }
 
-  private static boolean isName(PowerLossSimulation.Step step) {
+  private static boolean changesName(Step step) {
     return step instanceof PowerLossSimulation.Delete
         || step instanceof PowerLossSimulation.Restore;
   }
@@ -58,7 +54,7 @@ public record PowerFailure(int files, long bytes, int names) {
       return UnsyncedWriteFormat.read(
           channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()));
     } catch (NoSuchFileException e) {
-      return new UnsyncedWrites(); // it never wrote anything
+      return new UnsyncedWrites(); // the node never wrote anything
     }
   }
 
@@ -72,7 +68,7 @@ public record PowerFailure(int files, long bytes, int names) {
     return sizes;
   }
 
-  private static void perform(Path folder, PowerLossSimulation.Step step) throws IOException {
+  private static void perform(Path folder, Step step) throws IOException {
     Path path = folder.resolve(step.path());
     if (step instanceof PowerLossSimulation.Delete) {
       Files.deleteIfExists(path);

@@ -1,29 +1,30 @@
 package sandstore.wire.unsynced;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a power failure does to a folder: a pure function of what was not forced, of what is there,
- * and of chance.
+ * Computes what a power loss does to a folder. It is a pure function of the unsynced writes, the
+ * file sizes and a random source.
  *
- * <p>Names become what they durably were. Files are cut to their forced length; as a disk may have
- * been at work when the power went, a piece of up to a page may be left behind it, with holes of
- * zeros. Where the forced part was overwritten, each sector holds the old bytes or the new ones.
+ * <p>Names return to their durable state. Files are truncated to their synced length. The disk may
+ * have been writing, so up to one more page may remain, with some sectors zeroed. In an overwritten
+ * part, each sector has either the old or the new bytes.
  */
 public final class PowerLossSimulation {
   private static final int SECTOR = 512;
   private static final int PAGE = 4096;
 
-  /** One thing to be done to the folder; paths are relative to it. */
+  /** One change to the folder. Paths are relative to the folder. */
   public sealed interface Step {
     String path();
   }
 
-  /** Bytes that stand there again. */
+  /** Restores old bytes, or zeroes a sector. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Write(String path, long position, byte[] bytes) implements Step {}
 
@@ -31,37 +32,34 @@ public final class PowerLossSimulation {
 
   public record Delete(String path) implements Step {}
 
-  /** The kept file takes the name, whatever has it now. */
+  /** Moves a kept file back to its name, and replaces any file there. */
   public record Restore(String kept, String path) implements Step {}
 
-  private final UnsyncedWrites unsyncedWrites;
+  private final UnsyncedWrites writes;
   private final Map<String, Long> sizes;
-  private final Random chance;
+  private final Random random;
   private final List<Step> steps = new ArrayList<>();
 
-  private PowerLossSimulation(
-      UnsyncedWrites unsyncedWrites, Map<String, Long> sizes, Random chance) {
-    this.unsyncedWrites = unsyncedWrites;
+  private PowerLossSimulation(UnsyncedWrites writes, Map<String, Long> sizes, Random random) {
+    this.writes = writes;
     this.sizes = sizes;
-    this.chance = chance;
+    this.random = random;
   }
 
   /**
-   * The steps, to be done in this order.
+   * Returns the steps in the order in which to apply them.
    *
-   * @param sizes of all files in the folder, by path
+   * @param sizes the size of each file in the folder, by path
    */
-  public static List<Step> of(
-      UnsyncedWrites unsyncedWrites, Map<String, Long> sizes, Random chance) {
-    PowerLossSimulation powerLossSimulation =
-        new PowerLossSimulation(unsyncedWrites, sizes, chance);
-    unsyncedWrites.bodies().forEach(powerLossSimulation::bytes);
-    unsyncedWrites.names().forEach(powerLossSimulation::name);
-    return powerLossSimulation.steps;
+  public static List<Step> of(UnsyncedWrites writes, Map<String, Long> sizes, Random random) {
+    PowerLossSimulation simulation = new PowerLossSimulation(writes, sizes, random);
+    writes.bodies().forEach(simulation::revertContent);
+    writes.names().forEach(simulation::revertName);
+    return simulation.steps;
   }
 
-  private void bytes(UnsyncedWrites.Body body) {
-    String path = where(body);
+  private void revertContent(UnsyncedWrites.Body body) {
+    String path = locate(body);
     if (path == null) {
       return;
     }
@@ -74,15 +72,15 @@ public final class PowerLossSimulation {
     }
   }
 
-  /** A kept place that is not there yet: the change was noted but not made. */
-  private @Nullable String where(UnsyncedWrites.Body body) {
+  /** If a kept file is missing, its change was recorded but not made: it has its old name. */
+  private @Nullable String locate(UnsyncedWrites.Body body) {
     for (String place : body.places()) {
       if (sizes.containsKey(place)) {
         return place;
       }
     }
     for (String place : body.places()) {
-      String before = unsyncedWrites.keptFor(place).map(UnsyncedWrites.Name::path).orElse("");
+      String before = writes.keptFor(place).map(UnsyncedWrites.Name::path).orElse("");
       if (sizes.containsKey(before)) {
         return before;
       }
@@ -90,17 +88,15 @@ public final class PowerLossSimulation {
     return null;
   }
 
-  /** Behind the forced part the file may have been cut meanwhile. */
+  /** Reverts only the synced part. The rest of the file may have been truncated meanwhile. */
   private void revert(String path, UnsyncedWrite.Overwritten over, long forced) {
     int length = (int) Math.min(over.old().length, forced - over.position());
     int at = 0;
     while (at < length) {
       long position = over.position() + at;
       int n = (int) Math.min(length - at, SECTOR - position % SECTOR);
-      if (chance.nextBoolean()) {
-        byte[] piece = new byte[n];
-        System.arraycopy(over.old(), at, piece, 0, n);
-        steps.add(new Write(path, position, piece));
+      if (random.nextBoolean()) {
+        steps.add(new Write(path, position, Arrays.copyOfRange(over.old(), at, at + n)));
       }
       at += n;
     }
@@ -108,18 +104,18 @@ public final class PowerLossSimulation {
 
   private void tear(String path, long forced, long size) {
     long most = Math.min(size - forced, PAGE);
-    long left = chance.nextBoolean() ? 0 : (long) (chance.nextDouble() * (most + 1));
+    long left = random.nextBoolean() ? 0 : (long) (random.nextDouble() * (most + 1));
     steps.add(new Truncate(path, forced + left));
     for (long at = forced; at < forced + left; ) {
       int n = (int) Math.min(forced + left - at, SECTOR - at % SECTOR);
-      if (chance.nextInt(4) == 0) {
+      if (random.nextInt(4) == 0) {
         steps.add(new Write(path, at, new byte[n]));
       }
       at += n;
     }
   }
 
-  private void name(UnsyncedWrites.Name name) {
+  private void revertName(UnsyncedWrites.Name name) {
     if (name.kept() == 0) {
       if (sizes.containsKey(name.path())) {
         steps.add(new Delete(name.path()));

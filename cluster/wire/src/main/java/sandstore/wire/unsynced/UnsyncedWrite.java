@@ -3,13 +3,13 @@ package sandstore.wire.unsynced;
 import java.util.List;
 
 /**
- * One line of the ledger. Paths are relative to the node's folder. Sequence numbers rise over all
- * entries of one ledger; a force settles what has a number up to the one at which it began.
+ * One entry of the ledger. Paths are relative to the node's folder. Sequence numbers grow over the
+ * whole ledger. An fsync covers the entries up to the number at which it started.
  */
 public sealed interface UnsyncedWrite {
   void applyTo(UnsyncedWrites state);
 
-  /** A file is about to get a name that nothing has. */
+  /** A file is about to be created under an unused name. */
   record Created(long sequence, String path) implements UnsyncedWrite {
     @Override
     public void applyTo(UnsyncedWrites state) {
@@ -18,9 +18,9 @@ public sealed interface UnsyncedWrite {
   }
 
   /**
-   * A file is about to lose its name.
+   * A file is about to be deleted.
    *
-   * @param kept under which number it is kept, since its name is durable; 0 when it is not kept
+   * @param kept the number of the kept file if the name is durable; otherwise 0
    */
   record Deleting(long sequence, String path, long kept) implements UnsyncedWrite {
     @Override
@@ -29,17 +29,17 @@ public sealed interface UnsyncedWrite {
         state.name(path, kept, sequence, true);
         state.move(path, UnsyncedWrites.kept(kept));
       } else {
-        state.nothingStands(path);
-        state.leave(path);
+        state.forgetIfNew(path);
+        state.unlink(path);
       }
     }
   }
 
   /**
-   * A file is about to get another name, and to replace what has it.
+   * A file is about to be renamed, replacing any file at the target.
    *
-   * @param keptFrom number under which it is kept for its old name, if that is durable; else 0
-   * @param keptTo number under which what it replaces is kept, if that is durable; else 0
+   * @param keptFrom the number of the file kept for the old name, if that is durable; otherwise 0
+   * @param keptTo the number of the file kept for the target, if that is durable; otherwise 0
    */
   record Renaming(long sequence, String from, String to, long keptFrom, long keptTo)
       implements UnsyncedWrite {
@@ -50,46 +50,46 @@ public sealed interface UnsyncedWrite {
         state.move(to, UnsyncedWrites.kept(keptTo));
       } else {
         state.name(to, 0, sequence, false);
-        state.leave(to);
+        state.unlink(to);
       }
       if (keptFrom > 0) {
         state.name(from, keptFrom, sequence, true);
-        state.alsoAt(from, UnsyncedWrites.kept(keptFrom));
+        state.link(from, UnsyncedWrites.kept(keptFrom));
       }
     }
   }
 
-  /** It has. */
+  /** The rename is done. */
   record Renamed(String from, String to) implements UnsyncedWrite {
     @Override
     public void applyTo(UnsyncedWrites state) {
-      state.nothingStands(from);
+      state.forgetIfNew(from);
       state.move(from, to);
     }
   }
 
   /**
-   * A file with a durable name is about to get another one, and nothing can be kept for the old
-   * one: the renaming counts as durable at once. {@link Renamed} follows.
+   * A file with a durable name is about to be renamed, and no file can be kept for the old name.
+   * The rename counts as durable at once. {@link Renamed} follows.
    */
   record RenamingForGood(String from, String to) implements UnsyncedWrite {
     @Override
     public void applyTo(UnsyncedWrites state) {
-      state.durable(to);
-      state.leave(to);
-      state.alsoAt(from, to);
+      state.markDurable(to);
+      state.unlink(to);
+      state.link(from, to);
     }
   }
 
-  /** The names in this folder that were changed up to then are durable. */
+  /** The folder was synced. Its name changes up to this sequence number are durable. */
   record FolderForced(String folder, long upTo) implements UnsyncedWrite {
     @Override
     public void applyTo(UnsyncedWrites state) {
-      state.settle(folder, upTo);
+      state.syncFolder(folder, upTo);
     }
   }
 
-  /** Said again at the beginning of a new piece of the ledger. */
+  /** Repeats an unsynced name at the start of a new segment of the ledger. */
   record Named(long sequence, String path, long kept) implements UnsyncedWrite {
     @Override
     public void applyTo(UnsyncedWrites state) {
@@ -98,11 +98,11 @@ public sealed interface UnsyncedWrite {
   }
 
   /**
-   * A file is about to be written to.
+   * A file is about to be written.
    *
-   * @param file a number for its bytes, whatever its name
-   * @param forced length of the part that is durable
-   * @param places where the file is found
+   * @param file identifies the file across renames, like an inode number
+   * @param forced the length of the durable part
+   * @param places the paths of the file
    */
   record Dirty(int file, long forced, List<String> places) implements UnsyncedWrite {
     public Dirty {
@@ -115,7 +115,7 @@ public sealed interface UnsyncedWrite {
     }
   }
 
-  /** Bytes of the durable part are about to be overwritten; these stood there. */
+  /** Bytes of the durable part are about to be overwritten. The entry has the old bytes. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Overwritten(long sequence, int file, long position, byte[] old) implements UnsyncedWrite {
     @Override
@@ -124,7 +124,7 @@ public sealed interface UnsyncedWrite {
     }
   }
 
-  /** What was written up to then is durable, up to this length. */
+  /** The file was synced. Writes up to this sequence number and this length are durable. */
   record Forced(int file, long length, long upTo) implements UnsyncedWrite {
     @Override
     public void applyTo(UnsyncedWrites state) {

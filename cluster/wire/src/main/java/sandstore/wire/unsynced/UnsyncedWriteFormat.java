@@ -8,19 +8,19 @@ import java.util.List;
 import sandstore.wire.events.RingFormat;
 
 /**
- * How a ledger lies in a file: segments as in {@link RingFormat}, of which only the newest counts.
- * It begins with the whole state, said again, and its header is written after that; so a kill in
- * between leaves the segment before it in force. Pure: it sees the file only as bytes.
+ * The file format of the ledger: segments as in {@link RingFormat}, of which only the newest
+ * counts. A segment starts with a snapshot of the state. Its header is written after the snapshot,
+ * so a kill in between leaves the previous segment valid. Pure: it works on buffers.
  */
 public final class UnsyncedWriteFormat {
   public static final int BYTES = 1 << 20;
 
-  /** An entry with its paths fits in a record by far; a longer one is refused before. */
+  /** The disk layer rejects longer paths, so that an entry always fits into a record. */
   public static final int MOST_PATH_BYTES = 1024;
 
   private UnsyncedWriteFormat() {}
 
-  /** The state that a file tells; empty for a file that tells none. */
+  /** Returns the state in a file; an empty state if the file has no valid segment. */
   public static UnsyncedWrites read(ByteBuffer file) {
     UnsyncedWrites state = new UnsyncedWrites();
     long generation = RingFormat.newest(file);
@@ -30,27 +30,23 @@ public final class UnsyncedWriteFormat {
     return state;
   }
 
-  /** Adds up one segment; answers where its next record goes. */
-  public static int read(ByteBuffer segment, long generation, UnsyncedWrites state) {
-    int at = RingFormat.HEADER_BYTES;
-    for (byte[] r = RingFormat.readRecord(segment, generation, at);
-        r != null;
-        r = RingFormat.readRecord(segment, generation, at)) {
-      decode(r).applyTo(state);
-      at += RingFormat.RECORD_HEADER_BYTES + r.length;
+  /** Applies the entries of one segment to the state. */
+  public static void read(ByteBuffer segment, long generation, UnsyncedWrites state) {
+    for (byte[] record : RingFormat.records(segment, generation)) {
+      decode(record).applyTo(state);
     }
-    return at;
   }
 
   /**
-   * Begins a segment with a state, and then makes it the newest.
+   * Writes a snapshot of the state into a segment, and then makes the segment the newest.
    *
-   * @return where the next record goes; -1 when the state does not fit, and nothing has changed
+   * @return the offset of the next record; -1 if the state does not fit, and the previous segment
+   *     stays valid
    */
   public static int begin(ByteBuffer segment, long generation, UnsyncedWrites state) {
     int at = RingFormat.HEADER_BYTES;
-    for (UnsyncedWrite unsyncedWrite : state.entries()) {
-      at = RingFormat.writeRecord(segment, generation, at, encode(unsyncedWrite));
+    for (UnsyncedWrite entry : state.entries()) {
+      at = RingFormat.writeRecord(segment, generation, at, encode(entry));
       if (at < 0) {
         return -1;
       }
@@ -59,56 +55,47 @@ public final class UnsyncedWriteFormat {
     return at;
   }
 
-  /** One record. */
-  public static byte[] encode(UnsyncedWrite unsyncedWrite) {
-    if (unsyncedWrite instanceof UnsyncedWrite.Created e) {
+  /** Encodes an entry as one record. */
+  public static byte[] encode(UnsyncedWrite entry) {
+    if (entry instanceof UnsyncedWrite.Created e) {
       return out(1, 8, e.path()).putLong(e.sequence()).array();
     }
-    if (unsyncedWrite instanceof UnsyncedWrite.Deleting e) {
+    if (entry instanceof UnsyncedWrite.Deleting e) {
       return out(2, 16, e.path()).putLong(e.sequence()).putLong(e.kept()).array();
     }
-    if (unsyncedWrite instanceof UnsyncedWrite.Renaming e) {
-      return out(3, 24, e.from(), e.to())
-          .putLong(e.sequence())
-          .putLong(e.keptFrom())
-          .putLong(e.keptTo())
-          .array();
+    if (entry instanceof UnsyncedWrite.Renaming e) {
+      ByteBuffer out = out(3, 24, e.from(), e.to());
+      return out.putLong(e.sequence()).putLong(e.keptFrom()).putLong(e.keptTo()).array();
     }
-    if (unsyncedWrite instanceof UnsyncedWrite.Renamed e) {
+    if (entry instanceof UnsyncedWrite.Renamed e) {
       return out(4, 0, e.from(), e.to()).array();
     }
-    if (unsyncedWrite instanceof UnsyncedWrite.FolderForced e) {
+    if (entry instanceof UnsyncedWrite.FolderForced e) {
       return out(5, 8, e.folder()).putLong(e.upTo()).array();
     }
-    if (unsyncedWrite instanceof UnsyncedWrite.Named e) {
+    if (entry instanceof UnsyncedWrite.Named e) {
       return out(6, 16, e.path()).putLong(e.sequence()).putLong(e.kept()).array();
     }
-    if (unsyncedWrite instanceof UnsyncedWrite.Dirty e) {
-      return out(7, 12, e.places().toArray(String[]::new))
-          .putInt(e.file())
-          .putLong(e.forced())
-          .array();
+    if (entry instanceof UnsyncedWrite.Dirty e) {
+      String[] paths = e.places().toArray(String[]::new);
+      return out(7, 12, paths).putInt(e.file()).putLong(e.forced()).array();
     }
-    if (unsyncedWrite instanceof UnsyncedWrite.Overwritten e) {
-      return out(8, 20 + e.old().length)
-          .putLong(e.sequence())
-          .putInt(e.file())
-          .putLong(e.position())
-          .put(e.old())
-          .array();
+    if (entry instanceof UnsyncedWrite.Overwritten e) {
+      ByteBuffer out = out(8, 20 + e.old().length);
+      return out.putLong(e.sequence()).putInt(e.file()).putLong(e.position()).put(e.old()).array();
     }
-    if (unsyncedWrite instanceof UnsyncedWrite.Forced e) {
+    if (entry instanceof UnsyncedWrite.Forced e) {
       return out(9, 20).putInt(e.file()).putLong(e.length()).putLong(e.upTo()).array();
     }
-    if (unsyncedWrite instanceof UnsyncedWrite.RenamingForGood e) {
+    if (entry instanceof UnsyncedWrite.RenamingForGood e) {
       return out(11, 0, e.from(), e.to()).array();
     }
-    return out(10, 4).putInt(((UnsyncedWrite.Clean) unsyncedWrite).file()).array();
+    return out(10, 4).putInt(((UnsyncedWrite.Clean) entry).file()).array();
   }
 
-  /** A buffer of the right size, with the kind and the strings in it. */
-  private static ByteBuffer out(int kind, int numbers, String... strings) {
-    int size = 2 + numbers;
+  /** Starts a record with its kind and strings, and leaves room for the other fields. */
+  private static ByteBuffer out(int kind, int fieldBytes, String... strings) {
+    int size = 2 + fieldBytes;
     List<byte[]> all = new ArrayList<>(strings.length);
     for (String s : strings) {
       byte[] bytes = s.getBytes(UTF_8);

@@ -10,25 +10,26 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is not durable: the entries of a ledger, added up. It does no I/O. Not for several threads.
+ * The changes that are not durable yet: the result of applying all entries of a ledger. It does no
+ * I/O. Not thread-safe.
  *
- * <p>An entry about a file that is not known any more changes nothing: its last name is gone.
+ * <p>An entry about an unknown file changes nothing, because the last name of that file is gone.
  */
 public final class UnsyncedWrites {
-  /** Folder, below the node's, of files that are kept for a name. */
+  /** The subfolder that keeps deleted and replaced files until the change is durable. */
   public static final String KEPT = "kept";
 
   /** The ledger's file, in the node's folder. */
   public static final String FILE = "ledger";
 
   /**
-   * A name that is not durable as it is.
+   * A directory entry with a change that is not durable.
    *
-   * @param kept number of the file that durably has this name; 0: none has
-   * @param sequence when it was changed
+   * @param kept the number of the kept file that durably has this name; 0 for none
+   * @param sequence the sequence number of the change
    */
   public record Name(String path, long kept, long sequence) {
-    /** Of the path; the empty string is the node's own. */
+    /** Returns the parent of the path; empty for the node's folder. */
     public String folder() {
       return UnsyncedWrites.folder(path);
     }
@@ -37,9 +38,9 @@ public final class UnsyncedWrites {
   /**
    * A file with bytes that are not durable.
    *
-   * @param places where it may be found; a kept place exists only once the change was made
-   * @param forced length of the durable part
-   * @param overwritten in the durable part, oldest first
+   * @param places its possible paths. A kept path exists only after the change was made
+   * @param forced the length of the durable part
+   * @param overwritten the overwrites in the durable part, oldest first
    */
   public record Body(
       int file, List<String> places, long forced, List<UnsyncedWrite.Overwritten> overwritten) {
@@ -49,24 +50,20 @@ public final class UnsyncedWrites {
     }
 
     /**
-     * Where the file is once the process that was renaming it is gone: under one name of its own,
-     * and where it is kept.
+     * Returns the paths that exist after a crash during a rename: at most one ordinary path, and
+     * the kept paths.
      */
     public List<String> found(Predicate<String> exists) {
       List<String> found = new ArrayList<>();
       boolean named = false;
-      for (String place : places) {
-        boolean isKept = folder(place).equals(KEPT);
-        if ((isKept || !named) && exists.test(place)) {
-          found.add(place);
+      for (String path : places) {
+        boolean isKept = folder(path).equals(KEPT);
+        if ((isKept || !named) && exists.test(path)) {
+          found.add(path);
           named |= !isKept;
         }
       }
       return found;
-    }
-
-    private Body at(List<String> newPlaces) {
-      return new Body(file, newPlaces, forced, overwritten);
     }
   }
 
@@ -99,30 +96,30 @@ public final class UnsyncedWrites {
   }
 
   /** The name for which this file is kept. */
-  Optional<Name> keptFor(String place) {
+  Optional<Name> keptFor(String path) {
     return names.values().stream()
-        .filter(n -> n.kept() > 0 && kept(n.kept()).equals(place))
+        .filter(n -> n.kept() > 0 && kept(n.kept()).equals(path))
         .findFirst();
   }
 
-  /** Folder of a path; the empty string is the node's own. */
+  /** Returns the parent of a path; empty for the node's folder. */
   public static String folder(String path) {
     return path.substring(0, Math.max(0, path.lastIndexOf('/')));
   }
 
-  /** Names of this folder that a force which began then makes durable. */
+  /** Returns the names that an fsync of the folder makes durable, if it began at {@code upTo}. */
   public List<Name> settledBy(String folder, long upTo) {
     return names.values().stream()
         .filter(n -> n.sequence() <= upTo && n.folder().equals(folder))
         .toList();
   }
 
-  /** The same state as entries. */
+  /** Returns a snapshot of the state, as entries. */
   List<UnsyncedWrite> entries() {
     List<UnsyncedWrite> entries = new ArrayList<>();
-    names
-        .values()
-        .forEach(n -> entries.add(new UnsyncedWrite.Named(n.sequence(), n.path(), n.kept())));
+    for (Name n : names.values()) {
+      entries.add(new UnsyncedWrite.Named(n.sequence(), n.path(), n.kept()));
+    }
     for (Body b : bodies.values()) {
       entries.add(new UnsyncedWrite.Dirty(b.file(), b.forced(), b.places()));
       entries.addAll(b.overwritten());
@@ -139,42 +136,42 @@ public final class UnsyncedWrites {
     }
   }
 
-  /** Nothing has this name now; if nothing has it durably either, there is no more to say. */
-  void nothingStands(String path) {
+  /** No file has this name now. If none has it durably either, there is nothing to undo. */
+  void forgetIfNew(String path) {
     Name name = names.get(path);
     if (name != null && name.kept() == 0) {
       names.remove(path);
     }
   }
 
-  void settle(String folder, long upTo) {
-    settledBy(folder, upTo).forEach(name -> durable(name.path()));
+  void syncFolder(String folder, long upTo) {
+    settledBy(folder, upTo).forEach(name -> markDurable(name.path()));
   }
 
-  /** The name is durable as it is: nothing is kept for it. */
-  void durable(String path) {
+  /** Marks a name as durable, so that it needs no kept file. */
+  void markDurable(String path) {
     Name name = names.remove(path);
     if (name != null && name.kept() > 0) {
-      leave(kept(name.kept()));
+      unlink(kept(name.kept()));
     }
   }
 
   void move(String from, String to) {
-    places(from, List.of(to));
+    replacePath(from, List.of(to));
   }
 
-  void alsoAt(String place, String other) {
-    places(place, List.of(place, other));
+  void link(String path, String other) {
+    replacePath(path, List.of(path, other));
   }
 
-  void leave(String place) {
-    places(place, List.of());
+  void unlink(String path) {
+    replacePath(path, List.of());
   }
 
-  /** Puts others in the place of one; a file without any place is gone. */
-  private void places(String place, List<String> instead) {
+  /** Replaces one path of a file. Removes a file that has no path left. */
+  private void replacePath(String path, List<String> instead) {
     for (Body b : List.copyOf(bodies.values())) {
-      int i = b.places().indexOf(place);
+      int i = b.places().indexOf(path);
       if (i >= 0) {
         List<String> places = new ArrayList<>(b.places());
         places.remove(i);
@@ -183,7 +180,7 @@ public final class UnsyncedWrites {
         if (places.isEmpty()) {
           bodies.remove(b.file());
         } else {
-          bodies.put(b.file(), b.at(places));
+          bodies.put(b.file(), new Body(b.file(), places, b.forced(), b.overwritten()));
         }
       }
     }
@@ -194,24 +191,20 @@ public final class UnsyncedWrites {
   }
 
   void overwritten(int file, UnsyncedWrite.Overwritten entry) {
-    bodies.computeIfPresent(
-        file,
-        (f, b) -> {
-          List<UnsyncedWrite.Overwritten> all = new ArrayList<>(b.overwritten());
-          all.add(entry);
-          return new Body(f, b.places(), b.forced(), all);
-        });
+    Body b = bodies.get(file);
+    if (b != null) {
+      List<UnsyncedWrite.Overwritten> all = new ArrayList<>(b.overwritten());
+      all.add(entry);
+      bodies.put(file, new Body(file, b.places(), b.forced(), all));
+    }
   }
 
   void forced(int file, long length, long upTo) {
-    bodies.computeIfPresent(
-        file,
-        (f, b) ->
-            new Body(
-                f,
-                b.places(),
-                length,
-                b.overwritten().stream().filter(o -> o.sequence() > upTo).toList()));
+    Body b = bodies.get(file);
+    if (b != null) {
+      var unsynced = b.overwritten().stream().filter(o -> o.sequence() > upTo).toList();
+      bodies.put(file, new Body(file, b.places(), length, unsynced));
+    }
   }
 
   void clean(int file) {

@@ -24,9 +24,6 @@ import sandstore.proto.TrunkRequest;
 
 /** Calls on a stream whose other end says nothing. */
 class MultiplexedCallTest {
-  private static final Metadata.Key<String> ID =
-      Metadata.Key.of("id", Metadata.ASCII_STRING_MARSHALLER);
-
   private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1);
   private final SilentCall<TrunkRequest, TrunkReply> stream = new SilentCall<>();
   private final MultiplexedStream multiplexedStream =
@@ -83,7 +80,7 @@ class MultiplexedCallTest {
   }
 
   private MultiplexedCall<StringValue, StringValue> call(CallOptions options) {
-    return new MultiplexedCall<>(multiplexedStream, other, Echo.SAY, options, ID);
+    return new MultiplexedCall<>(multiplexedStream, other, Echo.SAY, options);
   }
 
   private BlockingQueue<Status> late(long limitMillis) {
@@ -108,7 +105,7 @@ class MultiplexedCallTest {
   }
 
   @Test
-  void eachIsEndedWhenItIsLateAndOneLookIsPlannedForTheRest() throws Exception {
+  void eachCallTimesOutAndOneCheckServesTheRest() throws Exception {
     BlockingQueue<Status> patient = late(TimeUnit.HOURS.toMillis(1));
     List<BlockingQueue<Status>> late = new ArrayList<>();
     for (int millis = 200; millis > 0; millis--) {
@@ -123,7 +120,7 @@ class MultiplexedCallTest {
   }
 
   @Test
-  void nothingGathersOnATrunkWhosePeerTakesNothing() {
+  void callsDoNotQueueOnAFullStream() {
     say("one");
     stream.ready = false;
     say("two");

@@ -39,13 +39,13 @@ import sandstore.wire.multiplex.Echo;
 import sandstore.wire.multiplex.MultiplexService;
 import sandstore.wire.multiplex.MultiplexedChannel;
 
-/** Two processes in one, over a real connection: calls by themselves, and calls on a trunk. */
-class TrunkTest {
+/** Ordinary and multiplexed calls over a real connection, with both ends in one process. */
+class MultiplexingTest {
   private static final NodeId NODE = NodeId.of(1);
-  private static final String TRUNK = TrunkServiceGrpc.getCarryMethod().getFullMethodName();
+  private static final String SHARED_STREAM = TrunkServiceGrpc.getCarryMethod().getFullMethodName();
   private static final long PATIENCE_SECONDS = 20;
 
-  /** For calls that nobody answers. */
+  /** For calls that get no reply. */
   private static final long SHORT_MILLIS = 300;
 
   private final Token token = Token.random();
@@ -58,10 +58,10 @@ class TrunkTest {
 
   private final BlockingQueue<StreamObserver<StringValue>> silent = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> abandoned = new LinkedBlockingQueue<>();
-  private @Nullable MultiplexService trunks;
+  private @Nullable MultiplexService multiplexService;
   private @Nullable Server server;
 
-  /** Answers what it is told, unless that is the name of another fate. */
+  /** Echoes the request, unless it names another behaviour. */
   private void say(StringValue request, StreamObserver<StringValue> to) {
     switch (request.getValue()) {
       case "fail" -> to.onError(Failures.toStatus(failure()));
@@ -77,7 +77,7 @@ class TrunkTest {
   }
 
   private static DefiniteFailure failure() {
-    return new DefiniteFailure(Failure.Code.NO_LEADER, "nobody leads");
+    return new DefiniteFailure(Failure.Code.NO_LEADER, "no leader");
   }
 
   private static void answer(StreamObserver<StringValue> to, String text) {
@@ -85,14 +85,14 @@ class TrunkTest {
     to.onCompleted();
   }
 
-  private void serve(boolean takesTrunks, boolean prompt) throws Exception {
+  private void serve(boolean multiplexes, boolean nonBlocking) throws Exception {
     ServerServiceDefinition echo =
         ServerServiceDefinition.builder(Echo.SERVICE)
             .addMethod(Echo.SAY, ServerCalls.asyncUnaryCall(this::say))
             .build();
     LinkGate callee = new LinkGate();
-    Set<String> direct = prompt ? Set.of(Echo.SERVICE) : Set.of();
-    NettyServerBuilder door =
+    Set<String> direct = nonBlocking ? Set.of(Echo.SERVICE) : Set.of();
+    NettyServerBuilder builder =
         GrpcServers.open(
                 NODE,
                 new java.net.InetSocketAddress("127.0.0.1", 0),
@@ -112,13 +112,13 @@ class TrunkTest {
                     return next.startCall(call, headers);
                   }
                 });
-    if (takesTrunks) {
+    if (multiplexes) {
       MultiplexService taken =
           GrpcServers.trunks(NODE, callee, RpcTap.SILENT, handlers, direct, List.of(echo));
-      door.addService(taken.definition());
-      trunks = taken;
+      builder.addService(taken.definition());
+      multiplexService = taken;
     }
-    Server started = door.build().start();
+    Server started = builder.build().start();
     server = started;
     channels.follow(
         AddressBook.of(
@@ -177,7 +177,7 @@ class TrunkTest {
   }
 
   /** Calls until one opens no stream of its own. */
-  private void openTrunk() throws Exception {
+  private void openSharedStream() throws Exception {
     long before;
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     do {
@@ -190,7 +190,7 @@ class TrunkTest {
   @Test
   void smallCallsShareOneStreamOnceItIsOpen() throws Exception {
     serve(true, true);
-    openTrunk();
+    openSharedStream();
     long before = alone();
     List<ListenableFuture<StringValue>> calls = new ArrayList<>();
     for (int i = 0; i < 1000; i++) {
@@ -200,13 +200,13 @@ class TrunkTest {
       assertThat(calls.get(i).get().getValue()).isEqualTo("call " + i + " to client");
     }
     assertThat(alone()).isEqualTo(before);
-    assertThat(streams).filteredOn(TRUNK::equals).hasSize(1);
+    assertThat(streams).filteredOn(SHARED_STREAM::equals).hasSize(1);
   }
 
   @Test
   void handlersMayBlockWithoutHoldingUpTheOthers() throws Exception {
     serve(true, false);
-    openTrunk();
+    openSharedStream();
     ListenableFuture<StringValue> slow = ask("silence", 20_000);
     StreamObserver<StringValue> late = silent.take();
     assertThat(answer("hello")).isEqualTo("hello to client");
@@ -217,7 +217,7 @@ class TrunkTest {
   @Test
   void aBlockingCallerIsWokenInItsOwnThread() throws Exception {
     serve(true, true);
-    openTrunk();
+    openSharedStream();
     long before = alone();
     assertThat(
             ClientCalls.blockingUnaryCall(
@@ -232,7 +232,7 @@ class TrunkTest {
     serve(true, true);
     StoreException first = Failures.fromStatus(error(ask("fail", 20_000)), true);
     Status broken = refusal(ask("break", 20_000));
-    openTrunk();
+    openSharedStream();
     long before = alone();
     assertThat(Failures.fromStatus(error(ask("fail", 20_000)), true).failure())
         .isEqualTo(first.failure())
@@ -244,9 +244,9 @@ class TrunkTest {
   }
 
   @Test
-  void whoGivesUpTellsTheCallee() throws Exception {
+  void aCancellationReachesTheServer() throws Exception {
     serve(true, true);
-    openTrunk();
+    openSharedStream();
     assertThat(refusal(ask("silence", SHORT_MILLIS)).getCode())
         .isEqualTo(Status.Code.DEADLINE_EXCEEDED);
     assertThat(abandoned.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("by client");
@@ -261,7 +261,7 @@ class TrunkTest {
   @Test
   void linkRulesHoldForEachCall() throws Exception {
     serve(true, true);
-    openTrunk();
+    openSharedStream();
     caller.obey(
         LinkRules.of(
             List.of(LinkRule.newBuilder().setFrom("client").setTo("node1").setCut(true).build())));
@@ -269,13 +269,13 @@ class TrunkTest {
         .isEqualTo(Status.Code.DEADLINE_EXCEEDED);
     caller.obey(LinkRules.NONE);
     assertThat(answer("hello")).isEqualTo("hello to client");
-    assertThat(streams).filteredOn(TRUNK::equals).hasSize(1);
+    assertThat(streams).filteredOn(SHARED_STREAM::equals).hasSize(1);
   }
 
   @Test
-  void whatIsLargeTravelsByItself() throws Exception {
+  void aLargeRequestUsesItsOwnStream() throws Exception {
     serve(true, true);
-    openTrunk();
+    openSharedStream();
     long before = alone();
     String large = "x".repeat(MultiplexedChannel.MAX_BYTES);
     assertThat(answer(large)).isEqualTo(large + " to client");
@@ -283,7 +283,7 @@ class TrunkTest {
   }
 
   @Test
-  void aPeerThatTakesNoTrunksIsCalledAsBefore() throws Exception {
+  void aPeerWithoutMultiplexingGetsOrdinaryCalls() throws Exception {
     serve(false, true);
     for (int i = 0; i < 100; i++) {
       assertThat(answer("hello")).isEqualTo("hello to client");
@@ -292,9 +292,9 @@ class TrunkTest {
   }
 
   @Test
-  void callsFailWithTheTrunkThatTheyAreOn() throws Exception {
+  void callsFailWhenTheirStreamBreaks() throws Exception {
     serve(true, true);
-    openTrunk();
+    openSharedStream();
     ListenableFuture<StringValue> call = ask("silence", 60_000);
     silent.take();
     server().shutdownNow();
@@ -305,10 +305,10 @@ class TrunkTest {
   @Test
   void aServerThatEndsAnswersWhatItHasBegun() throws Exception {
     serve(true, true);
-    openTrunk();
+    openSharedStream();
     ListenableFuture<StringValue> call = ask("silence", 60_000);
     StreamObserver<StringValue> late = silent.take();
-    trunks.close();
+    multiplexService.close();
     server().shutdown();
     answer(late, "the last word");
     assertThat(call.get().getValue()).isEqualTo("the last word");
