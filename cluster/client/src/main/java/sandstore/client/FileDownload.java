@@ -104,7 +104,9 @@ final class FileDownload {
   private void transfer(Manifest manifest, ReplicaReader reader) throws InterruptedException {
     long length = manifest.getInfo().getLength();
     List<Piece> pieces = Piece.within(Piece.of(manifest), range.from(length), range.to(length));
-    sha = range.isWhole() && isHashed(manifest.getInfo()) ? Sha256.begin() : null;
+    if (piecesWritten == 0) { // a resumed transfer continues its digest
+      sha = range.isWhole() && isHashed(manifest.getInfo()) ? Sha256.begin() : null;
+    }
     int largest = pieces.stream().mapToInt(Piece::length).max().orElse(0);
     Iterator<Piece> next = pieces.listIterator(piecesWritten);
     try (Pipeline<NodeId> pipeline = new Pipeline<>(client.workers(), largest)) {

@@ -1,0 +1,133 @@
+package sandstore.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Server;
+import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import sandstore.proto.Address;
+import sandstore.proto.ChunkId;
+import sandstore.proto.ChunkRef;
+import sandstore.proto.ChunkServiceGrpc;
+import sandstore.proto.DataFrame;
+import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.FileServiceGrpc;
+import sandstore.proto.Manifest;
+import sandstore.proto.ManifestRequest;
+import sandstore.proto.ManifestResponse;
+import sandstore.proto.ReadChunkRequest;
+import sandstore.wire.AddressBook;
+import sandstore.wire.Channels;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.GrpcServers;
+import sandstore.wire.LinkGate;
+import sandstore.wire.NodeId;
+import sandstore.wire.RpcTap;
+import sandstore.wire.Token;
+import sandstore.wire.checksum.Crc32c;
+
+/** A chunk is gone in the middle of a download, and the client reads the manifest again. */
+class FileDownloadTest {
+  private static final NodeId NODE = NodeId.of(1);
+  private static final ByteString CHUNK = ByteString.copyFromUtf8("abc");
+  private static final String STORED = "stored";
+  private static final String GONE = "gone";
+
+  private final Queue<Manifest> manifests = new ConcurrentLinkedQueue<>();
+
+  @Test
+  void theSameVersionResumesAndPassesItsSha256() throws Exception {
+    assertThat(get(manifest(1, STORED, GONE), manifest(1, STORED, STORED))).isEqualTo("abcabc");
+  }
+
+  @Test
+  void aNewVersionIsReadIfNothingWasWritten() throws Exception {
+    assertThat(get(manifest(1, GONE, GONE), manifest(2, STORED))).isEqualTo("abc");
+  }
+
+  @Test
+  void twoVersionsAreNeverMixed() {
+    assertThatThrownBy(() -> get(manifest(1, STORED, GONE), manifest(2, STORED, STORED)))
+        .hasMessage("/f was overwritten while it was read");
+  }
+
+  @Test
+  void aChunkThatStaysGoneIsDataLoss() {
+    assertThatThrownBy(() -> get(manifest(1, GONE), manifest(1, GONE)))
+        .isInstanceOfSatisfying(
+            DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.DATA_LOSS));
+  }
+
+  private static Manifest manifest(long etag, String... uploads) {
+    Manifest.Builder manifest = Manifest.newBuilder();
+    var sha = Sha256.begin();
+    for (String upload : uploads) {
+      sha.update(CHUNK.toByteArray());
+      manifest.addChunks(
+          ChunkRef.newBuilder()
+              .setId(ChunkId.newBuilder().setUpload(upload))
+              .setLength(CHUNK.size())
+              .setCrc32C(Crc32c.of(CHUNK))
+              .addReplicas(NODE.name()));
+    }
+    FileInfo.Builder info =
+        FileInfo.newBuilder()
+            .setPath("/f")
+            .setEtag(etag)
+            .setLength((long) uploads.length * CHUNK.size());
+    return manifest.setInfo(info.setSha256(ByteString.copyFrom(sha.digest()))).build();
+  }
+
+  private String get(Manifest first, Manifest second) throws Exception {
+    manifests.addAll(List.of(first, second));
+    Token token = Token.random();
+    Server server =
+        GrpcServers.open(NODE, 0, token, new LinkGate(), RpcTap.SILENT, Runnable::run)
+            .addService(new Manifests())
+            .addService(new Chunks())
+            .build()
+            .start();
+    try (Channels channels = new Channels(NodeId.CLIENT, token, new LinkGate(), RpcTap.SILENT);
+        StoreClient store = new StoreClient("test", channels, () -> List.of(NODE), Listener.NONE)) {
+      Address.Builder address = Address.newBuilder().setNode(NODE.name()).setHost("127.0.0.1");
+      channels.follow(AddressBook.of(List.of(address.setPort(server.getPort()).build())));
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      store.get("/f", out, Optional.empty(), Call.DEFAULT, Progress.NONE);
+      return out.toString(StandardCharsets.UTF_8);
+    } finally {
+      server.shutdownNow();
+    }
+  }
+
+  private final class Manifests extends FileServiceGrpc.FileServiceImplBase {
+    @Override
+    public void manifest(ManifestRequest request, StreamObserver<ManifestResponse> to) {
+      to.onNext(ManifestResponse.newBuilder().setManifest(manifests.element()).build());
+      to.onCompleted();
+    }
+  }
+
+  private final class Chunks extends ChunkServiceGrpc.ChunkServiceImplBase {
+    @Override
+    public synchronized void read(ReadChunkRequest request, StreamObserver<DataFrame> to) {
+      if (request.getId().getUpload().equals(GONE)) {
+        if (manifests.size() > 1) {
+          manifests.remove();
+        }
+        to.onError(new DefiniteFailure(Failure.Code.NOT_FOUND, GONE).toStatus());
+      } else {
+        to.onNext(DataFrame.newBuilder().setData(CHUNK).setCrc32C(Crc32c.of(CHUNK)).build());
+        to.onCompleted();
+      }
+    }
+  }
+}
