@@ -35,14 +35,16 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
 import sandstore.wire.checksum.Crc32c;
 
-/** A chunk is gone in the middle of a download, and the client reads the manifest again. */
+/** Downloads in which a chunk is gone, or a replica is silent. */
 class FileDownloadTest {
   private static final NodeId NODE = NodeId.of(1);
+  private static final NodeId SILENT = NodeId.of(2);
   private static final ByteString CHUNK = ByteString.copyFromUtf8("abc");
   private static final String STORED = "stored";
   private static final String GONE = "gone";
 
   private final Queue<Manifest> manifests = new ConcurrentLinkedQueue<>();
+  private long hedgesWon;
 
   @Test
   void theSameVersionResumesAndPassesItsSha256() throws Exception {
@@ -65,6 +67,14 @@ class FileDownloadTest {
     assertThatThrownBy(() -> get(manifest(1, GONE), manifest(1, GONE)))
         .isInstanceOfSatisfying(
             DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.DATA_LOSS));
+  }
+
+  @Test
+  void aHedgeWinsAgainstASilentReplica() throws Exception {
+    Manifest.Builder manifest = manifest(1, STORED).toBuilder();
+    manifest.getChunksBuilder(0).setReplicas(0, SILENT.name()).addReplicas(NODE.name());
+    assertThat(get(manifest.build(), manifest.build())).isEqualTo("abc");
+    assertThat(hedgesWon).isOne();
   }
 
   private static Manifest manifest(long etag, String... uploads) {
@@ -96,16 +106,35 @@ class FileDownloadTest {
             .addService(new Chunks())
             .build()
             .start();
+    Server silent =
+        GrpcServers.open(SILENT, 0, token, new LinkGate(), RpcTap.SILENT, Runnable::run)
+            .addService(new SilentChunks())
+            .build()
+            .start();
     try (Channels channels = new Channels(NodeId.CLIENT, token, new LinkGate(), RpcTap.SILENT);
         StoreClient store = new StoreClient("test", channels, () -> List.of(NODE), Listener.NONE)) {
-      Address.Builder address = Address.newBuilder().setNode(NODE.name()).setHost("127.0.0.1");
-      channels.follow(AddressBook.of(List.of(address.setPort(server.getPort()).build())));
+      channels.follow(AddressBook.of(List.of(address(NODE, server), address(SILENT, silent))));
       ByteArrayOutputStream out = new ByteArrayOutputStream();
       store.get("/f", out, Optional.empty(), Call.DEFAULT, Progress.NONE);
+      hedgesWon = store.hedged().won();
       return out.toString(StandardCharsets.UTF_8);
     } finally {
       server.shutdownNow();
+      silent.shutdownNow();
     }
+  }
+
+  private static Address address(NodeId node, Server server) {
+    return Address.newBuilder()
+        .setNode(node.name())
+        .setHost("127.0.0.1")
+        .setPort(server.getPort())
+        .build();
+  }
+
+  private static final class SilentChunks extends ChunkServiceGrpc.ChunkServiceImplBase {
+    @Override
+    public void read(ReadChunkRequest request, StreamObserver<DataFrame> to) {}
   }
 
   private final class Manifests extends FileServiceGrpc.FileServiceImplBase {
