@@ -34,22 +34,19 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
   private static final long EMPTY_EVERY_MILLIS = 10_000;
 
   private final NodeId self;
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final ChunkStore chunks;
-  private final ReplicaDifferences replicaDifferences;
+  private final ReplicaDifferences differences;
   private final CompletableFuture<Journal> journal = new CompletableFuture<>();
   private final ScheduledExecutorService janitor =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("janitor"));
 
   ApplySideEffects(
-      NodeId self,
-      EventReporter eventReporter,
-      ChunkStore chunks,
-      ReplicaDifferences replicaDifferences) {
+      NodeId self, EventReporter reporter, ChunkStore chunks, ReplicaDifferences differences) {
     this.self = self;
-    this.eventReporter = eventReporter;
+    this.reporter = reporter;
     this.chunks = chunks;
-    this.replicaDifferences = replicaDifferences;
+    this.differences = differences;
     var unused =
         janitor.scheduleWithFixedDelay(
             () -> run("empty the trash", () -> chunks.emptyTrash(TRASH_MILLIS)),
@@ -65,18 +62,15 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
 
   @Override
   public void accept(Effect effect) {
-    eventReporter.report(event(effect)); // before the events of the chunks
+    reporter.report(event(effect)); // before the events of the chunks
     if (effect instanceof Effect.Garbage garbage) {
       garbage.chunks().forEach(id -> janitor.execute(() -> trash(id)));
     } else if (effect instanceof Effect.Placed placed) {
       ChunkKey chunk = ChunkKey.of(placed.chunk());
-      replicaDifferences.placed(chunk, placed.replicas(), chunks.has(chunk));
+      differences.placed(chunk, placed.replicas(), chunks.has(chunk));
       if (!placed.replicas().contains(self)) {
-        janitor.execute(
-            () ->
-                run(
-                    "clear " + chunk + " from the quarantine",
-                    () -> chunks.dropQuarantined(chunk, "there are enough sound copies")));
+        Runnable drop = () -> chunks.dropQuarantined(chunk, "there are enough sound copies");
+        janitor.execute(() -> run("clear " + chunk + " from the quarantine", drop));
       }
     }
   }
@@ -155,7 +149,7 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
           if (!journal.join().readLocal().namespace().isReferenced(id)) {
             chunks.trash(chunk, UNREFERENCED);
             chunks.dropQuarantined(chunk, UNREFERENCED);
-            replicaDifferences.removed(chunk);
+            differences.removed(chunk);
           }
         });
   }

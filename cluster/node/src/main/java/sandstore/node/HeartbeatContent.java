@@ -36,7 +36,7 @@ final class HeartbeatContent implements Supplier<HeartbeatRequest> {
             .setFreeBytes(freeBytes());
     Journal started = journal;
     if (started != null) {
-      started.introduce(request);
+      started.addToHeartbeat(request);
     }
     return request.build();
   }

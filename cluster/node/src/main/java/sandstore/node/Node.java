@@ -58,18 +58,18 @@ public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
   private final NodeSettings settings;
-  private final OpenParts openParts;
+  private final OpenParts parts;
   private final NodeDisk nodeDisk;
-  private final NodeClock nodeClock = new NodeClock();
-  private final EventPublisher eventPublisher;
-  private final NodeNetwork nodeNetwork;
-  private final ActiveFaultConfig activeFaultConfig;
-  private final ReplicaDifferences replicaDifferences;
+  private final NodeClock clock = new NodeClock();
+  private final EventPublisher publisher;
+  private final NodeNetwork network;
+  private final ActiveFaultConfig faults;
+  private final ReplicaDifferences differences;
   private final ChunkStore chunks;
-  private final NodeMetadata nodeMetadata;
+  private final NodeMetadata metadata;
   private final SlowWriters slowWriters;
-  private final PlacementPolicy placementPolicy;
-  private final RepairScheduler repairScheduler;
+  private final PlacementPolicy placement;
+  private final RepairScheduler scheduler;
   private volatile int port;
 
   /**
@@ -79,128 +79,123 @@ public final class Node implements AutoCloseable {
    * @throws IOException the folder belongs to another node, is in use, or cannot be read
    */
   public static Node start(NodeSettings settings, Runnable fatal) throws IOException {
-    OpenParts openParts = new OpenParts();
+    OpenParts parts = new OpenParts();
     try {
-      Node node = new Node(settings, fatal, openParts);
+      Node node = new Node(settings, fatal, parts);
       node.start();
       return node;
     } catch (IOException | RuntimeException e) {
-      openParts.close();
+      parts.close();
       throw e;
     }
   }
 
-  private Node(NodeSettings settings, Runnable fatal, OpenParts openParts) throws IOException {
+  private Node(NodeSettings settings, Runnable fatal, OpenParts parts) throws IOException {
     this.settings = settings;
-    this.openParts = openParts;
+    this.parts = parts;
     settings.listenAddress().check(); // refuses an unprotected address before any file is touched
     Tls tls = Tls.of(settings.listenAddress().papers());
-    nodeDisk = NodeDisk.open(settings, openParts);
-    RingFile ringFile =
-        openParts.add(
-            RingFile.open(settings.folder().resolve("events.log"), RingFile.DEFAULT_BYTES));
-    eventPublisher =
-        openParts.add(
-            new EventPublisher(settings.node(), nodeDisk.incarnation(), ringFile, nodeClock));
-    EventReporter eventReporter = new EventTextLog(eventPublisher);
-    nodeNetwork = NodeNetwork.open(settings, tls, eventReporter, openParts);
-    activeFaultConfig =
+    nodeDisk = NodeDisk.open(settings, parts);
+    RingFile ring =
+        parts.add(RingFile.open(settings.folder().resolve("events.log"), RingFile.DEFAULT_BYTES));
+    publisher = parts.add(new EventPublisher(settings.node(), nodeDisk.incarnation(), ring, clock));
+    EventReporter reporter = new EventTextLog(publisher);
+    network = NodeNetwork.open(settings, tls, reporter, parts);
+    faults =
         new ActiveFaultConfig(
             settings.node(),
-            nodeNetwork.linkGate(),
-            nodeNetwork.channels(),
+            network.linkGate(),
+            network.channels(),
             nodeDisk.faultyDisk(),
             nodeDisk.disk(),
-            nodeClock,
-            eventReporter);
-    activeFaultConfig.apply(nodeDisk.faultConfig());
-    replicaDifferences = new ReplicaDifferences(settings.node());
-    EventReporter storageReporter = replicaDifferences.observing(eventReporter);
+            clock,
+            reporter);
+    faults.apply(nodeDisk.faultConfig());
+    differences = new ReplicaDifferences(settings.node());
+    EventReporter storageReporter = differences.observing(reporter);
     chunks = ChunkStore.open(nodeDisk.disk(), settings.folder().resolve("chunks"), storageReporter);
-    nodeMetadata =
+    metadata =
         NodeMetadata.open(
             settings,
             nodeDisk,
-            nodeNetwork,
+            network,
             storageReporter,
-            new ApplySideEffects(settings.node(), eventReporter, chunks, replicaDifferences),
+            new ApplySideEffects(settings.node(), reporter, chunks, differences),
             fatal,
-            openParts);
-    slowWriters = new SlowWriters(eventReporter);
-    placementPolicy = PlacementPolicy.named(settings.placement());
-    repairScheduler =
+            parts);
+    slowWriters = new SlowWriters(reporter);
+    placement = PlacementPolicy.named(settings.placement());
+    scheduler =
         new RepairScheduler(
             settings,
-            nodeMetadata.journal(),
-            nodeMetadata.membership(),
-            placementPolicy,
+            metadata.journal(),
+            metadata.membership(),
+            placement,
             chunks,
-            replicaDifferences,
-            nodeNetwork.channels(),
-            eventPublisher,
-            activeFaultConfig::repair);
+            differences,
+            network.channels(),
+            publisher,
+            faults::repair);
   }
 
   private void start() throws IOException {
-    Journal journal = nodeMetadata.journal();
+    Journal journal = metadata.journal();
     ExecutorService handlers = Executors.newCachedThreadPool(new DaemonThreads("handler"));
-    openParts.add(handlers::shutdownNow);
-    port = new NodeServer(settings, nodeNetwork, handlers).start(journal, services(), openParts);
-    openParts.add(journal); // closed before the server, so that it can answer its last requests
-    nodeMetadata.membership().start();
-    openParts.add(repairScheduler).start();
+    parts.add(handlers::shutdownNow);
+    port = new NodeServer(settings, network, handlers).start(journal, services(), parts);
+    parts.add(journal); // closed before the server, so that it can answer its last requests
+    metadata.membership().start();
+    parts.add(scheduler).start();
     if (journal.group().isPresent() && !settings.manual()) {
-      openParts.add(new ReplicaRegistration(settings.node(), nodeMetadata)).start();
+      parts.add(new ReplicaRegistration(settings.node(), metadata)).start();
     }
     LOG.info("{} listens on {}, incarnation {}", settings.node(), port, incarnation());
   }
 
   private List<ServerServiceDefinition> services() throws IOException {
     NodeId self = settings.node();
-    Channels channels = nodeNetwork.channels();
-    UnsafeJournal journal = nodeMetadata.journal();
-    Membership membership = nodeMetadata.membership();
-    FencingIndex fencingIndex =
-        new FencingIndex(nodeDisk.disk(), settings.folder().resolve("fence"));
-    activeFaultConfig.listen(rule -> switchOffChecks(rule, fencingIndex));
-    DataConnectionListener dataConnectionListener =
-        nodeNetwork.tls().protects() // then chunk data is sent in gRPC frames
+    Channels channels = network.channels();
+    UnsafeJournal journal = metadata.journal();
+    Membership membership = metadata.membership();
+    FencingIndex fencing = new FencingIndex(nodeDisk.disk(), settings.folder().resolve("fence"));
+    faults.listen(rule -> switchOffChecks(rule, fencing));
+    DataConnectionListener dataListener =
+        network.tls().protects() // then chunk data is sent in gRPC frames
             ? null
-            : openParts.add(DataConnectionListener.open(self, nodeNetwork.token()));
-    NamespaceAccess namespaceAccess = new NamespaceAccess(self, journal, nodeClock);
-    CallMeter callMeter = new CallMeter();
+            : parts.add(DataConnectionListener.open(self, network.token()));
+    NamespaceAccess access = new NamespaceAccess(self, journal, clock);
+    CallMeter meter = new CallMeter();
     List<BindableService> services =
         List.of(
-            new FileEndpoint(
-                settings, namespaceAccess, membership, slowWriters, placementPolicy, channels),
-            new MetadataEndpoint(namespaceAccess),
-            new ChunkEndpoint(self, chunks, channels, dataConnectionListener),
+            new FileEndpoint(settings, access, membership, slowWriters, placement, channels),
+            new MetadataEndpoint(access),
+            new ChunkEndpoint(self, chunks, channels, dataListener),
             new RepairEndpoint(
-                repairScheduler,
-                new RepairExecutor(self, chunks, journal, channels, fencingIndex),
-                replicaDifferences),
+                scheduler,
+                new RepairExecutor(self, chunks, journal, channels, fencing),
+                differences),
             new ClusterEndpoint(settings, membership, journal),
-            new MemberEndpoint(settings, namespaceAccess, membership),
-            new FaultEndpoint(activeFaultConfig, journal, nodeNetwork.linkGate().messageHolds()),
-            new ObserveEndpoint(eventPublisher, this::state, journal),
-            new AdminEndpoint(new Metrics(self, callMeter, this::state)));
+            new MemberEndpoint(settings, access, membership),
+            new FaultEndpoint(faults, journal, network.linkGate().messageHolds()),
+            new ObserveEndpoint(publisher, this::state, journal),
+            new AdminEndpoint(new Metrics(self, meter, this::state)));
     return Stream.concat(
             journal.services().stream(), services.stream().map(BindableService::bindService))
-        .map(service -> ServerInterceptors.intercept(service, callMeter))
+        .map(service -> ServerInterceptors.intercept(service, meter))
         .toList();
   }
 
   /** Switches off the safety checks that the fault configuration names. */
-  private void switchOffChecks(NodeRule rule, FencingIndex fencingIndex) {
-    nodeMetadata.journal().obey(rule.getUnsafeReads(), rule.getUnsafeDedup());
-    nodeMetadata.journal().unfence(rule.getUnsafeFencing());
-    fencingIndex.disable(rule.getUnsafeFencing());
+  private void switchOffChecks(NodeRule rule, FencingIndex fencing) {
+    metadata.journal().disableChecks(rule.getUnsafeReads(), rule.getUnsafeDedup());
+    metadata.journal().disableFencing(rule.getUnsafeFencing());
+    fencing.disable(rule.getUnsafeFencing());
     chunks.skipChecksums(rule.getUnsafeChecksum());
   }
 
   /** The state of this node, from which the lab builds its view of the cluster. */
   private NodeState state() {
-    LinkGate linkGate = nodeNetwork.linkGate();
+    LinkGate linkGate = network.linkGate();
     NodeState.Builder state =
         NodeState.newBuilder()
             .setTopology(settings.topology())
@@ -208,13 +203,13 @@ public final class Node implements AutoCloseable {
             .setElectionTimeoutMillis(settings.manual() ? 0 : settings.electionTimeout().toMillis())
             .setPid(ProcessHandle.current().pid())
             .setPort(port)
-            .setOrdersVersion(activeFaultConfig.version())
+            .setOrdersVersion(faults.version())
             .addAllHeld(linkGate.messageHolds().list().stream().map(HeldRpc::told).toList())
-            .addAllMembers(nodeMetadata.membership().members())
+            .addAllMembers(metadata.membership().members())
             .addAllSlow(slowWriters.known().stream().map(NodeId::name).toList());
     chunks.describe(state);
-    nodeMetadata.journal().describe(state);
-    repairScheduler.describe(state);
+    metadata.journal().describe(state);
+    scheduler.describe(state);
     return state.build();
   }
 
@@ -230,6 +225,6 @@ public final class Node implements AutoCloseable {
   /** Ends the node. Everything that it has acknowledged is on disk. */
   @Override
   public void close() {
-    openParts.close();
+    parts.close();
   }
 }

@@ -23,9 +23,9 @@ import sandstore.wire.settings.NodeSettings;
  */
 record NodeDisk(FaultyDisk faultyDisk, NoFsyncDisk disk, Orders faultConfig, long incarnation) {
   /** Locks the folder, applies the disk's faults, and checks whose folder it is. */
-  static NodeDisk open(NodeSettings settings, OpenParts openParts) throws IOException {
+  static NodeDisk open(NodeSettings settings, OpenParts parts) throws IOException {
     Path folder = settings.folder();
-    openParts.add(FolderLock.take(folder));
+    parts.add(FolderLock.take(folder));
     Disk systemDisk = new SystemDisk();
     Orders faultConfig =
         Orders.parseFrom(systemDisk.readAll(folder.resolve(NodeSettings.ORDERS_FILE)));

@@ -4,7 +4,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Properties;
 import sandstore.node.disk.Disk;
 import sandstore.wire.settings.NodeSettings;
@@ -35,12 +34,8 @@ record NodeIdentity(String cluster, String node, long incarnation) {
       NodeIdentity found = read(disk, file);
       if (!found.cluster.equals(settings.cluster()) || !found.node.equals(settings.node().name())) {
         throw new IOException(
-            String.format(
-                Locale.ROOT,
-                "the folder %s belongs to %s of cluster %s; use another home, or reset this one",
-                settings.folder(),
-                found.node,
-                found.cluster));
+            "the folder %s belongs to %s of cluster %s; use another home, or reset this one"
+                .formatted(settings.folder(), found.node, found.cluster));
       }
       before = found.incarnation;
     } else if (!settings.fresh()) {

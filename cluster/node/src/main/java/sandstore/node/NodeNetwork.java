@@ -3,11 +3,11 @@ package sandstore.node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import sandstore.node.disk.SystemDisk;
-import sandstore.node.journal.BackupMessages;
+import sandstore.node.journal.BackupRpcDescriber;
 import sandstore.node.membership.PeerActivity;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.observe.RpcReporter;
-import sandstore.node.raft.RaftRpcKinds;
+import sandstore.node.raft.RaftRpcDescriber;
 import sandstore.wire.Channels;
 import sandstore.wire.LinkGate;
 import sandstore.wire.RpcTap;
@@ -29,17 +29,16 @@ record NodeNetwork(
     PeerActivity peerActivity,
     RpcTap rpcTap,
     Channels channels) {
-  static NodeNetwork open(
-      NodeSettings settings, Tls tls, EventReporter eventReporter, OpenParts openParts)
+  static NodeNetwork open(NodeSettings settings, Tls tls, EventReporter reporter, OpenParts parts)
       throws IOException {
     byte[] tokenFile = new SystemDisk().readAll(settings.tokenFile());
     Token token = new Token(new String(tokenFile, StandardCharsets.US_ASCII).strip());
     LinkGate linkGate = new LinkGate();
     PeerActivity peerActivity = new PeerActivity();
     RpcReporter rpcReporter =
-        openParts.add(new RpcReporter(eventReporter, new RaftRpcKinds().or(new BackupMessages())));
+        parts.add(new RpcReporter(reporter, new RaftRpcDescriber().or(new BackupRpcDescriber())));
     RpcTap rpcTap = rpcReporter.and(peerActivity);
-    Channels channels = openParts.add(new Channels(settings.node(), token, linkGate, rpcTap, tls));
+    Channels channels = parts.add(new Channels(settings.node(), token, linkGate, rpcTap, tls));
     return new NodeNetwork(tls, token, linkGate, peerActivity, rpcTap, channels);
   }
 }

@@ -22,7 +22,7 @@ import sandstore.wire.settings.NodeSettings;
  *
  * @param handlers runs the services; they can block
  */
-record NodeServer(NodeSettings settings, NodeNetwork nodeNetwork, ExecutorService handlers) {
+record NodeServer(NodeSettings settings, NodeNetwork network, ExecutorService handlers) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
   private static final long DRAIN_MILLIS = 300;
 
@@ -31,64 +31,57 @@ record NodeServer(NodeSettings settings, NodeNetwork nodeNetwork, ExecutorServic
    *
    * @return the port
    */
-  int start(Journal journal, List<ServerServiceDefinition> services, OpenParts openParts)
+  int start(Journal journal, List<ServerServiceDefinition> services, OpenParts parts)
       throws IOException {
-    Set<String> prompt = promptMethods(journal);
-    MultiplexService multiplexService =
+    Set<String> nonBlocking = nonBlockingMethods(journal);
+    MultiplexService multiplex =
         GrpcServers.trunks(
-            settings.node(),
-            nodeNetwork.linkGate(),
-            nodeNetwork.rpcTap(),
-            handlers,
-            prompt,
-            services);
+            settings.node(), network.linkGate(), network.rpcTap(), handlers, nonBlocking, services);
     List<ServerServiceDefinition> all = new ArrayList<>(services);
-    all.add(multiplexService.definition());
-    Server server = listen(prompt, all);
-    openParts.add(() -> GrpcServers.close(server, DRAIN_MILLIS));
-    openParts.add(multiplexService);
+    all.add(multiplex.definition());
+    Server server = listen(nonBlocking, all);
+    parts.add(() -> GrpcServers.close(server, DRAIN_MILLIS));
+    parts.add(multiplex);
     return server.getPort();
   }
 
   /** Methods whose handlers never block, because they only pass a request to the journal. */
-  private static Set<String> promptMethods(Journal journal) {
-    if (!journal.returnsAtOnce()) {
+  private static Set<String> nonBlockingMethods(Journal journal) {
+    if (!journal.isNonBlocking()) {
       return Set.of();
     }
-    Set<String> prompt =
-        new HashSet<>(
-            Set.of(
-                FileServiceGrpc.getCommitFileMethod().getFullMethodName(),
-                MetadataServiceGrpc.getProposeMethod().getFullMethodName(),
-                MetadataServiceGrpc.getStatMethod().getFullMethodName()));
-    journal.services().forEach(own -> prompt.add(own.getServiceDescriptor().getName()));
-    return prompt;
+    Set<String> nonBlocking = new HashSet<>();
+    nonBlocking.add(FileServiceGrpc.getCommitFileMethod().getFullMethodName());
+    nonBlocking.add(MetadataServiceGrpc.getProposeMethod().getFullMethodName());
+    nonBlocking.add(MetadataServiceGrpc.getStatMethod().getFullMethodName());
+    journal.services().forEach(own -> nonBlocking.add(own.getServiceDescriptor().getName()));
+    return nonBlocking;
   }
 
   /** Listens on the port in the settings. If that is in use, the system chooses another one. */
-  private Server listen(Set<String> prompt, List<ServerServiceDefinition> services)
+  private Server listen(Set<String> nonBlocking, List<ServerServiceDefinition> services)
       throws IOException {
     if (settings.port() != 0) {
       try {
-        return listen(settings.port(), prompt, services);
+        return listen(settings.port(), nonBlocking, services);
       } catch (IOException e) {
         LOG.info("port {} is taken: {}", settings.port(), e.toString());
       }
     }
-    return listen(0, prompt, services);
+    return listen(0, nonBlocking, services);
   }
 
-  private Server listen(int port, Set<String> prompt, List<ServerServiceDefinition> services)
+  private Server listen(int port, Set<String> nonBlocking, List<ServerServiceDefinition> services)
       throws IOException {
     return GrpcServers.open(
             settings.node(),
             settings.listenAddress().at(port),
-            nodeNetwork.tls(),
-            nodeNetwork.token(),
-            nodeNetwork.linkGate(),
-            nodeNetwork.rpcTap(),
+            network.tls(),
+            network.token(),
+            network.linkGate(),
+            network.rpcTap(),
             handlers,
-            prompt)
+            nonBlocking)
         .addServices(services)
         .build()
         .start();

@@ -47,11 +47,11 @@ final class ReplicaRegistration implements AutoCloseable {
   /** The last heartbeat of a node, and the index that it had acknowledged to this leader. */
   private record Observation(HeartbeatRequest heartbeat, long acknowledged) {}
 
-  ReplicaRegistration(NodeId self, NodeMetadata nodeMetadata) {
+  ReplicaRegistration(NodeId self, NodeMetadata metadata) {
     this.self = self;
-    this.journal = nodeMetadata.journal();
-    this.membership = nodeMetadata.membership();
-    this.ownHeartbeat = nodeMetadata.heartbeatContent();
+    this.journal = metadata.journal();
+    this.membership = metadata.membership();
+    this.ownHeartbeat = metadata.heartbeat();
   }
 
   void start() {
@@ -91,7 +91,7 @@ final class ReplicaRegistration implements AutoCloseable {
   private List<Registration> registrations() {
     NodeState.Builder state = NodeState.newBuilder();
     journal.describe(state);
-    MemberTable memberTable = journal.readLocal().namespace().members();
+    MemberTable members = journal.readLocal().namespace().members();
     RegisteredReplicas covered = registeredReplicas;
     boolean changed = covered.isBehind(state.getCommitIndex());
     List<Registration> registrations = new ArrayList<>();
@@ -99,8 +99,8 @@ final class ReplicaRegistration implements AutoCloseable {
       HeartbeatRequest heartbeat = node.equals(self) ? ownHeartbeat.get() : membership.lastOf(node);
       if (heartbeat == null
           || !heartbeat.hasClaim()
-          || memberTable.objection(node, heartbeat.getClaim()) != null
-          || heartbeat.getClaim().getGeneration() < memberTable.generation(node)) {
+          || members.objection(node, heartbeat.getClaim()) != null
+          || heartbeat.getClaim().getGeneration() < members.generation(node)) {
         continue;
       }
       long durable = durableIndex(node, heartbeat, state);
@@ -113,7 +113,7 @@ final class ReplicaRegistration implements AutoCloseable {
               .setMetaVersion(heartbeat.getMetaVersion())
               .build());
       changed |=
-          memberTable
+          members
               .of(node)
               .filter(member -> member.getProcess() == heartbeat.getClaim().getProcess())
               .filter(member -> !covered.isOutdated(member.getDurableIndex(), durable))

@@ -35,7 +35,7 @@ enum Detectors {
     this.look = look;
   }
 
-  /** Each that is named looks; what the first notices is printed, and ends it. */
+  /** Runs the named detectors. Prints the first finding, and ends. */
   public static void main(String[] names) throws Exception {
     for (String name : names.length == 0 ? all() : List.of(names)) {
       try {

@@ -34,10 +34,10 @@ record Mutant(String mistake, Detectors detector, String source, String passage,
               "answers before a quorum has it",
               Detectors.ANSWERED_IN_A_MINORITY,
               "sandstore/node/raft/RaftJournal.java",
-              "    proposalBatcher.add(proposal);\n",
+              "    batcher.add(proposal);\n",
               """
-                  proposalBatcher.add(proposal);
-                  Namespace now = machine.state().namespace();
+                  batcher.add(proposal);
+                  var now = machine.state().namespace();
                   proposal.applied(
                       new Outcome(now.apply(operation, now.lastIndex() + 1).result(), 1, 1));
               """),
@@ -45,7 +45,7 @@ record Mutant(String mistake, Detectors detector, String source, String passage,
               "reads what it has instead of ReadIndex",
               Detectors.READ_IN_A_MINORITY,
               "sandstore/node/raft/RaftJournal.java",
-              "return r == null ? CompletableFuture.failedFuture(askAnother()) : r.begin();",
+              "return r == null ? CompletableFuture.failedFuture(notLeader()) : r.begin();",
               "return CompletableFuture.completedFuture(readLocal());"),
           new Mutant(
               "applies a retry again",

@@ -7,7 +7,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
 
-/** Settings of {@code node1} of topology {@code basic}, which has nobody beside it. */
+/** Settings of {@code node1} of topology {@code basic}, which has no peers. */
 public final class LoneNode {
   private LoneNode() {}
 

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 
 final class RegisteredReplicasTest {
   /** A log with a leader and a follower, of whom is written what it had at the look before. */
-  private static final class Looks {
+  private static final class Registrar {
     RegisteredReplicas registeredReplicas = RegisteredReplicas.NOTHING;
     long committed;
     long lookedAt;
     long written;
     final List<Long> entries = new ArrayList<>();
 
-    void look() {
+    void register() {
       long known = lookedAt;
       lookedAt = committed;
       if (registeredReplicas.isBehind(committed) || registeredReplicas.isOutdated(written, known)) {
@@ -29,20 +29,20 @@ final class RegisteredReplicasTest {
 
   @Test
   void whenNothingElseHappensTheRegistrarIsQuietSoon() {
-    Looks looks = new Looks();
-    looks.committed = 5;
+    Registrar registrar = new Registrar();
+    registrar.committed = 5;
     for (int i = 0; i < 20; i++) {
-      looks.look();
+      registrar.register();
     }
-    assertThat(looks.entries).containsExactly(6L, 7L);
-    assertThat(looks.written).isGreaterThanOrEqualTo(5);
+    assertThat(registrar.entries).containsExactly(6L, 7L);
+    assertThat(registrar.written).isGreaterThanOrEqualTo(5);
 
-    looks.committed += 3;
+    registrar.committed += 3;
     for (int i = 0; i < 20; i++) {
-      looks.look();
+      registrar.register();
     }
-    assertThat(looks.entries).containsExactly(6L, 7L, 11L, 12L);
-    assertThat(looks.written).isGreaterThanOrEqualTo(10);
+    assertThat(registrar.entries).containsExactly(6L, 7L, 11L, 12L);
+    assertThat(registrar.written).isGreaterThanOrEqualTo(10);
   }
 
   @Test

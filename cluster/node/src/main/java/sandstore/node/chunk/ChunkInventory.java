@@ -14,15 +14,15 @@ import sandstore.wire.chunk.ChunkKey;
  * {@link #describe}, so that a description and the events around it agree.
  */
 final class ChunkInventory {
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final ConcurrentSkipListMap<ChunkKey, StoredChunk> chunks = new ConcurrentSkipListMap<>();
   // guarded by this
   private long count;
   private long bytes;
   private long corrupt;
 
-  ChunkInventory(EventReporter eventReporter) {
-    this.eventReporter = eventReporter;
+  ChunkInventory(EventReporter reporter) {
+    this.reporter = reporter;
   }
 
   @Nullable StoredChunk find(ChunkKey key) {
@@ -53,7 +53,7 @@ final class ChunkInventory {
         .setLength(chunk.length())
         .setCrc32C(chunk.crc32c())
         .setCounts(counts());
-    eventReporter.report(event);
+    reporter.report(event);
   }
 
   /** False if the chunk was no longer in the list. */
@@ -91,7 +91,7 @@ final class ChunkInventory {
     corrupt -= deleted;
     Event.Builder event = Event.newBuilder();
     event.getReplicaRepairedBuilder().setId(key.toProto()).setFrom(from).setCounts(counts());
-    eventReporter.report(event);
+    reporter.report(event);
   }
 
   /** Damaged files were deleted, because the node does not need the chunk. */
@@ -109,13 +109,13 @@ final class ChunkInventory {
   private void reportTrashed(ChunkKey key, String reason) {
     Event.Builder event = Event.newBuilder();
     event.getChunkTrashedBuilder().setId(key.toProto()).setReason(reason).setCounts(counts());
-    eventReporter.report(event);
+    reporter.report(event);
   }
 
   private void reportCorrupt(ChunkKey key, String reason) {
     Event.Builder event = Event.newBuilder();
     event.getReplicaCorruptBuilder().setId(key.toProto()).setReason(reason).setCounts(counts());
-    eventReporter.report(event);
+    reporter.report(event);
   }
 
   synchronized void describe(NodeState.Builder state) {

@@ -168,7 +168,7 @@ public final class ChunkReader implements Closeable {
     try {
       int unused = file.read(ByteBuffer.allocate(ChunkHeader.BLOCK_BYTES), position);
     } catch (IOException e) {
-      throw store.diskFailureReporter.failed(path, "read", e);
+      throw store.failures.failed(path, "read", e);
     }
   }
 
@@ -205,7 +205,7 @@ public final class ChunkReader implements Closeable {
     } catch (CorruptChunkException e) {
       throw store.damaged(chunk, e.reason());
     } catch (IOException e) {
-      throw store.diskFailureReporter.failed(path, "read", e);
+      throw store.failures.failed(path, "read", e);
     }
   }
 
@@ -221,13 +221,8 @@ public final class ChunkReader implements Closeable {
 
   private static void readFully(DiskFile file, ByteBuffer to, long position)
       throws IOException, CorruptChunkException {
-    long at = position;
-    while (to.hasRemaining()) {
-      int n = file.read(to, at);
-      if (n < 0) {
-        throw new CorruptChunkException("the file ends early");
-      }
-      at += n;
+    if (!file.readFully(to, position)) {
+      throw new CorruptChunkException("the file ends early");
     }
   }
 
@@ -236,7 +231,7 @@ public final class ChunkReader implements Closeable {
     try {
       file.close();
     } catch (IOException e) {
-      throw store.diskFailureReporter.failed(path, "close", e);
+      throw store.failures.failed(path, "close", e);
     }
   }
 }

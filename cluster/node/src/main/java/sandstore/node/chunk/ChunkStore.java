@@ -30,10 +30,10 @@ public final class ChunkStore {
 
   final ChunkFiles files;
   final DiskSpace diskSpace;
-  final DiskFailureReporter diskFailureReporter;
+  final DiskFailureReporter failures;
   final DirectBuffers directBuffers = new DirectBuffers(BUFFERS);
-  private final EventReporter eventReporter;
-  private final ChunkInventory chunkInventory;
+  private final EventReporter reporter;
+  private final ChunkInventory inventory;
   private final TrashFolder trashFolder;
   private final Set<ChunkKey> writing = ConcurrentHashMap.newKeySet();
 
@@ -42,14 +42,14 @@ public final class ChunkStore {
 
   private volatile boolean skipsChecksums;
 
-  private ChunkStore(Disk disk, ChunkFiles files, EventReporter eventReporter, LongSupplier nanos)
+  private ChunkStore(Disk disk, ChunkFiles files, EventReporter reporter, LongSupplier nanos)
       throws IOException {
     this.files = files;
     this.diskSpace = new DiskSpace(disk, files.folder);
-    this.eventReporter = eventReporter;
-    this.diskFailureReporter = new DiskFailureReporter(eventReporter);
-    this.chunkInventory = new ChunkInventory(eventReporter);
-    this.trashFolder = new TrashFolder(files, eventReporter, nanos);
+    this.reporter = reporter;
+    this.failures = new DiskFailureReporter(reporter);
+    this.inventory = new ChunkInventory(reporter);
+    this.trashFolder = new TrashFolder(files, reporter, nanos);
   }
 
   /**
@@ -57,17 +57,16 @@ public final class ChunkStore {
    *
    * @param folder only for this store; created if it does not exist
    */
-  public static ChunkStore open(Disk disk, Path folder, EventReporter eventReporter)
-      throws IOException {
-    return open(disk, folder, eventReporter, System::nanoTime);
+  public static ChunkStore open(Disk disk, Path folder, EventReporter reporter) throws IOException {
+    return open(disk, folder, reporter, System::nanoTime);
   }
 
-  static ChunkStore open(Disk disk, Path folder, EventReporter eventReporter, LongSupplier nanos)
+  static ChunkStore open(Disk disk, Path folder, EventReporter reporter, LongSupplier nanos)
       throws IOException {
     ChunkFiles files = new ChunkFiles(disk, folder);
     files.clearTemporaries();
     files.forceNames();
-    ChunkStore store = new ChunkStore(disk, files, eventReporter, nanos);
+    ChunkStore store = new ChunkStore(disk, files, reporter, nanos);
     store.listFiles();
     return store;
   }
@@ -75,14 +74,14 @@ public final class ChunkStore {
   private void listFiles() throws IOException {
     for (ChunkKey key : files.quarantined()) {
       quarantined.add(key);
-      chunkInventory.foundCorrupt();
+      inventory.foundCorrupt();
     }
     for (ChunkKey key : files.stored()) {
       long length = ChunkHeader.lengthInFile(files.disk.size(files.path(key)));
       if (length >= 0) {
-        chunkInventory.found(new StoredChunk(key, length));
+        inventory.found(new StoredChunk(key, length));
       } else {
-        chunkInventory.foundDamaged(key, "no chunk has a file of this size");
+        inventory.foundDamaged(key, "no chunk has a file of this size");
         quarantine(key);
       }
     }
@@ -114,7 +113,7 @@ public final class ChunkStore {
    *     chunk, or it is stored with another length; {@code DISK_FAILED}; {@code BAD_REQUEST}
    */
   public ChunkWriter begin(ChunkKey key, long length) {
-    diskFailureReporter.refuseAfterFailedForce();
+    failures.refuseAfterFailedForce();
     if (length < 0 || length > ChunkHeader.MAX_LENGTH) {
       throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "a chunk has 0 to 64 MiB");
     }
@@ -123,7 +122,7 @@ public final class ChunkStore {
     }
     boolean begun = false;
     try {
-      StoredChunk stored = chunkInventory.find(key);
+      StoredChunk stored = inventory.find(key);
       if (stored != null && stored.length() != length) {
         throw otherBytes(key);
       }
@@ -132,7 +131,7 @@ public final class ChunkStore {
       begun = true;
       return writer;
     } catch (IOException e) {
-      throw diskFailureReporter.failed(files.path(key), "create", e);
+      throw failures.failed(files.path(key), "create", e);
     } finally {
       if (!begun) {
         writing.remove(key);
@@ -149,7 +148,7 @@ public final class ChunkStore {
       begun = true;
       Event.Builder event = Event.newBuilder();
       event.getChunkStartedBuilder().setId(key.toProto()).setLength(length);
-      eventReporter.report(event);
+      reporter.report(event);
       return writer;
     } finally {
       if (!begun) {
@@ -171,12 +170,12 @@ public final class ChunkStore {
         files.disk.rename(temporary, path);
       }
     } catch (IOException e) {
-      throw diskFailureReporter.failed(temporary, "rename", e);
+      throw failures.failed(temporary, "rename", e);
     }
     try {
       files.disk.forceFolder(files.folder);
     } catch (IOException e) {
-      DefiniteFailure failure = diskFailureReporter.forceFailed(files.folder, e);
+      DefiniteFailure failure = failures.forceFailed(files.folder, e);
       try {
         files.disk.delete(path);
       } catch (IOException notDeleted) {
@@ -184,7 +183,7 @@ public final class ChunkStore {
       }
       throw failure;
     }
-    chunkInventory.stored(chunk);
+    inventory.stored(chunk);
   }
 
   /**
@@ -209,7 +208,7 @@ public final class ChunkStore {
    *     quarantine; {@code DISK_FAILED}
    */
   public ChunkReader open(ChunkKey key) {
-    StoredChunk chunk = chunkInventory.find(key);
+    StoredChunk chunk = inventory.find(key);
     if (chunk == null) {
       throw quarantined.contains(key)
           ? new DefiniteFailure(Failure.Code.CHUNK_CORRUPT, key + " is damaged here")
@@ -220,10 +219,10 @@ public final class ChunkStore {
       return ChunkReader.open(this, chunk, path);
     } catch (IOException e) {
       if (!files.disk.exists(path)) {
-        chunkInventory.missing(chunk);
+        inventory.missing(chunk);
         throw new DefiniteFailure(Failure.Code.NOT_FOUND, key + " is gone from this disk", e);
       }
-      throw diskFailureReporter.failed(path, "open", e);
+      throw failures.failed(path, "open", e);
     }
   }
 
@@ -234,12 +233,12 @@ public final class ChunkStore {
         new DefiniteFailure(Failure.Code.CHUNK_CORRUPT, key + " is damaged here: " + reason);
     try {
       synchronized (files.names) {
-        if (chunkInventory.damaged(chunk, reason)) {
+        if (inventory.damaged(chunk, reason)) {
           quarantine(key);
         }
       }
     } catch (IOException e) {
-      failure.addSuppressed(diskFailureReporter.failed(files.path(key), "quarantine", e));
+      failure.addSuppressed(failures.failed(files.path(key), "quarantine", e));
     }
     return failure;
   }
@@ -255,7 +254,7 @@ public final class ChunkStore {
   public void check(ChunkKey key, long length, int crc32c) {
     try (ChunkReader reader = open(key)) {
       if (reader.length() != length || reader.crc32c() != crc32c) {
-        StoredChunk chunk = chunkInventory.find(key);
+        StoredChunk chunk = inventory.find(key);
         if (chunk != null) {
           throw damaged(chunk, "its bytes are not those that the file has");
         }
@@ -266,7 +265,7 @@ public final class ChunkStore {
 
   /** Chunks with a file under the final name, sorted; weakly consistent. */
   public Stream<ChunkKey> stored() {
-    return chunkInventory.all().stream().map(StoredChunk::key);
+    return inventory.all().stream().map(StoredChunk::key);
   }
 
   /** Chunks with a damaged copy in quarantine. */
@@ -276,7 +275,7 @@ public final class ChunkStore {
 
   /** Whether the chunk is stored here and no damage is known. */
   public boolean has(ChunkKey key) {
-    return chunkInventory.find(key) != null;
+    return inventory.find(key) != null;
   }
 
   /**
@@ -285,14 +284,14 @@ public final class ChunkStore {
    * @param from the node that sent the sound copy
    */
   public void repaired(ChunkKey key, String from) {
-    chunkInventory.repaired(key, from, clearQuarantine(key));
+    inventory.repaired(key, from, clearQuarantine(key));
   }
 
   /** Deletes damaged copies of a chunk that this node does not need. */
   public void dropQuarantined(ChunkKey key, String reason) {
     int deleted = clearQuarantine(key);
     if (deleted > 0) {
-      chunkInventory.cleared(key, reason, deleted);
+      inventory.cleared(key, reason, deleted);
     }
   }
 
@@ -305,14 +304,14 @@ public final class ChunkStore {
       quarantined.remove(key);
       return deleted;
     } catch (IOException e) {
-      throw diskFailureReporter.failed(files.folder, "delete", e);
+      throw failures.failed(files.folder, "delete", e);
     }
   }
 
   /** The state of a chunk on this node. Does not fail for a missing or damaged chunk. */
   public ChunkState stat(ChunkKey key) {
     ChunkState.Builder state = ChunkState.newBuilder().setId(key.toProto());
-    StoredChunk chunk = chunkInventory.find(key);
+    StoredChunk chunk = inventory.find(key);
     if (chunk != null && learnCrc(chunk)) {
       return state
           .setCondition(ChunkState.Condition.STORED)
@@ -360,7 +359,7 @@ public final class ChunkStore {
    */
   public Stream<ChunkState> list() {
     Set<ChunkKey> keys = new TreeSet<>(quarantined);
-    chunkInventory.all().forEach(chunk -> keys.add(chunk.key()));
+    inventory.all().forEach(chunk -> keys.add(chunk.key()));
     keys.addAll(trashFolder.keys());
     keys.addAll(writing);
     return keys.stream().map(this::stat);
@@ -373,17 +372,17 @@ public final class ChunkStore {
    */
   public boolean trash(ChunkKey key, String reason) {
     synchronized (files.names) {
-      @Nullable StoredChunk chunk = chunkInventory.find(key);
+      @Nullable StoredChunk chunk = inventory.find(key);
       if (chunk == null) {
         return false;
       }
       try {
         files.moveToTrash(key);
       } catch (IOException e) {
-        throw diskFailureReporter.failed(files.path(key), "trash", e);
+        throw failures.failed(files.path(key), "trash", e);
       }
       trashFolder.add(key);
-      return chunkInventory.trashed(chunk, reason);
+      return inventory.trashed(chunk, reason);
     }
   }
 
@@ -396,7 +395,7 @@ public final class ChunkStore {
     try {
       return trashFolder.empty(TimeUnit.MILLISECONDS.toNanos(graceMillis));
     } catch (IOException e) {
-      throw diskFailureReporter.failed(files.folder, "delete", e);
+      throw failures.failed(files.folder, "delete", e);
     }
   }
 
@@ -406,7 +405,7 @@ public final class ChunkStore {
    * @throws DefiniteFailure {@code NO_SPACE}, {@code DISK_FAILED}
    */
   public void probe() {
-    diskFailureReporter.refuseAfterFailedForce();
+    failures.refuseAfterFailedForce();
     Path file = files.temporaryPath("probe");
     try {
       try (DiskFile probe = files.disk.open(file, Disk.Mode.CREATE)) {
@@ -415,13 +414,13 @@ public final class ChunkStore {
       }
       files.disk.delete(file);
     } catch (IOException e) {
-      throw diskFailureReporter.failed(file, "probe", e);
+      throw failures.failed(file, "probe", e);
     }
   }
 
   /** Fills in chunks, chunk_bytes and corrupt_chunks. */
   public void describe(NodeState.Builder state) {
-    chunkInventory.describe(state);
+    inventory.describe(state);
   }
 
   /** Bytes that chunks can still use, without the space that is kept free for the log. */
@@ -429,7 +428,7 @@ public final class ChunkStore {
     try {
       return diskSpace.left();
     } catch (IOException e) {
-      throw diskFailureReporter.failed(files.folder, "measure", e);
+      throw failures.failed(files.folder, "measure", e);
     }
   }
 }

@@ -122,7 +122,7 @@ public final class ChunkWriter implements Closeable {
     try {
       to.file().writeFully(bytes, ChunkHeader.dataStart(length) + offset);
     } catch (IOException e) {
-      throw store.diskFailureReporter.failed(to.path(), "write", e);
+      throw store.failures.failed(to.path(), "write", e);
     }
     store.diskSpace.release(n);
     written += n;
@@ -158,7 +158,7 @@ public final class ChunkWriter implements Closeable {
   public Stored finish() {
     try {
       check(!closed, "the chunk is closed");
-      store.diskFailureReporter.refuseAfterFailedForce();
+      store.failures.refuseAfterFailedForce();
       check(position() == length, "only " + position() + " of " + length + " bytes came");
       if (target == null) {
         store.compare(key, length, checksums.whole());
@@ -181,17 +181,17 @@ public final class ChunkWriter implements Closeable {
       header.encode(loan.buffer());
       to.file().writeFully(loan.buffer(), 0);
     } catch (IOException e) {
-      throw store.diskFailureReporter.failed(to.path(), "write", e);
+      throw store.failures.failed(to.path(), "write", e);
     }
     try {
       to.file().force();
     } catch (IOException e) {
-      throw store.diskFailureReporter.forceFailed(to.path(), e);
+      throw store.failures.forceFailed(to.path(), e);
     }
     try {
       to.file().close();
     } catch (IOException e) {
-      throw store.diskFailureReporter.failed(to.path(), "close", e);
+      throw store.failures.failed(to.path(), "close", e);
     }
     store.place(to.path(), new StoredChunk(key, length).learnCrc(checksums.whole()));
   }
@@ -217,7 +217,7 @@ public final class ChunkWriter implements Closeable {
         store.files.disk.delete(target.path());
       } catch (IOException e) {
         // The next start deletes the file.
-        var unused = store.diskFailureReporter.report(target.path(), "delete", e);
+        var unused = store.failures.report(target.path(), "delete", e);
       }
     }
     store.finished(key);

@@ -23,23 +23,13 @@ final class DirectBuffers {
   }
 
   /** Gives its buffer back when it is closed. */
-  final class Loan implements Closeable {
-    private final ByteBuffer buffer;
-
-    private Loan(ByteBuffer buffer) {
-      this.buffer = buffer;
-    }
-
-    ByteBuffer buffer() {
-      return buffer;
-    }
-
+  record Loan(DirectBuffers pool, ByteBuffer buffer) implements Closeable {
     @Override
     public void close() {
-      synchronized (idle) {
-        idle.push(buffer);
+      synchronized (pool.idle) {
+        pool.idle.push(buffer);
       }
-      free.release();
+      pool.free.release();
     }
   }
 
@@ -50,6 +40,6 @@ final class DirectBuffers {
     synchronized (idle) {
       buffer = idle.isEmpty() ? ByteBuffer.allocateDirect(BYTES) : idle.pop();
     }
-    return new Loan(buffer.clear());
+    return new Loan(this, buffer.clear());
   }
 }

@@ -14,11 +14,11 @@ import sandstore.wire.FileErrors;
  * force, the store accepts no more chunks.
  */
 final class DiskFailureReporter {
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private volatile @Nullable String failedForce;
 
-  DiskFailureReporter(EventReporter eventReporter) {
-    this.eventReporter = eventReporter;
+  DiskFailureReporter(EventReporter reporter) {
+    this.reporter = reporter;
   }
 
   /**
@@ -53,7 +53,7 @@ final class DiskFailureReporter {
     String problem = doing + ": " + e.getMessage();
     Event.Builder event = Event.newBuilder();
     event.getDiskFailedBuilder().setFile(file.toString()).setProblem(problem);
-    eventReporter.report(event);
+    reporter.report(event);
     return problem;
   }
 }

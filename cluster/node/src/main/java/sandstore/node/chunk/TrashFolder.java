@@ -13,15 +13,14 @@ import sandstore.wire.chunk.ChunkKey;
 /** Chunks that no file needs. They stay on the disk for a grace period. Thread-safe. */
 final class TrashFolder {
   private final ChunkFiles files;
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final LongSupplier nanos;
   private final Map<ChunkKey, Long> since = new ConcurrentHashMap<>();
 
   /** The grace period of chunks that are already in the trash starts again. */
-  TrashFolder(ChunkFiles files, EventReporter eventReporter, LongSupplier nanos)
-      throws IOException {
+  TrashFolder(ChunkFiles files, EventReporter reporter, LongSupplier nanos) throws IOException {
     this.files = files;
-    this.eventReporter = eventReporter;
+    this.reporter = reporter;
     this.nanos = nanos;
     files.trashed().forEach(this::add);
   }
@@ -58,7 +57,7 @@ final class TrashFolder {
     if (files.disk.delete(file)) {
       Event.Builder event = Event.newBuilder();
       event.getChunkDeletedBuilder().setId(key.toProto()).setLength(length);
-      eventReporter.report(event);
+      reporter.report(event);
     }
   }
 }

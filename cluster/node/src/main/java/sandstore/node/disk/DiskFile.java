@@ -38,6 +38,17 @@ public interface DiskFile extends Closeable {
   /** Makes bytes and length durable. After a failed force, do not force this file again. */
   void force() throws IOException;
 
+  /** Fills the buffer. Returns false if the file ends first. */
+  default boolean readFully(ByteBuffer to, long position) throws IOException {
+    long start = position - to.position();
+    while (to.hasRemaining()) {
+      if (read(to, start + to.position()) < 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   default void writeFully(ByteBuffer from, long position) throws IOException {
     long at = position;
     while (from.hasRemaining()) {

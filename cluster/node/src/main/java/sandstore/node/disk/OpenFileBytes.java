@@ -15,7 +15,7 @@ import sandstore.wire.unsynced.UnsyncedWrite;
  */
 final class OpenFileBytes {
   /** If more bytes than this were overwritten since the last force, the file is forced at once. */
-  private static final int MOST_KEPT_BYTES = 16 << 10;
+  private static final int MAX_KEPT_BYTES = 16 << 10;
 
   private static final int PIECE_BYTES = 4096;
 
@@ -66,7 +66,7 @@ final class OpenFileBytes {
     // The write gets its number before the old bytes get theirs, so a force covers all or none.
     long sequence = unsyncedWriteRecorder.next();
     int over = (int) Math.max(0, Math.min(length, forced - position));
-    if (over <= MOST_KEPT_BYTES) {
+    if (over <= MAX_KEPT_BYTES) {
       recordOldBytes(old, position, over);
     }
     keptBytes += over;
@@ -99,7 +99,7 @@ final class OpenFileBytes {
   synchronized boolean endWrite(Moment write, int length) {
     writing.remove(write);
     written = Math.max(written, write.length() + length);
-    return keptBytes > MOST_KEPT_BYTES;
+    return keptBytes > MAX_KEPT_BYTES;
   }
 
   /** Returns what a force that begins now will cover. */

@@ -33,10 +33,10 @@ import sandstore.wire.unsynced.UnsyncedWrites;
  * writes back dirty pages. A deleted file uses disk space until its folder is forced.
  */
 public final class PowerLossDisk extends ForwardingDisk {
-  private static final int MOST_NAMES = 128;
-  private static final int MOST_FILES = 96;
-  private static final long MOST_KEPT_BYTES = 4 << 20;
-  private static final long MOST_COPIED_BYTES = 1 << 20;
+  private static final int MAX_NAMES = 128;
+  private static final int MAX_FILES = 96;
+  private static final long MAX_KEPT_BYTES = 4 << 20;
+  private static final long MAX_COPIED_BYTES = 1 << 20;
 
   /** Creates a hard link, as {@link Files#createLink} does. */
   interface Linking {
@@ -161,7 +161,7 @@ public final class PowerLossDisk extends ForwardingDisk {
   /** A handle is about to be closed. */
   void closed(OpenFileBytes bytes, DiskFile handle) throws IOException {
     try {
-      if (bytes.wantsForce() && unsyncedWriteRecorder.ask(s -> s.bodies().size()) > MOST_FILES) {
+      if (bytes.wantsForce() && unsyncedWriteRecorder.ask(s -> s.bodies().size()) > MAX_FILES) {
         handle.force();
       }
     } finally {
@@ -247,7 +247,7 @@ public final class PowerLossDisk extends ForwardingDisk {
   }
 
   private boolean canCopy(Path file) throws IOException {
-    return !disk.exists(file) || disk.size(file) <= MOST_COPIED_BYTES;
+    return !disk.exists(file) || disk.size(file) <= MAX_COPIED_BYTES;
   }
 
   private void keep(long number, Path file) throws IOException {
@@ -305,13 +305,13 @@ public final class PowerLossDisk extends ForwardingDisk {
   private void writeBack(String changed) throws IOException {
     boolean much;
     synchronized (this) {
-      much = keptBytes > MOST_KEPT_BYTES;
+      much = keptBytes > MAX_KEPT_BYTES;
       keptBytes = much ? 0 : keptBytes;
     }
     if (much) {
       forceFolder(root.resolve(UnsyncedWrites.folder(changed)));
     }
-    if (unsyncedWriteRecorder.ask(s -> s.names().size()) > MOST_NAMES) {
+    if (unsyncedWriteRecorder.ask(s -> s.names().size()) > MAX_NAMES) {
       Set<String> folders = new TreeSet<>();
       unsyncedWriteRecorder.ask(
           s -> folders.addAll(s.names().stream().map(UnsyncedWrites.Name::folder).toList()));

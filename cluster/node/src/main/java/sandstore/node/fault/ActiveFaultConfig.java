@@ -24,8 +24,8 @@ public final class ActiveFaultConfig {
   private final Channels channels;
   private final FaultyDisk faultyDisk;
   private final NoFsyncDisk noFsyncDisk;
-  private final NodeClock nodeClock;
-  private final EventReporter eventReporter;
+  private final NodeClock clock;
+  private final EventReporter reporter;
   private final List<Consumer<NodeRule>> listeners = new ArrayList<>();
   private long version = -1;
   private NodeRule ownRule = NodeRule.getDefaultInstance();
@@ -37,15 +37,15 @@ public final class ActiveFaultConfig {
       Channels channels,
       FaultyDisk faultyDisk,
       NoFsyncDisk noFsyncDisk,
-      NodeClock nodeClock,
-      EventReporter eventReporter) {
+      NodeClock clock,
+      EventReporter reporter) {
     this.self = self;
     this.linkGate = linkGate;
     this.channels = channels;
     this.faultyDisk = faultyDisk;
     this.noFsyncDisk = noFsyncDisk;
-    this.nodeClock = nodeClock;
-    this.eventReporter = eventReporter;
+    this.clock = clock;
+    this.reporter = reporter;
   }
 
   /**
@@ -63,11 +63,11 @@ public final class ActiveFaultConfig {
       ownRule = ruleFor(config, self);
       faultyDisk.setFault(diskFault(ownRule));
       noFsyncDisk.skipForce(ownRule.getUnsafeFsync());
-      nodeClock.setSkew(ownRule.getSkewMillis());
+      clock.setSkew(ownRule.getSkewMillis());
       listeners.forEach(listener -> listener.accept(ownRule));
       Event.Builder event = Event.newBuilder();
       event.getOrdersObeyedBuilder().setVersion(version);
-      eventReporter.report(event);
+      reporter.report(event);
     }
     return version;
   }

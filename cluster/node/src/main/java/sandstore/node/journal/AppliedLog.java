@@ -3,28 +3,27 @@ package sandstore.node.journal;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import sandstore.node.metadata.Namespace;
-import sandstore.proto.LogItem;
 import sandstore.proto.Operation;
 
 /**
- * A log and the namespace that a prefix of it makes. The log is kept whole, because a heal may
- * discard any suffix of it; the namespace is then built again from the start. Not thread-safe.
+ * A log, and the namespace that results from its applied prefix. The log is never compacted: after
+ * a partition any suffix may be discarded, and the namespace is then rebuilt from the first entry.
+ * Not thread-safe.
  */
 final class AppliedLog implements Closeable {
-  /** Told of each operation as it is applied. */
-  interface Applied {
-    void at(Journal.Outcome outcome);
-  }
+  /** A truncation event names at most this many operations. */
+  private static final int MAX_NAMED = 20;
 
   private final RecordLog log;
   private final JournalEvents events;
   private final Consumer<Namespace.Effect> effects;
   private Namespace namespace;
 
-  /** Applies all that is in the log. */
+  /** Replays the whole log. */
   AppliedLog(RecordLog log, JournalEvents events, Consumer<Namespace.Effect> effects)
       throws IOException {
     this.log = log;
@@ -64,10 +63,10 @@ final class AppliedLog implements Closeable {
   /** Durable on return. */
   void append(List<RecordLog.Entry> entries) throws IOException {
     log.append(entries);
-    events.appended(log, entries.get(0).index(), log.lastIndex());
+    events.appended(log, entries.get(0).index(), log.lastIndex(), List.of());
   }
 
-  void applyUpTo(long upTo, Applied told) throws IOException {
+  void applyUpTo(long upTo, Consumer<Journal.Outcome> listener) throws IOException {
     if (upTo <= applied()) {
       return;
     }
@@ -76,21 +75,26 @@ final class AppliedLog implements Closeable {
       Namespace.Step step = namespace.apply(operation(entry), i);
       namespace = step.next();
       step.effects().forEach(effects);
-      told.at(new Journal.Outcome(step.result(), i, entry.term()));
+      listener.accept(new Journal.Outcome(step.result(), i, entry.term()));
     }
     events.applied(namespace);
   }
 
-  /** The winner does not have these entries: they are gone, acknowledged or not. */
+  /** Discards the entries that the new primary lacks, even if they were acknowledged. */
   void discardAfter(long lastKept) throws IOException {
-    events.truncated(log, lastKept + 1, log.lastIndex());
+    long first = lastKept + 1;
+    List<String> operations = new ArrayList<>();
+    for (long i = first; i <= Math.min(lastIndex(), lastKept + MAX_NAMED); i++) {
+      operations.add(LogItemFormat.summary(LogItemFormat.item(read(i))));
+    }
+    events.truncated(first, lastIndex(), log.terms(first, lastIndex()), operations);
     log.truncateSuffix(lastKept);
     if (applied() <= lastKept) {
       return;
     }
     Namespace rebuilt = Namespace.EMPTY;
     for (long i = 1; i <= lastKept; i++) {
-      rebuilt = rebuilt.apply(operation(read(i)), i).next(); // its effects were told before
+      rebuilt = rebuilt.apply(operation(read(i)), i).next(); // its effects have already run
     }
     namespace = rebuilt;
     events.applied(namespace);
@@ -102,10 +106,6 @@ final class AppliedLog implements Closeable {
       throw new IllegalStateException("entry " + index + " is missing from the log");
     }
     return entry;
-  }
-
-  List<LogItem> items(long first, int limit) {
-    return LogItemFormat.of(log, first, limit, log::get);
   }
 
   private static Operation operation(RecordLog.Entry entry) {

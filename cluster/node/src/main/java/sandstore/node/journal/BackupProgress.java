@@ -1,20 +1,17 @@
 package sandstore.node.journal;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import sandstore.wire.NodeId;
 
-/** How far the primary of one view is with each of its backups. Not thread-safe. */
+/** The replication progress of each backup in one view. Not thread-safe. */
 final class BackupProgress {
   private final Map<NodeId, Long> next = new HashMap<>();
   private final Map<NodeId, Long> match = new HashMap<>();
-  private final Set<NodeId> toTell = new HashSet<>();
   private final long first;
 
   /**
-   * @param first index from which backups are believed to lack entries
+   * @param first the index of the first entry to send
    */
   BackupProgress(long first) {
     this.first = first;
@@ -25,7 +22,7 @@ final class BackupProgress {
     return next.getOrDefault(backup, first);
   }
 
-  /** Up to where its log is known to be the primary's; -1 = it has not accepted anything yet. */
+  /** The last index known to match the primary's log; -1 before the first accepted request. */
   long match(NodeId backup) {
     return match.getOrDefault(backup, -1L);
   }
@@ -35,22 +32,9 @@ final class BackupProgress {
     next.put(backup, upTo + 1);
   }
 
-  /** Its log does not hold the entry before the ones sent, or another one. */
+  /** The backup lacks the entry at {@code previous}, or has a different one. */
   void refused(NodeId backup, long previous, long itsLastIndex) {
     next.put(backup, Math.max(1, Math.min(previous, itsLastIndex + 1)));
     match.put(backup, Math.min(match(backup), itsLastIndex));
-  }
-
-  /** It is to be sent something, even if it has all entries. */
-  void tell(NodeId backup) {
-    toTell.add(backup);
-  }
-
-  boolean isToBeTold(NodeId backup) {
-    return toTell.contains(backup);
-  }
-
-  void told(NodeId backup) {
-    toTell.remove(backup);
   }
 }

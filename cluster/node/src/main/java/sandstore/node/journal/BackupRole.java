@@ -8,41 +8,30 @@ import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
 
 /**
- * What a backup does with its primary's requests: it makes its log the primary's, and applies all
- * of it at once.
+ * Handles the primary's requests on a backup: makes the log equal to the primary's, and applies it
+ * at once.
  *
- * <p>It asks nobody and keeps nothing of its own. Whether an entry is kept is for the primary that
- * it follows; what that one does not have is discarded here, acknowledged or not, and this is where
- * {@code replicated} loses data after a partition. Not thread-safe: the journal's monitor guards
- * it.
+ * <p>The backup discards entries that its primary lacks, even acknowledged ones. This is where
+ * {@code replicated} loses data after a partition. The journal's monitor guards all calls.
  */
-final class BackupRole {
-  private static final AppliedLog.Applied UNTOLD = outcome -> {};
-
-  private final ReplicaPosition replicaPosition;
-
-  BackupRole(ReplicaPosition replicaPosition) {
-    this.replicaPosition = replicaPosition;
-  }
-
-  /** From the primary that this node follows; durable when it is answered. */
-  ReplicateResponse take(ReplicateRequest request) throws IOException {
-    AppliedLog log = replicaPosition.log();
+record BackupRole(ReplicaState replica) {
+  /** Handles a request of the current primary. The entries are durable on return. */
+  ReplicateResponse replicate(ReplicateRequest request) throws IOException {
+    AppliedLog log = replica.log();
     long previous = request.getPreviousIndex();
     if (previous > log.lastIndex() || log.view(previous) != request.getPreviousView()) {
-      replicaPosition.inSync(false);
+      replica.inSync(false);
       return answer(false);
     }
     append(request);
-    log.applyUpTo(log.lastIndex(), UNTOLD);
-    replicaPosition.inSync(
-        replicaPosition.inSyncReplicas().has(replicaPosition.self())
-            && log.lastIndex() >= request.getNeeded());
+    log.applyUpTo(log.lastIndex(), outcome -> {});
+    replica.inSync(
+        replica.inSyncReplicas().has(replica.self()) && log.lastIndex() >= request.getNeeded());
     return answer(true);
   }
 
   private void append(ReplicateRequest request) throws IOException {
-    AppliedLog log = replicaPosition.log();
+    AppliedLog log = replica.log();
     List<RecordLog.Entry> fresh = new ArrayList<>();
     long end = request.getPreviousIndex();
     for (BackupEntry e : request.getEntriesList()) {
@@ -60,7 +49,7 @@ final class BackupRole {
     } else if (end == request.getLastIndex()
         && log.lastIndex() > end
         && log.view(end + 1) < request.getView()) {
-      // Entries of this very view came from this primary later: then this request is an old one.
+      // Later entries of the same view stay: they show that this request was delayed.
       log.discardAfter(end);
     }
   }
@@ -68,9 +57,9 @@ final class BackupRole {
   ReplicateResponse answer(boolean accepted) {
     return ReplicateResponse.newBuilder()
         .setAccepted(accepted)
-        .setView(replicaPosition.view())
-        .setStanding(replicaPosition.inSyncReplicas().toProto())
-        .setLastIndex(replicaPosition.log().lastIndex())
+        .setView(replica.view())
+        .setStanding(replica.inSyncReplicas().toProto())
+        .setLastIndex(replica.log().lastIndex())
         .build();
   }
 }

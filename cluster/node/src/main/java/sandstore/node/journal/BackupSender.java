@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import sandstore.proto.BackupServiceGrpc;
 import sandstore.proto.ReplicateRequest;
-import sandstore.proto.ReplicateResponse;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 
@@ -47,14 +46,12 @@ final class BackupSender implements AutoCloseable {
 
   private boolean send(ReplicateRequest request) throws IOException {
     try {
-      ReplicateResponse response =
-          BackupServiceGrpc.newBlockingStub(channels.to(backup))
-              .withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS)
-              .replicate(request);
-      journal.answered(backup, request, response);
+      var stub = BackupServiceGrpc.newBlockingStub(channels.to(backup));
+      var reply = stub.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS).replicate(request);
+      journal.answered(backup, request, reply);
       return true;
     } catch (StatusRuntimeException silence) {
-      // Whether the backup counts is decided by heartbeats, not here.
+      // Only missing heartbeats remove a backup from the in-sync replicas.
       return false;
     }
   }

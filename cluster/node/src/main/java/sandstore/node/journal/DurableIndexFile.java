@@ -12,22 +12,22 @@ import sandstore.node.disk.DiskFile;
 import sandstore.wire.checksum.Crc32c;
 
 /**
- * A small file beside a log that says what the log must hold. A log that holds less was damaged.
+ * Records which entries of a log are durable. A log that has fewer entries is damaged.
  *
- * <p>It has three slots, a page apart, each with a checksum and a rising sequence; the valid one
- * with the highest sequence counts. A write never touches the slot that is known to be on the disk,
- * nor the one that is being forced, so whatever tears, one good slot is left. One thread of its own
- * does the forcing, so that a writer can go on while the disk works.
+ * <p>The file has three slots, one page apart, each with a checksum and a sequence number. The
+ * valid slot with the highest number counts. A write never touches the newest durable slot, or the
+ * slot that is being forced, so a torn write leaves a valid slot. A background thread forces the
+ * file.
  */
 final class DurableIndexFile implements Closeable {
   /**
-   * @param generation of the segments that count; all others are left over
-   * @param first index of the oldest entry kept
-   * @param last index of the newest entry that was durable; first - 1 when there is none
-   * @param lastTerm the term of that entry; 0 when there is none
-   * @param stamp a number of the log's owner; see {@link RecordLog#stamp}
+   * @param generation segments of other generations are obsolete
+   * @param first the index of the oldest entry
+   * @param last the index of the newest durable entry; first - 1 if there is none
+   * @param lastTerm the term of that entry; 0 if there is none
+   * @param stamp see {@link RecordLog#stamp(long)}
    */
-  record Promise(long generation, long first, long last, long lastTerm, long stamp) {}
+  record Range(long generation, long first, long last, long lastTerm, long stamp) {}
 
   private static final long MAGIC = 0x53414e4457495431L; // SANDWIT1
   private static final int SLOTS = 3;
@@ -38,89 +38,70 @@ final class DurableIndexFile implements Closeable {
   private static final int NONE = -1;
 
   /**
-   * So long a note may wait for the next ones. A force for each costs as much as one of the log,
-   * and the disk does one at a time.
+   * Updates within this time share one force. A force of this file costs as much as a force of the
+   * log, and the disk does one at a time.
    */
-  private static final long MOMENT_NANOS = 20_000_000;
+  private static final long FORCE_DELAY_NANOS = 20_000_000;
 
   private final DiskFile file;
   private final Thread forcer;
-  private Promise promise;
-  private long sequence;
-  private int latest; // the slot that holds `promise`
+  private Range range;
+  private long sequence = FIRST_SEQUENCE;
+  private int latest; // the slot that holds `range`
   private int durable; // the newest slot that was forced
   private int forcing = NONE;
-  private long durableSequence;
-  private int hurried; // threads that wait for a force
+  private long durableSequence = FIRST_SEQUENCE;
+  private int waiters; // threads that wait for a force
   private boolean closed;
   private @Nullable IOException failure;
 
-  private DurableIndexFile(DiskFile file, Promise promise) {
-    this.file = file;
-    this.promise = promise;
-    this.sequence = FIRST_SEQUENCE;
-    this.durableSequence = FIRST_SEQUENCE;
-    this.forcer = new Thread(this::forceForEver, "log-witness");
+  /** Opens a file that {@link #write} has just written with this range. */
+  DurableIndexFile(Disk disk, Path path, Range range) throws IOException {
+    this.file = disk.open(path, Disk.Mode.WRITE);
+    this.range = range;
+    this.forcer = new Thread(this::forceLoop, "durable-index");
     forcer.setDaemon(true);
     forcer.start();
   }
 
-  /** Writes a new file, with the promise in each slot, in the place of any old one. Durable. */
-  static void write(Disk disk, Path path, Promise promise) throws IOException {
+  /** Creates or replaces the file, with the range in each slot. Durable on return. */
+  static void write(Disk disk, Path path, Range range) throws IOException {
     ByteBuffer all = ByteBuffer.allocate(SLOTS * SLOT_BYTES);
     for (int slot = 0; slot < SLOTS; slot++) {
-      all.put(slot * SLOT_BYTES, encode(FIRST_SEQUENCE, promise), 0, RECORD_BYTES);
+      all.put(slot * SLOT_BYTES, encode(FIRST_SEQUENCE, range), 0, RECORD_BYTES);
     }
     disk.writeAtomically(path, all.array());
   }
 
   /**
-   * What the log must hold. It is true, since it was written after the log was forced; but whether
-   * the witness itself is on the disk cannot be known: a force of it may have failed.
+   * Returns the entries that the log must have. They were forced before the range was written. The
+   * range itself may not be durable, because a force of this file may have failed.
    */
-  static Promise read(Disk disk, Path path) throws IOException {
+  static Range read(Disk disk, Path path) throws IOException {
     if (!disk.exists(path)) {
-      throw new QuarantinedException("log", "the log's witness is missing");
+      throw new QuarantinedException("log", "the log's durable index file is missing");
     }
     try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
       long newest = 0;
-      @Nullable Promise found = null;
+      @Nullable Range found = null;
       for (int slot = 0; slot < SLOTS; slot++) {
         ByteBuffer bytes = read(file, slot);
         if (bytes != null && bytes.getLong(8) > newest) {
           newest = bytes.getLong(8);
-          found =
-              new Promise(
-                  bytes.getLong(16),
-                  bytes.getLong(24),
-                  bytes.getLong(32),
-                  bytes.getLong(40),
-                  bytes.getLong(48));
+          found = decode(bytes.position(16));
         }
       }
       if (found == null) {
-        throw new QuarantinedException("log", "the log's witness is damaged");
+        throw new QuarantinedException("log", "the log's durable index file is damaged");
       }
       return found;
     }
   }
 
-  /**
-   * Goes on with a file that was just written.
-   *
-   * @param promise what {@link #write} wrote
-   */
-  static DurableIndexFile open(Disk disk, Path path, Promise promise) throws IOException {
-    return new DurableIndexFile(disk.open(path, Disk.Mode.WRITE), promise);
-  }
-
   private static @Nullable ByteBuffer read(DiskFile file, int slot) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(RECORD_BYTES);
-    long at = (long) slot * SLOT_BYTES;
-    while (bytes.hasRemaining()) {
-      if (file.read(bytes, at + bytes.position()) < 0) {
-        return null;
-      }
+    if (!file.readFully(bytes, (long) slot * SLOT_BYTES)) {
+      return null;
     }
     bytes.flip();
     int crc = bytes.getInt(CHECKED_BYTES);
@@ -128,7 +109,11 @@ final class DurableIndexFile implements Closeable {
     return good ? bytes : null;
   }
 
-  private static ByteBuffer encode(long sequence, Promise p) {
+  private static Range decode(ByteBuffer in) {
+    return new Range(in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+  }
+
+  private static ByteBuffer encode(long sequence, Range p) {
     ByteBuffer bytes = ByteBuffer.allocate(RECORD_BYTES);
     bytes.putLong(MAGIC).putLong(sequence);
     bytes.putLong(p.generation()).putLong(p.first()).putLong(p.last());
@@ -137,24 +122,21 @@ final class DurableIndexFile implements Closeable {
     return bytes.putInt(crc).flip();
   }
 
-  synchronized Promise promise() {
-    return promise;
+  synchronized Range range() {
+    return range;
   }
 
-  /**
-   * Written when this returns, so that the death of the process does not undo it; forced within a
-   * moment.
-   */
-  synchronized void note(Promise newPromise) throws IOException {
+  /** Writes the range, so that it survives a crash of the process. The force follows shortly. */
+  synchronized void update(Range newRange) throws IOException {
     check();
-    boolean first = sequence == durableSequence; // the forcer waits for it, and else for the time
+    boolean first = sequence == durableSequence; // then the forcer is idle
     int slot = 0;
     while (slot == durable || slot == forcing || (forcing == NONE && slot == latest)) {
       slot++;
     }
-    file.writeFully(encode(sequence + 1, newPromise), (long) slot * SLOT_BYTES);
+    file.writeFully(encode(sequence + 1, newRange), (long) slot * SLOT_BYTES);
     sequence++;
-    promise = newPromise;
+    range = newRange;
     latest = slot;
     if (first) {
       notifyAll();
@@ -162,10 +144,10 @@ final class DurableIndexFile implements Closeable {
   }
 
   /** Durable when this returns. */
-  synchronized void force(Promise newPromise) throws IOException {
-    note(newPromise);
+  synchronized void force(Range newRange) throws IOException {
+    update(newRange);
     long mine = sequence;
-    hurried++;
+    waiters++;
     notifyAll();
     try {
       while (durableSequence < mine) {
@@ -174,28 +156,24 @@ final class DurableIndexFile implements Closeable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while the witness was forced");
+      throw new InterruptedIOException("interrupted while the durable index file was forced");
     } finally {
-      hurried--;
+      waiters--;
     }
   }
 
   private void check() throws IOException {
     if (failure != null) {
-      throw new IOException("the log's witness could not be forced", failure);
+      throw new IOException("the log's durable index file could not be forced", failure);
     }
     if (closed) {
       throw new IOException("the log is closed");
     }
   }
 
-  private void forceForEver() {
+  private void forceLoop() {
     try {
-      while (true) {
-        long upTo = takeUnforced();
-        if (upTo == NONE) {
-          return;
-        }
+      for (long upTo = takeUnforced(); upTo != NONE; upTo = takeUnforced()) {
         file.force();
         forced(upTo);
       }
@@ -207,7 +185,7 @@ final class DurableIndexFile implements Closeable {
     }
   }
 
-  /** Waits for something to force; {@link #NONE} when closed and all is forced. */
+  /** Waits for an update, and returns its sequence; {@link #NONE} if closed and all is forced. */
   private synchronized long takeUnforced() {
     try {
       while (durableSequence == sequence) {
@@ -216,13 +194,13 @@ final class DurableIndexFile implements Closeable {
         }
         wait();
       }
-      long until = System.nanoTime() + MOMENT_NANOS;
-      for (long left = MOMENT_NANOS; left > 0 && hurried == 0 && !closed; ) {
+      long until = System.nanoTime() + FORCE_DELAY_NANOS;
+      for (long left = FORCE_DELAY_NANOS; left > 0 && waiters == 0 && !closed; ) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
         left = until - System.nanoTime();
       }
     } catch (InterruptedException e) {
-      return NONE; // nobody interrupts this thread but the end of the process
+      return NONE; // only the end of the process interrupts this thread
     }
     forcing = latest;
     return sequence;

@@ -1,76 +1,58 @@
 package sandstore.node.journal;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
 import sandstore.proto.TermRun;
 
 /**
- * The terms of a stretch of entries. A log of a million entries has a handful of terms, so they are
- * kept as runs: from this index on, this term. Not for several threads.
+ * The terms of a log's entries. Many entries share a term, so only the first index of each term is
+ * stored. Not thread-safe.
  */
 final class EntryTerms {
-  private long[] firsts = new long[4];
-  private long[] terms = new long[4];
-  private int count;
+  private final TreeMap<Long, Long> termFrom = new TreeMap<>();
 
-  /** The next entry's; indexes grow and terms never fall. */
+  /** Adds the next entry. Indexes must grow, and terms must not fall. */
   void add(long index, long term) {
-    if (count > 0 && terms[count - 1] == term) {
-      return;
+    if (termFrom.isEmpty() || last() != term) {
+      termFrom.put(index, term);
     }
-    if (count == firsts.length) {
-      firsts = Arrays.copyOf(firsts, 2 * count);
-      terms = Arrays.copyOf(terms, 2 * count);
-    }
-    firsts[count] = index;
-    terms[count++] = term;
   }
 
-  /**
-   * Of the entry with this index, which must not lie before the first run; 0 when there is none.
-   */
+  /** The term of an entry; 0 before the first entry. */
   long at(long index) {
-    int found = Arrays.binarySearch(firsts, 0, count, index);
-    int run = found >= 0 ? found : -found - 2;
-    return run < 0 ? 0 : terms[run];
+    var run = termFrom.floorEntry(index);
+    return run == null ? 0 : run.getValue();
   }
 
-  /** Of the newest entry; 0 when there is none. */
+  /** The term of the newest entry; 0 if there is none. */
   long last() {
-    return count == 0 ? 0 : terms[count - 1];
+    return termFrom.isEmpty() ? 0 : termFrom.lastEntry().getValue();
   }
 
-  /** Forgets the entries after {@code lastKept}. */
+  /** Removes the entries after {@code lastKept}. */
   void keepTo(long lastKept) {
-    while (count > 0 && firsts[count - 1] > lastKept) {
-      count--;
-    }
+    termFrom.tailMap(lastKept, false).clear();
   }
 
-  /** Forgets the entries before {@code firstKept}. */
+  /** Removes the entries before {@code firstKept}. */
   void keepFrom(long firstKept) {
-    int drop = 0;
-    while (drop + 1 < count && firsts[drop + 1] <= firstKept) {
-      drop++;
-    }
-    System.arraycopy(firsts, drop, firsts, 0, count - drop);
-    System.arraycopy(terms, drop, terms, 0, count - drop);
-    count -= drop;
-    if (count > 0) {
-      firsts[0] = Math.max(firsts[0], firstKept);
+    if (termFrom.floorKey(firstKept) != null) {
+      termFrom.put(firstKept, at(firstKept));
+      termFrom.headMap(firstKept).clear();
     }
   }
 
   void clear() {
-    count = 0;
+    termFrom.clear();
   }
 
-  List<TermRun> list() {
-    List<TermRun> list = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      list.add(TermRun.newBuilder().setFirst(firsts[i]).setTerm(terms[i]).build());
+  /** The terms of these entries, both ends included. Empty if {@code first > last}. */
+  List<TermRun> list(long first, long last) {
+    List<TermRun> runs = new ArrayList<>();
+    for (Long index = first; index != null && index <= last; index = termFrom.higherKey(index)) {
+      runs.add(TermRun.newBuilder().setFirst(index).setTerm(at(index)).build());
     }
-    return list;
+    return runs;
   }
 }

@@ -1,5 +1,6 @@
 package sandstore.node.journal;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,30 +10,29 @@ import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
 
 /**
- * Who becomes primary when there is none. Pure.
+ * Chooses the next primary. Pure.
  *
- * <p><b>While it runs.</b> A backup in sync has everything. When the primary is gone, or has come
- * back and is no primary any more, the lowest-numbered backup in sync takes over.
+ * <p><b>Failover.</b> An in-sync backup has all acknowledged entries. If the primary is down, or
+ * has restarted as a backup, the in-sync backup with the lowest number takes over.
  *
- * <p><b>After a restart.</b> A node that was away cannot know what was acknowledged meanwhile, nor
- * by whom. It waits until a primary has brought it up to date. If nobody is in sync any more, all
- * were away: then the newest {@link InSyncReplicas} that is known tells which nodes had everything,
- * and all of those must be back before the one with the longest log begins. If one of them is
- * missing, it may have gone on alone: to begin without it could lose what it acknowledged. (Skeen,
- * "Determining the last process to fail", 1985.)
+ * <p><b>Restart.</b> A restarted node cannot know what was acknowledged while it was down, so it
+ * waits until a primary updates it. If no node is in sync, all were down. Then all nodes of the
+ * newest known {@link InSyncReplicas} must return, and the one with the longest log becomes
+ * primary. A missing node may have continued alone, and a start without it could lose its
+ * acknowledged writes (Skeen, "Determining the last process to fail", 1985).
  *
- * <p>What the others said must be their <em>answers</em>: whoever answered a heartbeat of this node
- * knew at that time that it is alive, and so does not take over behind its back.
+ * <p>The states of the peers must come from their <em>replies</em> to this node's heartbeats. A
+ * peer that has replied knows that this node is alive, so it does not take over at the same time.
  */
 final class FailoverPolicy {
   private FailoverPolicy() {}
 
   /**
-   * @param inSync the first standing of the new view; empty = this node does not begin one
-   * @param reason why, or what is awaited
+   * @param inSync the in-sync replicas of the new view; empty if this node does not become primary
+   * @param reason why it does, or what it waits for
    */
   record Decision(List<NodeId> inSync, String reason) {
-    boolean begins() {
+    boolean takesOver() {
       return !inSync.isEmpty();
     }
 
@@ -42,10 +42,10 @@ final class FailoverPolicy {
   }
 
   /**
-   * @param own what this node, which is no primary, says of itself
-   * @param owner whose view {@code own.standing()} is of; this node itself when it is of none
-   * @param alive nodes believed alive, this one included
-   * @param answers what those among them said last when this node asked
+   * @param own the state of this node, which is a backup
+   * @param owner the primary of this node's view; this node itself before the first view
+   * @param alive the nodes believed alive, including this one
+   * @param answers the last heartbeat reply of each peer
    */
   static Decision decide(
       NodeId self,
@@ -61,7 +61,7 @@ final class FailoverPolicy {
         return Decision.wait(one.getKey() + " is primary");
       }
     }
-    return own.inSync() ? takeOver(self, own, owner, alive, all) : beginAgain(self, all);
+    return own.inSync() ? takeOver(self, own, owner, alive, all) : afterTotalFailure(self, all);
   }
 
   private static Decision takeOver(
@@ -78,26 +78,23 @@ final class FailoverPolicy {
       }
     }
     for (Map.Entry<NodeId, HeartbeatState> one : all.entrySet()) {
-      HeartbeatState heartbeatState = one.getValue();
-      if (heartbeatState.inSync()
-          && heartbeatState.inSyncReplicas().view() == view
+      HeartbeatState peer = one.getValue();
+      if (peer.inSync()
+          && peer.inSyncReplicas().view() == view
           && own.inSyncReplicas().has(one.getKey())) {
         return one.getKey().equals(self)
             ? new Decision(
                 own.inSyncReplicas().inSync().stream().filter(alive::contains).toList(),
                 "it is in sync, and " + owner + ", which led, is gone")
-            : Decision.wait(one.getKey() + " is before it");
+            : Decision.wait(one.getKey() + " has priority");
       }
     }
-    return Decision.wait("it was taken out of the nodes in sync");
+    return Decision.wait("it was removed from the in-sync replicas");
   }
 
-  private static Decision beginAgain(NodeId self, SortedMap<NodeId, HeartbeatState> all) {
+  private static Decision afterTotalFailure(NodeId self, SortedMap<NodeId, HeartbeatState> all) {
     InSyncReplicas newest =
-        all.values().stream()
-            .map(HeartbeatState::inSyncReplicas)
-            .max(InSyncReplicas::compareTo)
-            .get();
+        Collections.max(all.values().stream().map(HeartbeatState::inSyncReplicas).toList());
     for (Map.Entry<NodeId, HeartbeatState> one : all.entrySet()) {
       if (one.getValue().inSync()) {
         return Decision.wait(one.getKey() + " is in sync and will lead");
@@ -110,7 +107,7 @@ final class FailoverPolicy {
     NodeId longest = self;
     @Nullable HeartbeatState most = null;
     for (Map.Entry<NodeId, HeartbeatState> one : all.entrySet()) {
-      if (newest.has(one.getKey()) && (most == null || one.getValue().hasMoreThan(most))) {
+      if (newest.has(one.getKey()) && (most == null || one.getValue().isAheadOf(most))) {
         longest = one.getKey();
         most = one.getValue();
       }

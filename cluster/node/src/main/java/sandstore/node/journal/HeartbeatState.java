@@ -3,13 +3,13 @@ package sandstore.node.journal;
 import sandstore.proto.HeartbeatRequest;
 
 /**
- * What a node of {@code replicated} says of itself in heartbeats and in answers to them.
+ * The state that a node of {@code replicated} sends in heartbeats and their replies.
  *
- * @param primary it believes that it is the primary of {@code standing.view()}
- * @param inSync since this process began, a primary has made sure that it has everything
- * @param standing the newest that it knows
- * @param lastView of the last entry of its log; 0 when that is empty
- * @param lastIndex of its log
+ * @param primary whether it believes that it is the primary of {@code inSyncReplicas.view()}
+ * @param inSync whether a primary has confirmed, since this process started, that it is up to date
+ * @param inSyncReplicas the newest set that it knows
+ * @param lastView the view of its last log entry; 0 for an empty log
+ * @param lastIndex the index of that entry
  */
 record HeartbeatState(
     boolean primary, boolean inSync, InSyncReplicas inSyncReplicas, long lastView, long lastIndex) {
@@ -22,7 +22,7 @@ record HeartbeatState(
         heartbeat.getLastIndex());
   }
 
-  void into(HeartbeatRequest.Builder heartbeat) {
+  void writeTo(HeartbeatRequest.Builder heartbeat) {
     heartbeat
         .setPrimary(primary)
         .setInSync(inSync)
@@ -32,8 +32,8 @@ record HeartbeatState(
         .setLastIndex(lastIndex);
   }
 
-  /** Whether its log has something that the other's lacks, if the one continues the other. */
-  boolean hasMoreThan(HeartbeatState other) {
+  /** Whether this log is more up to date than the other. */
+  boolean isAheadOf(HeartbeatState other) {
     return lastView != other.lastView ? lastView > other.lastView : lastIndex > other.lastIndex;
   }
 }

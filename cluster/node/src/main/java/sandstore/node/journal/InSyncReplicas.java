@@ -3,16 +3,16 @@ package sandstore.node.journal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import sandstore.proto.Standing;
 import sandstore.wire.NodeId;
 
 /**
- * Which nodes have everything that was acknowledged: what a primary decides and every node keeps on
- * its disk. Only the primary of a view changes it, so of two standings the one with the higher
- * view, then the higher change, is the newer.
+ * The nodes that have all acknowledged entries. The primary decides this set, and every node stores
+ * it on disk. Only the primary of a view changes it, so sets are ordered by view, then by change.
  *
- * @param view whose primary decided it; 0 before the first
- * @param change counts the standings of one view, from 1
- * @param inSync in order; nothing is acknowledged that one of them lacks
+ * @param view 0 before the first view
+ * @param change counts the sets of one view, from 1
+ * @param inSync sorted; the primary acknowledges an entry only when all of them have it
  */
 record InSyncReplicas(long view, long change, List<NodeId> inSync)
     implements Comparable<InSyncReplicas> {
@@ -23,17 +23,16 @@ record InSyncReplicas(long view, long change, List<NodeId> inSync)
     inSync = inSync.stream().sorted().toList();
   }
 
-  static InSyncReplicas of(sandstore.proto.Standing told) {
+  static InSyncReplicas of(Standing proto) {
     return new InSyncReplicas(
-        told.getView(), told.getChange(), told.getInSyncList().stream().map(NodeId::new).toList());
+        proto.getView(),
+        proto.getChange(),
+        proto.getInSyncList().stream().map(NodeId::new).toList());
   }
 
-  sandstore.proto.Standing toProto() {
-    return sandstore.proto.Standing.newBuilder()
-        .setView(view)
-        .setChange(change)
-        .addAllInSync(inSync.stream().map(NodeId::name).toList())
-        .build();
+  Standing toProto() {
+    List<String> names = inSync.stream().map(NodeId::name).toList();
+    return Standing.newBuilder().setView(view).setChange(change).addAllInSync(names).build();
   }
 
   boolean has(NodeId node) {

@@ -13,33 +13,30 @@ import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.wire.NodeId;
 
-/**
- * An ordered, durable sequence of metadata operations and the namespace that it makes. Threads may
- * share it.
- */
+/** An ordered, durable log of metadata operations, and the resulting namespace. Thread-safe. */
 public interface Journal extends AutoCloseable {
   /**
-   * Recovers what is on disk and begins to take part.
+   * Recovers the state from disk, and joins the cluster.
    *
-   * @throws QuarantinedException when what is on disk is damaged, missing, or behind its witness
+   * @throws QuarantinedException if that state is damaged, missing, or lacks durable entries
    */
   void start() throws java.io.IOException;
 
-  /** What became of one proposal. A failure that the state machine decided is a result, too. */
+  /** The result of an applied operation. It may be a refusal by the state machine. */
   record Outcome(OperationResult result, long index, long term) {}
 
   /**
-   * Puts the operation in order. Completes once it is durable (as this topology means it) and
-   * applied here; exceptionally with {@link sandstore.wire.DefiniteFailure} when it was refused
-   * before it was proposed, with {@link sandstore.wire.UnknownOutcome} when nobody can say.
+   * Appends an operation. The future completes when the operation is committed and applied on this
+   * node. It fails with {@link sandstore.wire.DefiniteFailure} if the operation did not happen, and
+   * with {@link sandstore.wire.UnknownOutcome} if it may have happened.
    */
   CompletableFuture<Outcome> propose(Operation operation);
 
   /**
-   * Whether {@link #propose} and {@link #readLinearizable}, and whatever {@link #services} serve,
-   * return at once, without waiting for a disk or a peer.
+   * Whether {@link #propose}, {@link #readLinearizable} and the RPCs of {@link #services} return
+   * without waiting for a disk or a peer.
    */
-  default boolean returnsAtOnce() {
+  default boolean isNonBlocking() {
     return false;
   }
 
@@ -51,23 +48,25 @@ public interface Journal extends AutoCloseable {
    */
   record Reading(Namespace namespace, long appliedIndex, long ageMillis, boolean stale) {}
 
-  /**
-   * No older than anything acknowledged before this call. Fails like {@link #propose}, definitely.
-   */
+  /** Reads a state with all writes acknowledged before this call. Every failure is definite. */
   CompletableFuture<Reading> readLinearizable();
 
   /** What this node has applied. */
   Reading readLocal();
 
-  /** Who leads (or is primary), as far as this node knows. */
+  /** The leader or primary; null if this node knows of none. */
   @Nullable NodeId leader();
+
+  /** The name of {@link #leader}; empty if this node knows of none. */
+  default String leaderName() {
+    NodeId leader = leader();
+    return leader == null ? "" : leader.name();
+  }
 
   /** Whether this node believes that it leads. */
   boolean leads();
 
-  /**
-   * Fills in role, term, vote, log, commit, applied, hash, voters, replicators: all that it owns.
-   */
+  /** Fills in role, term, vote, log indexes, state hash, voters and replicators. */
   void describe(NodeState.Builder state);
 
   /** Entries as they are in the log, committed or not; {@code first} 0 asks for the last ones. */
@@ -81,22 +80,20 @@ public interface Journal extends AutoCloseable {
   String elect();
 
   /**
-   * Whether to obey whoever led before, as a learner may order. Where a term is part of each
-   * message, nobody can be made to.
+   * Makes a backup accept writes from a deposed primary ({@code unsafe fencing off}). Raft ignores
+   * this, because it checks the term of every message.
    */
-  default void unfence(boolean obeysAnybody) {}
+  default void disableFencing(boolean disabled) {}
 
-  /** The group whose votes decide; empty where nobody votes. */
+  /** Empty if the topology has no voters. */
   default Optional<VotingGroup> group() {
     return Optional.empty();
   }
 
   /** Adds to this node's heartbeats what its topology needs. */
-  default void introduce(HeartbeatRequest.Builder heartbeat) {}
+  default void addToHeartbeat(HeartbeatRequest.Builder heartbeat) {}
 
-  /**
-   * Calls that nodes of this topology make to each other, served beside the node's own services.
-   */
+  /** The gRPC services that the journals of this topology call on each other. */
   default List<ServerServiceDefinition> services() {
     return List.of();
   }

@@ -1,9 +1,6 @@
 package sandstore.node.journal;
 
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Applied;
@@ -14,143 +11,126 @@ import sandstore.proto.EntriesTruncated;
 import sandstore.proto.Event;
 import sandstore.proto.LeaderElected;
 import sandstore.proto.LeaderStepped;
+import sandstore.proto.LogCompacted;
 import sandstore.proto.NodeState;
+import sandstore.proto.Quarantined;
 import sandstore.proto.ReplicatorMoved;
 import sandstore.proto.Role;
 import sandstore.proto.RoleChanged;
+import sandstore.proto.SnapshotSaved;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
-import sandstore.wire.NodeId;
 
-/** What a journal over a {@link RecordLog} tells of itself, as events and as state. */
-final class JournalEvents {
-  private final EventReporter eventReporter;
-
-  JournalEvents(EventReporter eventReporter) {
-    this.eventReporter = eventReporter;
+/** Builds and reports the events of a journal. In {@code replicated}, a term is a view number. */
+public record JournalEvents(EventReporter reporter) {
+  public void report(Event.Builder event) {
+    reporter.report(event);
   }
 
-  void role(Role role, long term, @Nullable NodeId leader, String reason) {
-    eventReporter.report(
-        Event.newBuilder()
-            .setRoleChanged(
-                RoleChanged.newBuilder()
-                    .setRole(role)
-                    .setTerm(term)
-                    .setLeader(leader == null ? "" : leader.name())
-                    .setReason(reason)));
+  /**
+   * @param leader empty if none is known
+   */
+  public void roleChanged(Role role, long term, String leader, String reason) {
+    var changed = RoleChanged.newBuilder().setRole(role).setTerm(term).setLeader(leader);
+    report(Event.newBuilder().setRoleChanged(changed.setReason(reason)));
   }
 
-  void term(long term) {
-    eventReporter.report(
-        Event.newBuilder().setTermAdvanced(TermAdvanced.newBuilder().setTerm(term)));
+  public void termAdvanced(long term) {
+    report(Event.newBuilder().setTermAdvanced(TermAdvanced.newBuilder().setTerm(term)));
   }
 
-  void leader(long term, NodeId leader) {
-    eventReporter.report(
-        Event.newBuilder()
-            .setLeaderElected(LeaderElected.newBuilder().setTerm(term).setLeader(leader.name())));
+  public void voteCast(long term, String candidate) {
+    Event.Builder event = Event.newBuilder();
+    event.getVoteCastBuilder().setTerm(term).setCandidate(candidate);
+    report(event);
   }
 
-  void stepped(long term, String reason) {
-    eventReporter.report(
-        Event.newBuilder()
-            .setLeaderStepped(LeaderStepped.newBuilder().setTerm(term).setReason(reason)));
+  public void leaderElected(long term, String leader) {
+    var elected = LeaderElected.newBuilder().setTerm(term).setLeader(leader);
+    report(Event.newBuilder().setLeaderElected(elected));
   }
 
-  void appended(RecordLog log, long first, long last) {
-    eventReporter.report(
-        Event.newBuilder()
-            .setEntriesAppended(
-                EntriesAppended.newBuilder()
-                    .setFirst(first)
-                    .setLast(last)
-                    .addAllTerms(runs(log, first, last))));
+  public void steppedDown(long term, String reason) {
+    var stepped = LeaderStepped.newBuilder().setTerm(term).setReason(reason);
+    report(Event.newBuilder().setLeaderStepped(stepped));
   }
 
-  /** Call before the entries go: they are named one by one. */
-  void truncated(RecordLog log, long first, long last) throws IOException {
-    EntriesTruncated.Builder event =
-        EntriesTruncated.newBuilder()
-            .setFirst(first)
-            .setLast(last)
-            .addAllTerms(runs(log, first, last));
-    for (long i = first; i <= Math.min(last, first + 19); i++) {
-      RecordLog.Entry entry = log.get(i);
-      if (entry != null) {
-        event.addOperations(LogItemFormat.describe(entry.payload()));
-      }
-    }
-    eventReporter.report(Event.newBuilder().setEntriesTruncated(event));
+  public void configurationChanged(long index, List<String> voters, List<String> learners) {
+    Event.Builder event = Event.newBuilder();
+    var changed = event.getConfigurationChangedBuilder().setIndex(index);
+    changed.addAllVoters(voters).addAllLearners(learners);
+    report(event);
   }
 
-  static List<TermRun> runs(RecordLog log, long first, long last) {
-    List<TermRun> within = new ArrayList<>();
-    for (TermRun run : log.terms()) {
-      if (run.getFirst() > last) {
-        break;
-      }
-      if (run.getFirst() <= first) {
-        within.clear();
-      }
-      within.add(run.getFirst() < first ? run.toBuilder().setFirst(first).build() : run);
-    }
-    return within;
+  /**
+   * @param operations a {@link LogItemFormat#summary} of each entry, or empty
+   */
+  public void appended(RecordLog log, long first, long last, List<String> operations) {
+    var appended = EntriesAppended.newBuilder().setFirst(first).setLast(last);
+    appended.addAllTerms(log.terms(first, last)).addAllOperations(operations);
+    report(Event.newBuilder().setEntriesAppended(appended));
   }
 
-  void replicator(NodeId peer, long next, long match, boolean inSync) {
-    eventReporter.report(Event.newBuilder().setReplicatorMoved(moved(peer, next, match, inSync)));
+  /**
+   * @param operations a {@link LogItemFormat#summary} of each of the first entries
+   */
+  public void truncated(long first, long last, List<TermRun> terms, List<String> operations) {
+    var truncated = EntriesTruncated.newBuilder().setFirst(first).setLast(last).addAllTerms(terms);
+    report(Event.newBuilder().setEntriesTruncated(truncated.addAllOperations(operations)));
   }
 
-  static ReplicatorMoved moved(NodeId peer, long next, long match, boolean inSync) {
-    return ReplicatorMoved.newBuilder()
-        .setPeer(peer.name())
-        .setNext(next)
-        .setMatch(match)
-        .setState(inSync ? "InSync" : "CatchingUp")
-        .build();
+  public void compacted(long firstKept) {
+    report(Event.newBuilder().setLogCompacted(LogCompacted.newBuilder().setFirst(firstKept)));
   }
 
+  public void snapshotSaved(long index, long term, long bytes, long stateHash) {
+    var saved = SnapshotSaved.newBuilder().setIndex(index).setTerm(term).setBytes(bytes);
+    report(Event.newBuilder().setSnapshotSaved(saved.setStateHash(stateHash)));
+  }
+
+  public void commitAdvanced(long index) {
+    report(Event.newBuilder().setCommitAdvanced(CommitAdvanced.newBuilder().setTo(index)));
+  }
+
+  public void applied(long index, Namespace namespace) {
+    var applied = Applied.newBuilder().setTo(index).setStateHash(namespace.stateHash());
+    report(Event.newBuilder().setApplied(applied.setFiles(namespace.files())));
+  }
+
+  /** For a journal that commits and applies in one step. */
   void applied(Namespace namespace) {
-    long index = namespace.lastIndex();
-    eventReporter.report(
-        Event.newBuilder().setCommitAdvanced(CommitAdvanced.newBuilder().setTo(index)));
-    eventReporter.report(
-        Event.newBuilder()
-            .setApplied(
-                Applied.newBuilder()
-                    .setTo(index)
-                    .setStateHash(namespace.stateHash())
-                    .setFiles(namespace.files())));
+    commitAdvanced(namespace.lastIndex());
+    applied(namespace.lastIndex(), namespace);
   }
 
-  void diskFailed(IOException e) {
-    failed(e);
+  void replicatorMoved(ReplicatorMoved replicator) {
+    report(Event.newBuilder().setReplicatorMoved(replicator));
   }
 
-  void failed(Exception e) {
-    eventReporter.report(
-        Event.newBuilder()
-            .setDiskFailed(DiskFailed.newBuilder().setFile("journal").setProblem(e.toString())));
+  public static ReplicatorMoved replicator(String peer, long next, long match, String state) {
+    var replicator = ReplicatorMoved.newBuilder().setPeer(peer).setState(state);
+    return replicator.setNext(next).setMatch(match).build();
   }
 
-  void describe(
-      NodeState.Builder state,
-      RecordLog log,
-      Role role,
-      long term,
-      @Nullable NodeId leader,
-      long applied,
-      Namespace namespace) {
-    state
-        .setRole(role)
-        .setTerm(term)
-        .setLeader(leader == null ? "" : leader.name())
+  public static Event.Builder diskFailed(String file, Exception e) {
+    var failed = DiskFailed.newBuilder().setFile(file).setProblem(e.toString());
+    return Event.newBuilder().setDiskFailed(failed);
+  }
+
+  public static Event.Builder quarantined(String what, String reason) {
+    var quarantined = Quarantined.newBuilder().setWhat(what).setReason(reason);
+    return Event.newBuilder().setQuarantined(quarantined);
+  }
+
+  /** Fills in log and namespace. Commit index and applied index are those of the namespace. */
+  public static NodeState.Builder describe(
+      NodeState.Builder state, RecordLog log, Namespace namespace) {
+    return state
         .setFirstIndex(log.firstIndex())
         .setLastIndex(log.lastIndex())
         .addAllTerms(log.terms())
-        .setCommitIndex(applied)
-        .setAppliedIndex(applied)
+        .setCommitIndex(namespace.lastIndex())
+        .setAppliedIndex(namespace.lastIndex())
         .setStateHash(namespace.stateHash())
         .setFiles(namespace.files())
         .setFileChunks(namespace.chunks());

@@ -10,39 +10,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.disk.Disk;
 import sandstore.node.metadata.DamagedSnapshotException;
 import sandstore.node.metadata.Namespace;
-import sandstore.node.observe.EventReporter;
-import sandstore.proto.Event;
 import sandstore.proto.Failure;
-import sandstore.proto.LogCompacted;
 import sandstore.proto.LogItem;
 import sandstore.proto.NodeState;
 import sandstore.proto.Operation;
 import sandstore.proto.Role;
-import sandstore.proto.SnapshotSaved;
 import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
-import sandstore.wire.settings.NodeSettings;
 
 /**
- * The journal of a node that is alone: one log on one disk, forced before the answer.
+ * The journal of topology {@code basic}: one log on one disk.
  *
- * <p>One thread takes the proposals that have gathered, appends them as one batch, forces it once,
- * applies it, and answers. So what is answered is durable, and what is read was durable before it
- * was visible; with one thread in order there is nothing else to agree on.
+ * <p>One thread takes the waiting proposals, appends them as a batch, forces the log once, applies
+ * them, and answers. So an operation is durable before it is visible or acknowledged.
  *
- * <p>Every so many entries the namespace, a value that nobody changes, is written out by another
- * thread; then the log's older entries go, but for the last thousand, which people like to look at.
+ * <p>Every 20,000 entries, another thread saves the immutable namespace as a snapshot, and compacts
+ * the log. The last 1,000 entries stay, so that users can inspect them.
  *
- * <p>When the disk fails there is no way on: whether the batch is durable cannot be known any more
- * (failed force). The node reports it, answers unknown, and ends itself.
+ * <p>After a disk error, the batch may or may not be durable. The node reports the error, answers
+ * with an unknown outcome, and halts.
  */
 public final class LocalJournal implements Journal {
   private static final Logger LOG = LoggerFactory.getLogger(LocalJournal.class);
@@ -50,70 +43,40 @@ public final class LocalJournal implements Journal {
   private static final int SNAPSHOT_EVERY = 20_000;
   private static final int ENTRIES_KEPT = 1_000;
 
-  private final NodeSettings settings;
+  private final JournalContext context;
+  private final NodeId self;
   private final Disk disk;
-  private final EventReporter eventReporter;
   private final JournalEvents events;
-  private final Consumer<Namespace.Effect> effects;
-  private final Runnable fatal;
+  private final Path folder;
+  private final Path snapshotFile;
+  private final Path unfinishedSnapshot;
   private final int snapshotEvery;
   private final int entriesKept;
   private final ProposalQueue queue = new ProposalQueue();
-  private final Thread writer = new Thread(this::work, "journal");
+  private final Thread writer = new Thread(this::writeLoop, "journal");
   private final ExecutorService snapshotter =
       Executors.newSingleThreadExecutor(new DaemonThreads("snapshot"));
 
   private volatile @Nullable RecordLog log;
   private volatile Namespace applied = Namespace.EMPTY;
   private volatile long snapshotIndex;
-  private long snapshotAsked; // only the writer's
+  private long snapshotAsked; // used only by the writer thread
 
-  /**
-   * @param effects called by the journal's thread, in order; must not block for long
-   * @param fatal ends the process; called at most once by each of the journal's threads
-   */
-  public LocalJournal(
-      NodeSettings settings,
-      Disk disk,
-      EventReporter eventReporter,
-      Consumer<Namespace.Effect> effects,
-      Runnable fatal) {
-    this(settings, disk, eventReporter, effects, fatal, SNAPSHOT_EVERY, ENTRIES_KEPT);
+  public LocalJournal(JournalContext context) {
+    this(context, SNAPSHOT_EVERY, ENTRIES_KEPT);
   }
 
-  /**
-   * @param snapshotEvery entries
-   * @param entriesKept in the log after a snapshot
-   */
-  LocalJournal(
-      NodeSettings settings,
-      Disk disk,
-      EventReporter eventReporter,
-      Consumer<Namespace.Effect> effects,
-      Runnable fatal,
-      int snapshotEvery,
-      int entriesKept) {
-    this.settings = settings;
-    this.disk = disk;
-    this.eventReporter = eventReporter;
-    this.events = new JournalEvents(eventReporter);
-    this.effects = effects;
-    this.fatal = fatal;
+  LocalJournal(JournalContext context, int snapshotEvery, int entriesKept) {
+    this.context = context;
+    this.self = context.settings().node();
+    this.disk = context.disk();
+    this.events = context.events();
+    this.folder = context.settings().folder().resolve("journal");
+    this.snapshotFile = folder.resolve("snapshot");
+    this.unfinishedSnapshot = folder.resolve("snapshot.tmp");
     this.snapshotEvery = snapshotEvery;
     this.entriesKept = entriesKept;
     writer.setDaemon(true);
-  }
-
-  private Path folder() {
-    return settings.folder().resolve("journal");
-  }
-
-  private Path snapshotFile() {
-    return folder().resolve("snapshot");
-  }
-
-  private Path unfinishedSnapshot() {
-    return folder().resolve("snapshot.tmp");
   }
 
   private RecordLog log() {
@@ -122,13 +85,13 @@ public final class LocalJournal implements Journal {
 
   @Override
   public void start() throws IOException {
-    disk.makeFolders(folder());
+    disk.makeFolders(folder);
     Namespace snapshot = loadSnapshot();
-    log = RecordLog.open(disk, folder().resolve("log"));
+    log = RecordLog.open(disk, folder.resolve("log"));
     applied = replay(snapshot);
     snapshotIndex = snapshot == null ? 0 : snapshot.lastIndex();
     snapshotAsked = snapshotIndex;
-    events.role(Role.SINGLE, TERM, settings.node(), "alone");
+    events.roleChanged(Role.SINGLE, TERM, self.name(), "alone");
     if (applied.lastIndex() > 0) {
       events.applied(applied);
     }
@@ -136,30 +99,30 @@ public final class LocalJournal implements Journal {
     writer.start();
   }
 
-  /** Null when there is none. Clears away what an interrupted {@link #saveSnapshot} left. */
+  /** Returns null if there is no snapshot. Deletes an unfinished one. */
   private @Nullable Namespace loadSnapshot() throws IOException {
-    disk.delete(unfinishedSnapshot());
-    if (!disk.exists(snapshotFile())) {
+    disk.delete(unfinishedSnapshot);
+    if (!disk.exists(snapshotFile)) {
       return null;
     }
     try {
-      return NamespaceFile.read(disk, snapshotFile()).namespace();
+      return NamespaceFile.read(disk, snapshotFile).namespace();
     } catch (DamagedSnapshotException e) {
       throw new QuarantinedException("snapshot", "the snapshot is damaged: " + e.getMessage());
     }
   }
 
-  /** Durable on return, and the file under the final name is a whole one at every instant. */
+  /** Replaces the snapshot atomically, and returns its size in bytes. Durable on return. */
   private long saveSnapshot(Namespace namespace) throws IOException {
-    long bytes = NamespaceFile.write(disk, unfinishedSnapshot(), ByteString.EMPTY, namespace);
-    disk.rename(unfinishedSnapshot(), snapshotFile());
-    disk.forceFolder(folder());
+    long bytes = NamespaceFile.write(disk, unfinishedSnapshot, ByteString.EMPTY, namespace);
+    disk.rename(unfinishedSnapshot, snapshotFile);
+    disk.forceFolder(folder);
     return bytes;
   }
 
   private Namespace replay(@Nullable Namespace snapshot) throws IOException {
     try {
-      return NamespaceReplay.of(log(), snapshot, effects);
+      return NamespaceReplay.of(log(), snapshot, context.effects());
     } catch (IOException | RuntimeException e) {
       log().close();
       throw e;
@@ -171,7 +134,7 @@ public final class LocalJournal implements Journal {
     return queue.add(operation);
   }
 
-  private void work() {
+  private void writeLoop() {
     List<ProposalQueue.Proposal> batch = List.of();
     try {
       for (batch = queue.take(); !batch.isEmpty(); batch = queue.take()) {
@@ -184,7 +147,7 @@ public final class LocalJournal implements Journal {
     } catch (InterruptedException e) {
       fail(new IOException("the journal's thread was interrupted", e), batch);
     } catch (RuntimeException e) {
-      // A fault in our own code: the state may be half of something.
+      // A bug: the state may be partly updated.
       fail(new IOException("the journal cannot go on", e), batch);
     }
   }
@@ -196,23 +159,23 @@ public final class LocalJournal implements Journal {
       entries.add(new RecordLog.Entry(first + entries.size(), TERM, p.operation().toByteArray()));
     }
     log().append(entries);
-    events.appended(log(), first, log().lastIndex());
+    events.appended(log(), first, log().lastIndex(), List.of());
   }
 
   /** All of the batch is visible before any of it is answered. */
   private void apply(List<ProposalQueue.Proposal> batch) {
     Namespace namespace = applied;
     List<Outcome> outcomes = new ArrayList<>(batch.size());
-    List<Namespace.Effect> happened = new ArrayList<>();
+    List<Namespace.Effect> effects = new ArrayList<>();
     for (ProposalQueue.Proposal p : batch) {
       long index = namespace.lastIndex() + 1;
       Namespace.Step step = namespace.apply(p.operation(), index);
       namespace = step.next();
       outcomes.add(new Outcome(step.result(), index, TERM));
-      happened.addAll(step.effects());
+      effects.addAll(step.effects());
     }
     applied = namespace;
-    happened.forEach(effects);
+    effects.forEach(context.effects());
     events.applied(namespace);
     for (int i = 0; i < batch.size(); i++) {
       batch.get(i).outcome().complete(outcomes.get(i));
@@ -232,18 +195,9 @@ public final class LocalJournal implements Journal {
     try {
       long bytes = saveSnapshot(namespace);
       snapshotIndex = index;
-      eventReporter.report(
-          Event.newBuilder()
-              .setSnapshotSaved(
-                  SnapshotSaved.newBuilder()
-                      .setIndex(index)
-                      .setTerm(TERM)
-                      .setBytes(bytes)
-                      .setStateHash(namespace.stateHash())));
+      events.snapshotSaved(index, TERM, bytes, namespace.stateHash());
       log().truncatePrefix(Math.max(log().firstIndex(), index + 1 - entriesKept));
-      eventReporter.report(
-          Event.newBuilder()
-              .setLogCompacted(LogCompacted.newBuilder().setFirst(log().firstIndex())));
+      events.compacted(log().firstIndex());
     } catch (IOException e) {
       fail(e, List.of());
     } catch (RuntimeException e) {
@@ -253,17 +207,12 @@ public final class LocalJournal implements Journal {
 
   private void fail(IOException e, List<ProposalQueue.Proposal> batch) {
     LOG.error("the journal stops", e);
-    events.diskFailed(e);
-    queue.close(refusal(Failure.Code.DISK_FAILED, "the node's disk failed: " + e.getMessage()));
-    UnknownOutcome unknown =
-        new UnknownOutcome(
-            Failure.Code.DISK_FAILED, "the disk failed while this was written: " + e, e);
+    events.report(JournalEvents.diskFailed("journal", e));
+    queue.close(Failure.Code.DISK_FAILED, "the node's disk failed: " + e.getMessage());
+    String problem = "the disk failed while this was written: " + e;
+    var unknown = new UnknownOutcome(Failure.Code.DISK_FAILED, problem, e);
     batch.forEach(p -> p.outcome().completeExceptionally(unknown));
-    fatal.run();
-  }
-
-  private static Failure refusal(Failure.Code code, String message) {
-    return Failure.newBuilder().setCode(code).setDefinite(true).setMessage(message).build();
+    context.fatal().run();
   }
 
   @Override
@@ -279,7 +228,7 @@ public final class LocalJournal implements Journal {
 
   @Override
   public NodeId leader() {
-    return settings.node();
+    return self;
   }
 
   @Override
@@ -289,26 +238,24 @@ public final class LocalJournal implements Journal {
 
   @Override
   public void describe(NodeState.Builder state) {
-    Namespace namespace = applied;
-    events.describe(
-        state, log(), Role.SINGLE, TERM, settings.node(), namespace.lastIndex(), namespace);
-    state.setSnapshotIndex(snapshotIndex).addVoters(settings.node().name());
+    JournalEvents.describe(state, log(), applied).setSnapshotIndex(snapshotIndex);
+    state.setRole(Role.SINGLE).setTerm(TERM).setLeader(self.name()).addVoters(self.name());
   }
 
   @Override
   public List<LogItem> entries(long first, int limit) {
-    return LogItemFormat.of(log(), first, limit, log()::get);
+    return LogItemFormat.list(log(), first, limit);
   }
 
   @Override
   public String elect() {
-    return settings.node() + " is alone: there is no election";
+    return self + " is alone: there is no election";
   }
 
-  /** Finishes the batch at hand and refuses the rest. */
+  /** Finishes the current batch, and refuses the waiting operations. */
   @Override
   public void close() {
-    queue.close(refusal(Failure.Code.UNREACHABLE, settings.node() + " is stopping"));
+    queue.close(Failure.Code.UNREACHABLE, self + " is stopping");
     try {
       writer.join(); // it may still ask for a snapshot
       snapshotter.shutdown();
@@ -319,7 +266,7 @@ public final class LocalJournal implements Journal {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
-      LOG.warn("closing the log", e);
+      LOG.warn("failed to close the log", e);
     }
   }
 }

@@ -11,11 +11,10 @@ import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
 
 /**
- * Gives a file whose name holds numbers in other digits its name in the digits 0 to 9.
+ * Renames files whose names have digits other than 0 to 9.
  *
- * <p>The first release wrote these numbers in the digits of the machine's locale, and about eighty
- * locales (Persian, Arabic, Bengali, Nepali ..) have their own. A folder can hold names of several
- * scripts, if the locale was changed in between.
+ * <p>The first release used the digits of the machine's locale in file names. About eighty locales
+ * have their own digits, for example Persian, Arabic and Bengali. A folder can mix several scripts.
  */
 public final class LocaleDigits {
   private static final char UNREADABLE = '\uFFFD';
@@ -24,17 +23,16 @@ public final class LocaleDigits {
   private LocaleDigits() {}
 
   /**
-   * Renames, in the order of the numbers, and forces the folder. A crash in the middle leaves some
-   * files with their old names; the next call goes on with these.
+   * Renames the files in numeric order, and forces the folder. After a crash, the next call renames
+   * the rest.
    *
-   * <p>If a file exists under both names, one must be the beginning of the other, and then the
-   * longer one counts: these files only grow, so the shorter one is an older copy.
+   * <p>If a file exists under both names, one must be a prefix of the other. The longer one is
+   * kept, because these files only grow.
    *
-   * @param what for the error, as in {@link QuarantinedException}
-   * @param isName whether a name in the digits 0 to 9 is one of those to look after
-   * @throws QuarantinedException when a file exists under both names, and neither is the beginning
-   *     of the other; both stay as they are
-   * @throws IOException also when the machine's character set cannot express a name in the folder
+   * @param what the part to name in a {@link QuarantinedException}
+   * @param isName selects the files, by their new names
+   * @throws QuarantinedException if neither of two such files is a prefix of the other; both stay
+   * @throws IOException also if the machine's character set cannot express a name in the folder
    */
   public static void replace(Disk disk, Path folder, String what, Predicate<String> isName)
       throws IOException {
@@ -42,9 +40,7 @@ public final class LocaleDigits {
     for (String name : names) {
       if (name.indexOf(UNREADABLE) >= 0) {
         throw new IOException(
-            "the folder "
-                + folder
-                + " has a file name that needs UTF-8; nothing was changed."
+            "the folder %s has a file name that needs UTF-8; nothing was changed.".formatted(folder)
                 + " Set the environment variable LC_ALL to C.UTF-8 and start again");
       }
     }
@@ -66,25 +62,19 @@ public final class LocaleDigits {
   /** The same name with each decimal digit, of whatever script, as one of 0 to 9. */
   static String latin(String name) {
     StringBuilder latin = new StringBuilder(name.length());
-    name.codePoints()
-        .forEach(
-            c -> {
-              boolean digit = Character.getType(c) == Character.DECIMAL_DIGIT_NUMBER;
-              latin.appendCodePoint(digit ? '0' + Character.digit(c, 10) : c);
-            });
+    for (int c : name.codePoints().toArray()) {
+      latin.appendCodePoint(Character.isDigit(c) ? '0' + Character.digit(c, 10) : c);
+    }
     return latin.toString();
   }
 
   private static void rename(Disk disk, Path from, Path to, String what) throws IOException {
     if (disk.exists(to)) {
-      if (!beginAlike(disk, from, to)) {
+      if (!haveEqualPrefix(disk, from, to)) {
         throw new QuarantinedException(
             what,
-            "the files "
-                + from.getFileName()
-                + " and "
-                + to.getFileName()
-                + " have the same number and other contents; move the wrong one away");
+            "the files %s and %s have the same number and other contents; move the wrong one away"
+                .formatted(from.getFileName(), to.getFileName()));
       }
       if (disk.size(from) <= disk.size(to)) {
         disk.delete(from);
@@ -95,7 +85,7 @@ public final class LocaleDigits {
   }
 
   /** Whether the files are equal up to the end of the shorter one. */
-  private static boolean beginAlike(Disk disk, Path one, Path other) throws IOException {
+  private static boolean haveEqualPrefix(Disk disk, Path one, Path other) throws IOException {
     long common = Math.min(disk.size(one), disk.size(other));
     try (DiskFile a = disk.open(one, Disk.Mode.READ);
         DiskFile b = disk.open(other, Disk.Mode.READ);

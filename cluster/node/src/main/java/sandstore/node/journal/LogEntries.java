@@ -7,16 +7,16 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
+import sandstore.node.disk.IoAction;
 import sandstore.proto.TermRun;
 
 /**
- * The entries of a log as its readers see them: which there are, of which terms, and in which
- * segment each lies.
+ * The in-memory index of a {@link RecordLog}: its entries, their terms and their segments.
  *
- * <p>This is the half of {@link RecordLog} that knows no order of forces, as that one knows no
- * lock. Any thread may read; one at a time may change, and it says here what has become true on the
- * disk (an append), or what is about to (a truncation). So a read never waits for a force, and
- * never finds an entry that may yet be lost.
+ * <p>This class does the locking for readers, and {@link RecordLog} orders the disk writes. Any
+ * thread may read, and one at a time may make changes. An append shows here after it is durable,
+ * and a truncation before the files change. So a read never waits for the force of an append, and
+ * never returns an entry that a crash could lose.
  */
 final class LogEntries {
   /** Held for writing only while memory is changed, or a file is cut. */
@@ -71,16 +71,16 @@ final class LogEntries {
     }
   }
 
-  List<TermRun> terms() {
+  List<TermRun> terms(long from, long to) {
     lock.readLock().lock();
     try {
-      return first > last ? List.of() : terms.list();
+      return terms.list(Math.max(from, first), Math.min(to, last));
     } finally {
       lock.readLock().unlock();
     }
   }
 
-  /** Of all segments together. */
+  /** The total size of the segments. */
   long bytes() {
     lock.readLock().lock();
     try {
@@ -92,11 +92,7 @@ final class LogEntries {
 
   // ---- for the one thread that changes the log
 
-  private interface Change {
-    void run() throws IOException;
-  }
-
-  private void change(Change change) throws IOException {
+  private void change(IoAction change) throws IOException {
     lock.writeLock().lock();
     try {
       change.run();
@@ -105,7 +101,7 @@ final class LogEntries {
     }
   }
 
-  /** The one to append to. */
+  /** The segment to append to. */
   @Nullable Segment newest() {
     return segments.peekLast();
   }
@@ -114,11 +110,11 @@ final class LogEntries {
     change(() -> segments.addLast(empty));
   }
 
-  /** They are durable in the newest segment, which is to know them now. */
+  /** Makes entries readable. They must be durable in the newest segment. */
   void add(List<RecordLog.Entry> entries, Segment.Written written) throws IOException {
     change(
         () -> {
-          segments.getLast().keep(written);
+          segments.getLast().publish(written);
           entries.forEach(e -> terms.add(e.index(), e.term()));
           last = entries.get(entries.size() - 1).index();
         });
@@ -191,7 +187,7 @@ final class LogEntries {
     return gone;
   }
 
-  /** From now on there is nothing to read; {@link #last} stays. */
+  /** Closes the segments. Reads then find no entries, but {@link #last} keeps its value. */
   void close() throws IOException {
     change(
         () -> {

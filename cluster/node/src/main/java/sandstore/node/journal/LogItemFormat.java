@@ -1,94 +1,99 @@
 package sandstore.node.journal;
 
+import com.google.common.base.CaseFormat;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.LogItem;
 import sandstore.proto.Operation;
 
-/** Log entries as people look at them. */
+/** Decodes log entries for display. */
 public final class LogItemFormat {
   private static final String UNREADABLE = "unreadable";
 
   private LogItemFormat() {}
 
-  /** How an entry is read: {@link RecordLog#get}. */
-  interface Reader {
-    RecordLog.@Nullable Entry get(long index) throws IOException;
+  /** Reads one entry. Returns null if the log does not have it. */
+  public interface Reader {
+    @Nullable LogItem get(long index) throws IOException;
   }
 
-  /** Those that are compacted meanwhile are left out. */
-  static List<LogItem> of(RecordLog log, long first, int limit, Reader reader) {
-    long from = first == 0 ? log.lastIndex() - limit + 1 : first;
-    from = Math.max(from, log.firstIndex());
+  /** Lists a log whose payloads are operations. */
+  static List<LogItem> list(RecordLog log, long first, int limit) {
+    return list(log, log.lastIndex(), first, limit, index -> read(log, index));
+  }
+
+  /**
+   * Lists entries. Skips those that are compacted meanwhile, and marks damaged ones as unreadable.
+   *
+   * @param end the last index of the log, including entries that are only in memory
+   * @param first 0 for the last {@code limit} entries
+   */
+  public static List<LogItem> list(RecordLog log, long end, long first, int limit, Reader reader) {
+    long from = Math.max(first > 0 ? first : end - limit + 1, log.firstIndex());
     List<LogItem> items = new ArrayList<>();
-    for (long i = from; i <= log.lastIndex() && items.size() < limit; i++) {
+    for (long i = from; i <= end && items.size() < limit; i++) {
       try {
-        RecordLog.Entry entry = reader.get(i);
-        if (entry != null) {
-          items.add(item(i, entry.term(), entry.payload()));
+        LogItem item = reader.get(i);
+        if (item != null) {
+          items.add(item);
         }
       } catch (IOException | QuarantinedException e) {
-        items.add(unreadable(i, log.term(i)));
+        items.add(
+            LogItem.newBuilder().setIndex(i).setTerm(log.term(i)).setKind(UNREADABLE).build());
       }
     }
     return items;
   }
 
-  /** An entry that is there and cannot be read. */
-  private static LogItem unreadable(long index, long term) {
-    return LogItem.newBuilder().setIndex(index).setTerm(term).setKind(UNREADABLE).build();
+  static @Nullable LogItem read(RecordLog log, long index) throws IOException {
+    RecordLog.Entry entry = log.get(index);
+    return entry == null ? null : item(entry);
   }
 
-  /** An entry that carries an operation. */
-  public static LogItem item(long index, long term, byte[] payload) {
+  static LogItem item(RecordLog.Entry entry) {
+    return item(entry.index(), entry.term(), ByteBuffer.wrap(entry.payload()));
+  }
+
+  /** Decodes an operation. Omits a packed chunk list: a page of those would not fit a message. */
+  public static LogItem item(long index, long term, ByteBuffer payload) {
     LogItem.Builder item = LogItem.newBuilder().setIndex(index).setTerm(term);
     try {
       Operation operation = Operation.parseFrom(payload);
-      return item.setKind(kind(operation)).setOperation(brief(operation)).build();
+      item.setKind(kind(operation.getKindCase())).setOperation(operation);
+      if (operation.getCommitFile().hasPacked()) {
+        item.getOperationBuilder().getCommitFileBuilder().clearPacked();
+      }
+      return item.build();
     } catch (InvalidProtocolBufferException e) {
       return item.setKind(UNREADABLE).build();
     }
   }
 
-  /** Without the chunks of a file that has very many: a page of such items would be no message. */
-  public static Operation brief(Operation operation) {
-    return operation.hasCommitFile() && operation.getCommitFile().hasPacked()
-        ? operation.toBuilder()
-            .setCommitFile(operation.getCommitFile().toBuilder().clearPacked())
-            .build()
-        : operation;
+  /** Returns kind and target, for example {@code CommitFile /a}. */
+  public static String summary(LogItem item) {
+    Operation o = item.getOperation();
+    String target =
+        switch (o.getKindCase()) {
+          case MAKE_FOLDER -> o.getMakeFolder().getPath();
+          case COMMIT_FILE -> o.getCommitFile().getPath();
+          case REMOVE -> o.getRemove().getPath();
+          case SET_QUOTA -> o.getSetQuota().getPath();
+          case RENAME -> o.getRename().getFrom() + " " + o.getRename().getTo();
+          case OPEN_SESSION -> o.getOpenSession().getClient();
+          case ADMIT_NODE -> o.getAdmitNode().getNode();
+          case RETIRE_NODE -> o.getRetireNode().getNode();
+          default -> "";
+        };
+    return (item.getKind() + " " + target).strip();
   }
 
-  /** {@code CommitFile /a}: kind and path. */
-  public static String describe(byte[] payload) {
-    try {
-      Operation o = Operation.parseFrom(payload);
-      String path =
-          switch (o.getKindCase()) {
-            case MAKE_FOLDER -> o.getMakeFolder().getPath();
-            case COMMIT_FILE -> o.getCommitFile().getPath();
-            case REMOVE -> o.getRemove().getPath();
-            case SET_QUOTA -> o.getSetQuota().getPath();
-            case RENAME -> o.getRename().getFrom() + " " + o.getRename().getTo();
-            case OPEN_SESSION -> o.getOpenSession().getClient();
-            default -> "";
-          };
-      return (kind(o) + " " + path).strip();
-    } catch (InvalidProtocolBufferException e) {
-      return UNREADABLE;
-    }
-  }
-
-  /** {@code COMMIT_FILE} as {@code CommitFile}. */
-  static String kind(Operation operation) {
-    StringBuilder name = new StringBuilder();
-    for (String word : operation.getKindCase().name().split("_")) {
-      name.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
-    }
-    return name.toString();
+  private static String kind(Operation.KindCase kind) {
+    return kind == Operation.KindCase.KIND_NOT_SET
+        ? "empty"
+        : CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, kind.name());
   }
 }

@@ -6,41 +6,43 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
+import sandstore.node.journal.DurableIndexFile.Range;
 
 /**
- * What of a log's folder is the log, in three steps: {@link #read} compares the files with the
- * witness and changes nothing, so that a damaged log stays as it was found; {@link #makeDurable}
- * sees to it that all that was read is on the disk; and when the witness knows that, {@link #tidy}
- * cuts and deletes what does not count.
+ * Recovers a log in three steps:
  *
- * <p>Two segments may hold the same entries, when a crash came between the second step and the
- * third. From its first index on, the later segment counts.
+ * <ul>
+ *   <li>{@link #read} compares the segments with the durable index. It changes nothing, so a
+ *       damaged log stays as it was found.
+ *   <li>{@link #makeDurable} makes sure that every entry that was read is on disk.
+ *   <li>{@link #removeObsolete} truncates and deletes the rest, after the durable index is updated.
+ * </ul>
+ *
+ * <p>After a crash between the last two steps, two segments may hold the same entries. The later
+ * segment counts from its first index on.
  */
 final class LogRecovery implements Closeable {
   private final Disk disk;
   private final Path folder;
-  private final DurableIndexFile.Promise promise;
+  private final Range range;
   private final ArrayDeque<Segment> segments = new ArrayDeque<>();
   private final EntryTerms terms = new EntryTerms();
   private final List<Path> leftOver = new ArrayList<>();
   private @Nullable String flaw; // why reading ended before the end
 
-  private LogRecovery(Disk disk, Path folder, DurableIndexFile.Promise promise) {
+  private LogRecovery(Disk disk, Path folder, Range range) {
     this.disk = disk;
     this.folder = folder;
-    this.promise = promise;
+    this.range = range;
   }
 
   /**
-   * @param promise what the witness says
-   * @throws QuarantinedException when the log holds less than was promised, or something else
+   * @throws QuarantinedException if the log lacks entries of the durable range, or has other ones
    */
-  static LogRecovery read(Disk disk, Path folder, DurableIndexFile.Promise promise)
-      throws IOException {
-    LogRecovery recovery = new LogRecovery(disk, folder, promise);
+  static LogRecovery read(Disk disk, Path folder, Range range) throws IOException {
+    LogRecovery recovery = new LogRecovery(disk, folder, range);
     try {
       recovery.read();
       recovery.check();
@@ -62,24 +64,24 @@ final class LogRecovery implements Closeable {
   /** first - 1 when the log is empty. */
   long last() {
     long read = segments.isEmpty() ? 0 : segments.getLast().last();
-    return Math.max(read, promise.first() - 1);
+    return Math.max(read, range.first() - 1);
   }
 
   private void read() throws IOException {
     List<Segment.Name> names = new ArrayList<>(); // sorted, as the file names are
     for (String fileName : disk.list(folder)) {
       Segment.Name name = Segment.Name.parse(fileName);
-      if (name != null && name.generation() == promise.generation()) {
+      if (name != null && name.generation() == range.generation()) {
         names.add(name);
-      } else if (!fileName.equals(RecordLog.WITNESS)) {
+      } else if (!fileName.equals(RecordLog.DURABLE_INDEX_FILE)) {
         leftOver.add(folder.resolve(fileName));
       }
     }
     // Of those that begin at or before the first entry only the last can hold it.
-    while (names.size() > 1 && names.get(1).first() <= promise.first()) {
+    while (names.size() > 1 && names.get(1).first() <= range.first()) {
       leftOver.add(folder.resolve(names.remove(0).fileName()));
     }
-    long next = promise.first();
+    long next = range.first();
     for (Segment.Name name : names) {
       if (name.first() > next) {
         if (flaw == null) {
@@ -100,44 +102,37 @@ final class LogRecovery implements Closeable {
   }
 
   private void check() {
-    if (last() < promise.last()) {
+    if (last() < range.last()) {
       throw new QuarantinedException(
           "log",
-          String.format(
-              Locale.ROOT,
-              "entries up to %d were durable, but the log ends at %d (%s)",
-              promise.last(),
-              last(),
-              flaw == null ? "the rest is cut off or missing" : flaw));
+          "entries up to %s were durable, but the log ends at %s (%s)"
+              .formatted(
+                  range.last(), last(), flaw == null ? "the rest is cut off or missing" : flaw));
     }
-    boolean any = promise.last() >= promise.first();
-    if (any && terms.at(promise.last()) != promise.lastTerm()) {
+    boolean any = range.last() >= range.first();
+    if (any && terms.at(range.last()) != range.lastTerm()) {
       throw new QuarantinedException(
           "log",
-          String.format(
-              Locale.ROOT,
-              "entry %d was of term %d, but the log has one of term %d",
-              promise.last(),
-              promise.lastTerm(),
-              terms.at(promise.last())));
+          "entry %s was of term %s, but the log has one of term %s"
+              .formatted(range.last(), range.lastTerm(), terms.at(range.last())));
     }
   }
 
   /**
-   * Copies the entries that the witness does not know into files of their own. They may have been
-   * acknowledged, and they may be in the page cache only.
+   * Copies the entries after the durable index into new files. They may have been acknowledged, and
+   * may be only in the page cache.
    *
-   * @return what the witness may say then: the log holds all that was read
+   * @return the new durable range, with all entries that were read
    */
-  DurableIndexFile.Promise makeDurable() throws IOException {
+  Range makeDurable() throws IOException {
     boolean copied = false;
     for (Segment segment : List.copyOf(segments)) {
-      long known = Math.max(promise.last(), segment.first() - 1);
+      long known = Math.max(range.last(), segment.first() - 1);
       if (segment.last() <= known) {
         segments.addLast(segments.removeFirst());
         continue;
       }
-      Segment.Name name = new Segment.Name(promise.generation(), known + 1);
+      Segment.Name name = new Segment.Name(range.generation(), known + 1);
       Segment copy = segment.copy(disk, folder, name);
       segments.removeFirst();
       if (known < segment.first()) {
@@ -153,18 +148,14 @@ final class LogRecovery implements Closeable {
       disk.forceFolder(folder);
     }
     long last = last();
-    return new DurableIndexFile.Promise(
-        promise.generation(),
-        promise.first(),
-        last,
-        last < promise.first() ? 0 : terms.at(last),
-        promise.stamp());
+    long lastTerm = last < range.first() ? 0 : terms.at(last);
+    return new Range(range.generation(), range.first(), last, lastTerm, range.stamp());
   }
 
-  /** Cuts and deletes what does not count, so that it never comes back. */
-  void tidy() throws IOException {
+  /** Removes obsolete records and files, so that no later start reads them. */
+  void removeObsolete() throws IOException {
     for (Segment segment : List.copyOf(segments)) {
-      if (segment.isEmpty() || segment.last() < promise.first()) {
+      if (segment.isEmpty() || segment.last() < range.first()) {
         segments.remove(segment);
         segment.close();
         leftOver.add(segment.path());
@@ -178,7 +169,7 @@ final class LogRecovery implements Closeable {
     if (!leftOver.isEmpty()) {
       disk.forceFolder(folder);
     }
-    terms.keepFrom(promise.first());
+    terms.keepFrom(range.first());
     if (segments.isEmpty()) {
       terms.clear();
     }

@@ -16,24 +16,22 @@ import sandstore.node.metadata.NamespaceCodec;
 import sandstore.wire.checksum.Crc32c;
 
 /**
- * A snapshot of the namespace in a file, as every journal keeps it.
+ * The file format of a snapshot, for all journals.
  *
  * <pre>
  *   head        magic 8, length 4, the journal's own bytes, CRC-32C of those 4
  *   namespace   what {@link NamespaceCodec} writes, which checks itself
  * </pre>
  *
- * The namespace knows the index of its last entry. A journal that has to know more of a snapshot
- * (Raft: the term of that entry, and who was in the group) keeps that in the head; without anything
- * to say there is no head, and the file begins with the namespace.
- *
- * <p>Which name the file has, and how a new one takes an old one's place, is for the journal.
+ * The namespace includes its last index. Raft stores the last term and the configuration in the
+ * head. If the head is empty, the file begins with the namespace. The journal names and replaces
+ * the file.
  *
  * @param head empty when there is none
  */
 public record NamespaceFile(ByteString head, Namespace namespace) {
   private static final long MAGIC = 0x53414e44534e4150L; // SANDSNAP
-  private static final int MOST_HEAD_BYTES = 1 << 20;
+  private static final int MAX_HEAD_BYTES = 1 << 20;
   private static final int BUFFER_BYTES = 64 << 10;
 
   /**
@@ -81,7 +79,7 @@ public record NamespaceFile(ByteString head, Namespace namespace) {
       return ByteString.EMPTY;
     }
     int length = in.readInt();
-    if (length < 0 || length > MOST_HEAD_BYTES) {
+    if (length < 0 || length > MAX_HEAD_BYTES) {
       throw new DamagedSnapshotException("the snapshot's head is damaged");
     }
     ByteString head = ByteString.copyFrom(in.readNBytes(length));

@@ -1,10 +1,11 @@
 package sandstore.node.journal;
 
+import static java.util.function.Predicate.not;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Namespace;
@@ -13,19 +14,11 @@ import sandstore.proto.ChunkId;
 import sandstore.proto.Operation;
 
 /**
- * The namespace that a snapshot and the log after it make. Of the effects only garbage is told
- * again, since nobody knows whether the chunks were unlinked before the process ended; that a file
- * was committed is old news.
+ * Rebuilds the namespace from a snapshot and the log after it. Only garbage effects run again,
+ * because the process may have ended before it deleted those chunks.
  */
 final class NamespaceReplay {
-  private final RecordLog log;
-  private final List<Effect.Garbage> garbage = new ArrayList<>();
-  private Namespace namespace;
-
-  private NamespaceReplay(RecordLog log, Namespace from) {
-    this.log = log;
-    this.namespace = from;
-  }
+  private NamespaceReplay() {}
 
   /**
    * @param snapshot null when there is none
@@ -33,33 +26,11 @@ final class NamespaceReplay {
    */
   static Namespace of(RecordLog log, @Nullable Namespace snapshot, Consumer<Effect> effects)
       throws IOException {
-    Namespace from = snapshot == null ? Namespace.EMPTY : snapshot;
-    if (log.lastIndex() < from.lastIndex()) {
-      throw new QuarantinedException(
-          "log",
-          String.format(
-              Locale.ROOT,
-              "the snapshot is of entry %d, but the log ends at %d",
-              from.lastIndex(),
-              log.lastIndex()));
-    }
-    if (log.firstIndex() > from.lastIndex() + 1) {
-      throw new QuarantinedException(
-          "snapshot",
-          String.format(
-              Locale.ROOT,
-              "the log begins at entry %d, and no snapshot has what was before",
-              log.firstIndex()));
-    }
-    NamespaceReplay namespaceReplay = new NamespaceReplay(log, from);
-    namespaceReplay.run();
-    namespaceReplay.tell(effects);
-    return namespaceReplay.namespace;
-  }
-
-  private void run() throws IOException {
+    Namespace namespace = snapshot == null ? Namespace.EMPTY : snapshot;
+    checkNoGap(log, namespace.lastIndex());
+    List<Effect.Garbage> garbage = new ArrayList<>();
     for (long i = namespace.lastIndex() + 1; i <= log.lastIndex(); i++) {
-      Namespace.Step step = namespace.apply(operation(i), i);
+      Namespace.Step step = namespace.apply(operation(log, i), i);
       namespace = step.next();
       for (Effect effect : step.effects()) {
         if (effect instanceof Effect.Garbage marked) {
@@ -67,9 +38,28 @@ final class NamespaceReplay {
         }
       }
     }
+    for (Effect.Garbage marked : garbage) {
+      List<ChunkId> chunks = marked.chunks().stream().filter(not(namespace::isReferenced)).toList();
+      if (!chunks.isEmpty()) {
+        effects.accept(new Effect.Garbage(chunks, marked.index()));
+      }
+    }
+    return namespace;
   }
 
-  private Operation operation(long index) throws IOException {
+  private static void checkNoGap(RecordLog log, long saved) {
+    if (log.lastIndex() < saved) {
+      throw new QuarantinedException(
+          "log", "the snapshot is of entry " + saved + ", but the log ends at " + log.lastIndex());
+    }
+    if (log.firstIndex() > saved + 1) {
+      throw new QuarantinedException(
+          "snapshot",
+          "the log begins at entry " + log.firstIndex() + ", and no snapshot has what was before");
+    }
+  }
+
+  private static Operation operation(RecordLog log, long index) throws IOException {
     RecordLog.Entry entry = log.get(index);
     if (entry == null) {
       throw new QuarantinedException("log", "entry " + index + " is missing from the log");
@@ -78,16 +68,6 @@ final class NamespaceReplay {
       return Operation.parseFrom(entry.payload());
     } catch (InvalidProtocolBufferException e) {
       throw new QuarantinedException("log", "entry " + index + " is no operation");
-    }
-  }
-
-  private void tell(Consumer<Effect> effects) {
-    for (Effect.Garbage marked : garbage) {
-      List<ChunkId> still =
-          marked.chunks().stream().filter(id -> !namespace.isReferenced(id)).toList();
-      if (!still.isEmpty()) {
-        effects.accept(new Effect.Garbage(still, marked.index()));
-      }
     }
   }
 }

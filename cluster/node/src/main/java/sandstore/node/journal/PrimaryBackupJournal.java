@@ -9,14 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sandstore.node.disk.Disk;
 import sandstore.node.membership.Membership;
-import sandstore.node.metadata.Namespace;
-import sandstore.node.observe.EventReporter;
 import sandstore.proto.Failure;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.LogItem;
@@ -33,137 +29,120 @@ import sandstore.wire.UnknownOutcome;
 import sandstore.wire.settings.NodeSettings;
 
 /**
- * Primary and backups by heartbeats, the way many systems did it before consensus, and some still
- * do.
+ * The journal of topology {@code replicated}: primary-backup replication without consensus.
  *
- * <p>The primary appends an operation to its own log, sends it to every backup that is in sync, and
- * acknowledges when all of those have forced it. A backup that falls silent is taken out of the
- * {@link InSyncReplicas} first, and comes back in once it has caught up. Who takes over is for
- * {@link FailoverPolicy}: a backup in sync, so that nothing acknowledged is missing. When two
- * primaries meet, the higher view wins, and the other throws away the part of its log that the
- * winner does not have.
+ * <p>The primary appends an operation to its log, and sends it to the in-sync backups. It
+ * acknowledges the operation when all of them have forced it. It removes a silent backup from the
+ * {@link InSyncReplicas} first, and adds it again when it has caught up. {@link FailoverPolicy}
+ * chooses an in-sync backup as the next primary. When two primaries meet, the higher view wins. The
+ * other node discards the entries that the winner lacks.
  *
- * <p>As long as nodes only crash, this keeps what it acknowledged. But belief is not knowledge:
- * under a partition each side believes the other gone, both acknowledge writes, and after the
- * partition one side's acknowledged writes are discarded. Reads are answered by whoever believes
- * that it is the primary, so they can be stale as well. That is the lesson; {@code raft} is the
- * answer.
+ * <p>Crashes lose no acknowledged write, but partitions do. Each side believes that the other is
+ * down, and both acknowledge writes. Afterwards, the writes of one side are discarded. Reads can be
+ * stale too, because every node that believes it is the primary answers them. This topology exists
+ * to show these problems, which {@code raft} solves.
  *
- * <p>A backup applies what it has forced at once, before it is acknowledged. So a new primary
- * answers reads only when all that are in sync have its whole log: what it showed before and then
- * lost would otherwise have been seen by somebody.
+ * <p>A backup applies an entry as soon as it is forced, before the acknowledgement. So a new
+ * primary answers reads only when all in-sync replicas have its whole log. Otherwise a client could
+ * read an entry that is lost later.
  *
- * <p>Each role is a class of its own, {@link PrimaryRole} and {@link BackupRole}, over the {@link
- * ReplicaPosition} that a node keeps through all of them. What is here is how a node goes from one
- * role to the other, and the monitor that guards them: requests, heartbeats, proposals and the
- * clock come from different threads, and one at a time.
+ * <p>{@link PrimaryRole} and {@link BackupRole} implement the roles, and share a {@link
+ * ReplicaState}. This class switches between the roles. Its monitor serializes requests,
+ * heartbeats, proposals and timer ticks.
  */
 public final class PrimaryBackupJournal implements Journal {
   private static final Logger LOG = LoggerFactory.getLogger(PrimaryBackupJournal.class);
   private static final long TICK_MILLIS = 50;
 
   private final NodeSettings settings;
-  private final Disk disk;
+  private final JournalContext context;
   private final Channels channels;
   private final Membership membership;
-  private final Consumer<Namespace.Effect> effects;
-  private final Runnable fatal;
   private final JournalEvents events;
   private final List<BackupSender> senders = new ArrayList<>();
-  private final ScheduledExecutorService clock =
+  private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("primary-backup"));
 
   // All below is guarded by this object's monitor.
-  private @Nullable ReplicaPosition replicaPosition; // from the start on
+  private @Nullable ReplicaState replica; // set by start()
   private @Nullable PrimaryRole leading; // while this node believes that it is the primary
   private boolean closed;
   private boolean unfenced;
 
-  public PrimaryBackupJournal(
-      NodeSettings settings,
-      Disk disk,
-      EventReporter eventReporter,
-      Channels channels,
-      Membership membership,
-      Consumer<Namespace.Effect> effects,
-      Runnable fatal) {
-    this.settings = settings;
-    this.disk = disk;
+  public PrimaryBackupJournal(JournalContext context, Channels channels, Membership membership) {
+    this.context = context;
+    this.settings = context.settings();
     this.channels = channels;
     this.membership = membership;
-    this.effects = effects;
-    this.fatal = fatal;
-    this.events = new JournalEvents(eventReporter);
+    this.events = context.events();
   }
 
   @Override
   public synchronized void start() throws IOException {
-    replicaPosition = ReplicaPosition.open(settings, disk, membership, events, effects);
+    replica = new ReplicaState(context, membership);
     for (NodeId peer : settings.others()) {
       senders.add(new BackupSender(this, channels, peer, settings.electionTimeout().toMillis()));
     }
     var unused =
-        clock.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  private ReplicaPosition replicaPosition() {
-    return Objects.requireNonNull(replicaPosition, "not started");
+  private ReplicaState replica() {
+    return Objects.requireNonNull(replica, "not started");
   }
 
-  // ---- from one role to the other
+  // ---- role changes
 
   private synchronized void tick() {
     if (closed) {
       return;
     }
     try {
-      hearOthers();
+      readHeartbeats();
       if (leading != null) {
-        leading.lookAfterBackups();
+        leading.checkBackups();
         leading.advance();
       } else {
-        replicaPosition().missPrimary();
-        FailoverPolicy.Decision decision = replicaPosition().succession();
-        if (decision.begins()) {
-          replicaPosition().lead(decision);
-          leading = new PrimaryRole(replicaPosition(), events, clock);
+        replica().checkPrimary();
+        FailoverPolicy.Decision decision = replica().decideFailover();
+        if (decision.takesOver()) {
+          replica().lead(decision);
+          leading = new PrimaryRole(replica(), events, timer);
           leading.advance();
         }
       }
       notifyAll();
     } catch (IOException | RuntimeException e) {
-      stop(e); // a clock that stood still would be worse
+      stop(e); // an exception would silently end the ticks
     }
   }
 
-  /** Takes in what others announced in their heartbeats. */
-  private void hearOthers() throws IOException {
+  /** Follows a new primary, or adopts its in-sync replicas, as announced in heartbeats. */
+  private void readHeartbeats() throws IOException {
     for (NodeId peer : settings.others()) {
-      HeartbeatState heartbeatState = replicaPosition().heard(peer);
-      if (heartbeatState == null || !heartbeatState.primary()) {
+      HeartbeatState state = replica().stateOf(peer);
+      if (state == null || !state.primary()) {
         continue;
       }
-      if (replicaPosition().isToFollow(peer, heartbeatState.inSyncReplicas().view())) {
-        follow(
-            peer,
-            heartbeatState.inSyncReplicas(),
-            peer + " has view " + heartbeatState.inSyncReplicas().view());
+      InSyncReplicas theirs = state.inSyncReplicas();
+      if (replica().shouldFollow(peer, theirs.view())) {
+        follow(peer, theirs, peer + " has view " + theirs.view());
       } else {
-        replicaPosition().learn(heartbeatState.inSyncReplicas());
+        replica().learn(theirs);
       }
     }
   }
 
   private void follow(NodeId newPrimary, InSyncReplicas theirs, String reason) throws IOException {
-    replicaPosition().enterViewOf(theirs);
+    replica().enterViewOf(theirs);
     PrimaryRole led = leading;
     leading = null;
     if (led != null) {
-      events.stepped(replicaPosition().view(), reason);
+      events.steppedDown(replica().view(), reason);
     }
-    replicaPosition().follow(newPrimary, reason);
+    replica().follow(newPrimary, reason);
     if (led != null) {
-      led.stepDown(); // whoever is told may ask at once who leads now
+      led.stepDown(); // last, because its clients may ask for the new primary at once
     }
     notifyAll();
   }
@@ -177,7 +156,7 @@ public final class PrimaryBackupJournal implements Journal {
           new DefiniteFailure(Failure.Code.UNREACHABLE, settings.node() + " is stopping"));
     }
     if (leading == null) {
-      return CompletableFuture.failedFuture(replicaPosition().refusal());
+      return CompletableFuture.failedFuture(replica().refusal());
     }
     try {
       CompletableFuture<Outcome> outcome = leading.propose(operation);
@@ -205,15 +184,15 @@ public final class PrimaryBackupJournal implements Journal {
   synchronized void answered(NodeId backup, ReplicateRequest request, ReplicateResponse response)
       throws IOException {
     long itsView = response.getView();
-    replicaPosition().saw(itsView);
-    if (closed || leading == null || request.getView() != replicaPosition().view()) {
+    replica().observeView(itsView);
+    if (closed || leading == null || request.getView() != replica().view()) {
       return;
     }
     if (response.getAccepted()) {
       leading.accepted(backup, request);
-    } else if (itsView > replicaPosition().view()) {
+    } else if (itsView > replica().view()) {
       InSyncReplicas theirs = InSyncReplicas.of(response.getStanding());
-      follow(replicaPosition().ownerOf(itsView), theirs, backup + " has seen view " + itsView);
+      follow(replica().ownerOf(itsView), theirs, backup + " has seen view " + itsView);
     } else {
       leading.refused(backup, request, response);
     }
@@ -223,65 +202,63 @@ public final class PrimaryBackupJournal implements Journal {
   // ---- as backup
 
   synchronized ReplicateResponse replicate(ReplicateRequest request) throws IOException {
-    BackupRole backupRole = new BackupRole(replicaPosition());
+    BackupRole backupRole = new BackupRole(replica());
     long itsView = request.getView();
-    if (closed || (itsView < replicaPosition().view() && !obeysWhoeverLed())) {
+    if (closed || (itsView < replica().view() && !acceptsDeposedPrimary())) {
       return backupRole.answer(false);
     }
     NodeId from = new NodeId(request.getPrimary());
     InSyncReplicas theirs = InSyncReplicas.of(request.getStanding());
-    if (replicaPosition().isToFollow(from, itsView)) {
+    if (replica().shouldFollow(from, itsView)) {
       follow(from, theirs, from + " is primary of view " + itsView);
     } else {
-      replicaPosition().learn(theirs);
+      replica().learn(theirs);
     }
-    return backupRole.take(request);
+    return backupRole.replicate(request);
   }
 
-  /** Not while it leads itself: it would append to one log in two views. */
-  private boolean obeysWhoeverLed() {
+  /** Never on a primary: it would append to one log in two views. */
+  private boolean acceptsDeposedPrimary() {
     return unfenced && leading == null;
   }
 
   @Override
-  public synchronized void unfence(boolean obeysAnybody) {
-    unfenced = obeysAnybody;
+  public synchronized void disableFencing(boolean disabled) {
+    unfenced = disabled;
   }
 
-  // ---- as either
+  // ---- in both roles
 
-  /** Going on could break a promise. */
+  /** Halts the node, because it could lose acknowledged writes if it continued. */
   void stop(Exception e) {
     LOG.error("the journal stops", e);
-    events.failed(e);
-    fatal.run();
+    events.report(JournalEvents.diskFailed("journal", e));
+    context.fatal().run();
   }
 
   @Override
   public synchronized CompletableFuture<Reading> readLinearizable() {
-    // Not linearizable at all: whoever believes that it is the primary answers.
+    // Not linearizable: every node that believes it is the primary answers.
     if (leading == null) {
-      return CompletableFuture.failedFuture(replicaPosition().refusal());
+      return CompletableFuture.failedFuture(replica().refusal());
     }
     if (!leading.mayAnswerReads()) {
-      return CompletableFuture.failedFuture(
-          new DefiniteFailure(
-              Failure.Code.NO_LEADER,
-              settings.node()
-                  + " has just become primary, and its backups lack a part of its log"));
+      String problem =
+          settings.node() + " has just become primary, and its backups lack a part of its log";
+      return CompletableFuture.failedFuture(new DefiniteFailure(Failure.Code.NO_LEADER, problem));
     }
     return CompletableFuture.completedFuture(readLocal());
   }
 
   @Override
   public synchronized Reading readLocal() {
-    AppliedLog log = replicaPosition().log();
+    AppliedLog log = replica().log();
     return new Reading(log.namespace(), log.applied(), 0, leading == null);
   }
 
   @Override
   public synchronized @Nullable NodeId leader() {
-    return replicaPosition().primary();
+    return replica().primary();
   }
 
   @Override
@@ -290,17 +267,16 @@ public final class PrimaryBackupJournal implements Journal {
   }
 
   @Override
-  public synchronized void introduce(HeartbeatRequest.Builder heartbeat) {
-    replicaPosition().said(leading != null).into(heartbeat);
+  public synchronized void addToHeartbeat(HeartbeatRequest.Builder heartbeat) {
+    replica().heartbeatState(leading != null).writeTo(heartbeat);
   }
 
   @Override
   public synchronized void describe(NodeState.Builder state) {
-    AppliedLog log = replicaPosition().log();
+    AppliedLog log = replica().log();
     Role role = leading != null ? Role.PRIMARY : Role.BACKUP;
-    NodeId primary = replicaPosition().primary();
-    events.describe(
-        state, log.log(), role, replicaPosition().view(), primary, log.applied(), log.namespace());
+    JournalEvents.describe(state, log.log(), log.namespace());
+    state.setRole(role).setTerm(replica().view()).setLeader(leaderName());
     if (leading != null) {
       leading.describe(state);
     }
@@ -308,13 +284,12 @@ public final class PrimaryBackupJournal implements Journal {
 
   @Override
   public synchronized List<LogItem> entries(long first, int limit) {
-    return replicaPosition().log().items(first, limit);
+    return LogItemFormat.list(replica().log().log(), first, limit);
   }
 
   @Override
   public String elect() {
-    return "in replicated nobody votes: the first backup in sync takes over when it believes the"
-        + " primary gone";
+    return "replicated has no elections: the first in-sync backup takes over from a silent primary";
   }
 
   @Override
@@ -327,14 +302,14 @@ public final class PrimaryBackupJournal implements Journal {
     senders.forEach(BackupSender::close);
     synchronized (this) {
       closed = true;
-      clock.shutdown(); // what was acknowledged is still told
+      timer.shutdown(); // queued acknowledgements are still sent
       if (leading != null) {
         leading.stepDown();
       }
       try {
-        replicaPosition().close();
+        replica().close();
       } catch (IOException e) {
-        LOG.warn("closing the log", e);
+        LOG.warn("failed to close the log", e);
       }
     }
   }

@@ -2,105 +2,102 @@ package sandstore.node.journal;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import sandstore.node.journal.Journal.Outcome;
-import sandstore.proto.BackupEntry;
 import sandstore.proto.Failure;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.NodeState;
 import sandstore.proto.Operation;
 import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
+import sandstore.proto.ReplicatorMoved;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
 
 /**
- * What a primary does: it appends, sends, counts who has what, and acknowledges.
+ * The primary of one view: appends, replicates and acknowledges operations.
  *
- * <p>There is one for each view that this node begins, so nothing that it believed of its backups
- * in an earlier view, and nobody who waited then, can be mistaken for this view's. Not thread-safe:
- * the journal's monitor guards it.
+ * <p>Each view gets a new instance, so no progress or waiting client of an earlier view carries
+ * over. The journal's monitor guards all calls.
  */
 final class PrimaryRole {
   private static final int MAX_BATCH = 256;
 
-  private final ReplicaPosition replicaPosition;
+  private final ReplicaState replica;
   private final JournalEvents events;
-  private final Executor answering;
-  private final BackupProgress backupProgress;
+  private final Executor executor;
+  private final BackupProgress progress;
   private final TreeMap<Long, CompletableFuture<Outcome>> waiting = new TreeMap<>();
+
+  /** The backups that get a request even if they have all entries. */
+  private final Set<NodeId> needUpdate = new HashSet<>();
 
   /** The end of the log when this view began. */
   private final long inherited;
 
-  /** Up to where all that are in sync have the log. */
-  private long common;
+  /** The last index that all in-sync replicas have. */
+  private long commitIndex;
 
   /**
-   * @param answering runs what hangs on an outcome
+   * @param executor completes the futures of proposals
    */
-  PrimaryRole(ReplicaPosition replicaPosition, JournalEvents events, Executor answering) {
-    this.replicaPosition = replicaPosition;
+  PrimaryRole(ReplicaState replica, JournalEvents events, Executor executor) {
+    this.replica = replica;
     this.events = events;
-    this.answering = answering;
-    this.inherited = replicaPosition.log().lastIndex();
-    this.backupProgress = new BackupProgress(inherited + 1);
+    this.executor = executor;
+    this.inherited = replica.log().lastIndex();
+    this.progress = new BackupProgress(inherited + 1);
   }
 
   CompletableFuture<Outcome> propose(Operation operation) throws IOException {
-    long index = replicaPosition.log().lastIndex() + 1;
+    long index = replica.log().lastIndex() + 1;
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    replicaPosition
-        .log()
-        .append(
-            List.of(new RecordLog.Entry(index, replicaPosition.view(), operation.toByteArray())));
+    var entry = new RecordLog.Entry(index, replica.view(), operation.toByteArray());
+    replica.log().append(List.of(entry));
     waiting.put(index, outcome);
     advance();
     return outcome;
   }
 
-  /**
-   * Takes the silent ones out, so that what is acknowledged from now on they lack; and tells those
-   * that came back where they stand.
-   */
-  void lookAfterBackups() throws IOException {
-    for (NodeId peer : replicaPosition.others()) {
-      if (!replicaPosition.alive(peer)) {
-        if (replicaPosition.inSyncReplicas().has(peer)) {
-          replicaPosition.enter(replicaPosition.inSyncReplicas().without(peer));
-          events.replicator(peer, backupProgress.next(peer), backupProgress.match(peer), false);
+  /** Removes silent backups from the in-sync replicas, and updates backups with an old state. */
+  void checkBackups() throws IOException {
+    for (NodeId peer : replica.others()) {
+      if (!replica.alive(peer)) {
+        if (replica.inSyncReplicas().has(peer)) {
+          replica.enter(replica.inSyncReplicas().without(peer));
+          events.replicatorMoved(replicator(peer));
         }
         continue;
       }
-      HeartbeatRequest heartbeat = replicaPosition.heartbeatOf(peer);
+      HeartbeatRequest heartbeat = replica.heartbeatOf(peer);
       if (heartbeat != null
           && (!heartbeat.getInSync()
-              || !InSyncReplicas.of(heartbeat.getStanding())
-                  .equals(replicaPosition.inSyncReplicas()))) {
-        backupProgress.tell(peer);
+              || !InSyncReplicas.of(heartbeat.getStanding()).equals(replica.inSyncReplicas()))) {
+        needUpdate.add(peer);
       }
     }
   }
 
   boolean hasWork(NodeId backup) {
-    return replicaPosition.alive(backup)
-        && (backupProgress.match(backup) < replicaPosition.log().lastIndex()
-            || backupProgress.isToBeTold(backup));
+    return replica.alive(backup)
+        && (progress.match(backup) < replica.log().lastIndex() || needUpdate.contains(backup));
   }
 
-  /** What this backup lacks, or a part of it; it may be nothing but where everybody stands. */
+  /** The next batch for a backup. Without entries, it only carries the in-sync replicas. */
   ReplicateRequest requestFor(NodeId backup) throws IOException {
-    backupProgress.told(backup);
-    long from = backupProgress.next(backup);
-    AppliedLog log = replicaPosition.log();
+    needUpdate.remove(backup);
+    long from = progress.next(backup);
+    AppliedLog log = replica.log();
     ReplicateRequest.Builder request =
         ReplicateRequest.newBuilder()
-            .setPrimary(replicaPosition.self().name())
-            .setView(replicaPosition.view())
-            .setStanding(replicaPosition.inSyncReplicas().toProto())
+            .setPrimary(replica.self().name())
+            .setView(replica.view())
+            .setStanding(replica.inSyncReplicas().toProto())
             .setNeeded(needed())
             .setLastIndex(log.lastIndex())
             .setPreviousIndex(from - 1)
@@ -108,83 +105,72 @@ final class PrimaryRole {
     long last = Math.min(log.lastIndex(), from + MAX_BATCH - 1);
     for (long i = from; i <= last; i++) {
       RecordLog.Entry entry = log.read(i);
-      request.addEntries(
-          BackupEntry.newBuilder()
-              .setIndex(i)
-              .setView(entry.term())
-              .setOperation(ByteString.copyFrom(entry.payload())));
+      ByteString operation = ByteString.copyFrom(entry.payload());
+      request.addEntriesBuilder().setIndex(i).setView(entry.term()).setOperation(operation);
     }
     return request.build();
   }
 
   void accepted(NodeId backup, ReplicateRequest request) throws IOException {
     long last = request.getPreviousIndex() + request.getEntriesCount();
-    backupProgress.accepted(backup, last);
-    if (!replicaPosition.inSyncReplicas().has(backup)
-        && replicaPosition.alive(backup)
-        && last >= needed()) {
-      replicaPosition.enter(replicaPosition.inSyncReplicas().with(backup));
-      backupProgress.tell(backup);
+    progress.accepted(backup, last);
+    if (!replica.inSyncReplicas().has(backup) && replica.alive(backup) && last >= needed()) {
+      replica.enter(replica.inSyncReplicas().with(backup));
+      needUpdate.add(backup);
     }
-    events.replicator(backup, last + 1, last, replicaPosition.inSyncReplicas().has(backup));
+    events.replicatorMoved(replicator(backup));
     advance();
   }
 
-  /** Its log does not continue where the request began. */
+  /** The backup's log does not match at the start of the request. */
   void refused(NodeId backup, ReplicateRequest request, ReplicateResponse response) {
-    backupProgress.refused(backup, request.getPreviousIndex(), response.getLastIndex());
+    progress.refused(backup, request.getPreviousIndex(), response.getLastIndex());
   }
 
-  /** An index up to which a log holds everything that was ever acknowledged. */
+  /** A log that reaches this index has all acknowledged entries. */
   private long needed() {
-    return Math.max(inherited, common);
+    return Math.max(inherited, commitIndex);
   }
 
-  /** Applies, and so acknowledges, what every node in sync has. */
+  /** Applies and acknowledges the entries that all in-sync replicas have. */
   void advance() throws IOException {
-    long upTo = replicaPosition.log().lastIndex();
-    for (NodeId peer : replicaPosition.inSyncReplicas().inSync()) {
-      if (!peer.equals(replicaPosition.self())) {
-        upTo = Math.min(upTo, backupProgress.match(peer));
+    long upTo = replica.log().lastIndex();
+    for (NodeId peer : replica.inSyncReplicas().inSync()) {
+      if (!peer.equals(replica.self())) {
+        upTo = Math.min(upTo, progress.match(peer));
       }
     }
-    common = Math.max(common, upTo);
-    replicaPosition.log().applyUpTo(upTo, this::acknowledge);
+    commitIndex = Math.max(commitIndex, upTo);
+    replica.log().applyUpTo(upTo, this::acknowledge);
   }
 
   private void acknowledge(Outcome outcome) {
     CompletableFuture<Outcome> asked = waiting.remove(outcome.index());
     if (asked != null) {
-      asked.completeAsync(() -> outcome, answering);
+      asked.completeAsync(() -> outcome, executor);
     }
   }
 
-  /** Whether all that are in sync have what earlier primaries may have shown to somebody. */
+  /** Whether all in-sync replicas have every entry that earlier primaries may have shown. */
   boolean mayAnswerReads() {
-    return common >= inherited;
+    return commitIndex >= inherited;
   }
 
-  /** Nobody can say any more what becomes of what was proposed. */
+  /** Fails the waiting proposals with an unknown outcome. */
   void stepDown() {
-    waiting
-        .values()
-        .forEach(
-            w ->
-                w.completeExceptionally(
-                    new UnknownOutcome(
-                        Failure.Code.LEADER_STEPPED_DOWN,
-                        "this node was primary when it took the operation, and is no more")));
+    String problem = "this node stepped down as primary after it accepted the operation";
+    for (CompletableFuture<Outcome> outcome : waiting.values()) {
+      outcome.completeExceptionally(new UnknownOutcome(Failure.Code.LEADER_STEPPED_DOWN, problem));
+    }
     waiting.clear();
   }
 
   void describe(NodeState.Builder state) {
-    for (NodeId peer : replicaPosition.others()) {
-      state.addReplicators(
-          JournalEvents.moved(
-              peer,
-              backupProgress.next(peer),
-              backupProgress.match(peer),
-              replicaPosition.inSyncReplicas().has(peer)));
-    }
+    replica.others().forEach(peer -> state.addReplicators(replicator(peer)));
+  }
+
+  private ReplicatorMoved replicator(NodeId peer) {
+    String state = replica.inSyncReplicas().has(peer) ? "InSync" : "CatchingUp";
+    return JournalEvents.replicator(peer.name(), progress.next(peer), progress.match(peer), state);
   }
 }

@@ -11,23 +11,23 @@ import sandstore.proto.Operation;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * Proposals on their way to the log. Many threads put them in, one takes them out, as many at a
- * time as have gathered: the busier the disk, the larger the batch, and each batch is forced once.
+ * Queues proposals for group commit. Many threads add them, and one thread takes them in batches. A
+ * busier disk leads to larger batches, each with one force.
  */
 final class ProposalQueue {
   static final int MAX_WAITING = 10_000;
   private static final int MAX_BATCH = 1_000;
   private static final int MAX_BATCH_BYTES = 4 << 20;
 
-  /** One operation that somebody waits for. */
   record Proposal(Operation operation, CompletableFuture<Journal.Outcome> outcome) {}
 
   private final Deque<Proposal> waiting = new ArrayDeque<>();
   private @Nullable Failure closed =
-      Failure.newBuilder()
-          .setCode(Failure.Code.UNREACHABLE)
-          .setMessage("the journal has not started")
-          .build();
+      failure(Failure.Code.UNREACHABLE, "the journal has not started");
+
+  private static Failure failure(Failure.Code code, String message) {
+    return Failure.newBuilder().setCode(code).setMessage(message).build();
+  }
 
   synchronized void open() {
     closed = null;
@@ -56,19 +56,17 @@ final class ProposalQueue {
     }
     List<Proposal> batch = new ArrayList<>();
     long bytes = 0;
-    while (closed == null && batch.size() < MAX_BATCH && bytes < MAX_BATCH_BYTES) {
-      Proposal next = waiting.pollFirst();
-      if (next == null) {
-        break;
-      }
+    while (!waiting.isEmpty() && batch.size() < MAX_BATCH && bytes < MAX_BATCH_BYTES) {
+      Proposal next = waiting.removeFirst();
       batch.add(next);
       bytes += next.operation().getSerializedSize();
     }
     return batch;
   }
 
-  /** Refuses, with this failure, whatever waits and whatever comes. The first reason stays. */
-  void close(Failure reason) {
+  /** Refuses all waiting and later proposals. Later ones get the reason of the first close. */
+  void close(Failure.Code code, String message) {
+    Failure reason = failure(code, message);
     List<Proposal> refused;
     synchronized (this) {
       if (closed == null) {

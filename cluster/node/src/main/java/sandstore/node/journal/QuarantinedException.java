@@ -1,17 +1,23 @@
 package sandstore.node.journal;
 
-/** This node must not take part: what it kept is damaged or older than what it promised. */
+import org.jspecify.annotations.Nullable;
+
+/** This node must not join the cluster: its state is damaged, or lacks acknowledged data. */
 public final class QuarantinedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final String what;
 
   /**
-   * @param what {@code log}, {@code meta}, {@code snapshot} or {@code identity}
-   * @param reason one sentence for a person
+   * @param what {@code log}, {@code meta}, {@code snapshot} or {@code peer}
+   * @param reason one sentence for the user
    */
   public QuarantinedException(String what, String reason) {
-    super(reason);
+    this(what, reason, null);
+  }
+
+  public QuarantinedException(String what, String reason, @Nullable Throwable cause) {
+    super(reason, cause);
     this.what = what;
   }
 

@@ -10,16 +10,8 @@ import sandstore.proto.Operation;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
-/**
- * The journal of a node that must not take part: it refuses everything, definitely, and says why.
- */
-public final class QuarantinedJournal implements Journal {
-  private final QuarantinedException reason;
-
-  public QuarantinedJournal(QuarantinedException reason) {
-    this.reason = reason;
-  }
-
+/** The journal of a quarantined node. Every operation fails definitely, with the reason. */
+public record QuarantinedJournal(QuarantinedException reason) implements Journal {
   @Override
   public void start() {}
 

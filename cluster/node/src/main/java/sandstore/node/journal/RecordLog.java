@@ -5,101 +5,96 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
+import sandstore.node.disk.IoAction;
+import sandstore.node.journal.DurableIndexFile.Range;
 import sandstore.proto.TermRun;
 
 /**
- * A log of entries on the disk, without gaps in its indexes, that knows how long it ought to be.
+ * A write-ahead log with consecutive indexes, which detects the loss of durable entries.
  *
- * <p><b>Files.</b> Records go into segments of some megabytes; a new one is begun when the last is
- * full. Dropping the oldest entries deletes whole segments, so compaction takes the time of a few
- * deletes and gives the space back at once. Which segments count, and from which index on, is said
- * by the {@link DurableIndexFile}: their names carry a generation, and {@link #reset} begins a new
- * one, so that an old segment that outlived a crash is never taken for the log.
+ * <p><b>Files.</b> Records go into segments of about 4 MiB. Compaction deletes whole segments, so
+ * it is fast and frees space at once. The {@link DurableIndexFile} holds the first index and the
+ * generation of the valid segments. {@link #reset} starts a new generation, so old segments that
+ * survive a crash are ignored.
  *
- * <p><b>Short or shortened?</b> After {@code kill -9} in the middle of an append the last record
- * may be half there. Nobody was told that it is durable, so it may be cut off. After a disk lost
- * its tail the log looks just the same, but there the entry was acknowledged, and a node that
- * forgot it and votes or counts towards a majority loses data for everybody. A checksum cannot tell
- * the two apart; the witness can: it holds the last index that was durable, and its term.
+ * <p><b>Torn write or lost data?</b> After {@code kill -9} during an append, the last record may be
+ * incomplete. It was not acknowledged, so recovery may remove it. A disk that lost the end of the
+ * log leaves the same bytes, but that entry was acknowledged. If the node then votes or counts for
+ * a majority, the cluster can lose data. A checksum cannot separate these cases. The durable index
+ * can: it is the last index that was forced, with its term.
  *
- * <p><b>The order.</b>
+ * <p><b>Order of writes.</b> Here, "index" is the durable index file.
  *
  * <pre>
- *   open             copy what the witness does not know, force it; force a new witness; tidy up
- *   append           write records, force them; write the witness; return; soon force the witness
- *   truncateSuffix   force a lower witness; delete segments, last first; cut the file; force
- *   truncatePrefix   force a witness with a higher first; delete segments; force the folder
- *   reset            force a witness of the next generation; delete segments; force the folder
+ *   open             copy the records after the index, force them; force a new index; clean up
+ *   append           write records, force them; write the index; return; force the index later
+ *   truncateSuffix   force a lower index; delete segments, last first; truncate the file; force
+ *   truncatePrefix   force an index with a higher first entry; delete segments; force the folder
+ *   reset            force an index of the next generation; delete segments; force the folder
  * </pre>
  *
- * So the witness never promises what is not yet on the disk: wherever a crash falls, the log holds
- * at least what the witness says. What it holds beyond that is whole records, which may have been
- * acknowledged or not; they are kept. (Raft resolves them as it would any unacknowledged tail.)
+ * So after any crash, the log reaches at least the durable index. Recovery keeps complete records
+ * after that index, because they may have been acknowledged. Raft treats them like any uncommitted
+ * entries.
  *
- * <p><b>What a start may trust.</b> After a failed force Linux counts the pages as clean. The next
- * process reads them out of memory, its own force succeeds and writes nothing, and a power failure
- * takes them away. So a record that can be read need not be on the disk. The witness knows which
- * are: it is written only after their force has succeeded. {@link LogRecovery} copies the others
- * into a new file and forces that, and the witness becomes a new file, too, before the log is used.
- * To copy costs little: there is nothing beyond the witness after an orderly end, the batch that
- * was being written after {@code kill -9}, and after a power failure what came in the last moment.
- * A log with nothing to copy opens with two forces, of the witness and of the folder, and one for
- * each segment, which has nothing to do unless {@code unsafe fsync off} had left it something.
+ * <p><b>Readable does not mean durable.</b> After a failed force, Linux marks the pages as clean.
+ * The next process reads them from memory, and its force succeeds without writing them. A power
+ * failure then loses them. Only the records up to the durable index are known to be on disk. So
+ * before the log is used, {@link LogRecovery} copies later records into a new file and forces it,
+ * and the durable index file is replaced too.
  *
- * <p>The witness of an append is written before the append returns, but forced after it, while the
- * caller already goes on, at most {@code DurableIndexFile.MOMENT_NANOS} later and once for all
- * appends until then. The next append does not wait for it either. A second force in the path would
- * almost double the time of a small append, and one beside each still makes the log's own wait for
- * the disk. What this leaves open: the power fails within that moment <em>and</em> the disk loses
- * the very batch that it had reported as forced.
+ * <p>That copy is small: nothing after a clean stop, one batch after {@code kill -9}, and the last
+ * appends after a power failure. Without a copy, a start forces the durable index file, the folder,
+ * and each segment. A segment has unwritten data only after {@code unsafe fsync off}.
  *
- * <p><b>Failing.</b> After a write or a force failed, the log refuses every change: a force must
- * not be repeated, since the system may have dropped the pages and report success. Damage that is
- * found is a {@link QuarantinedException}, and nothing is deleted before the check has passed.
+ * <p><b>Delayed force.</b> An append writes the durable index before it returns. The force starts
+ * up to 20 ms later, once for all appends until then, and no append waits for it. A second force
+ * would almost double the time of a small append. Even a background force for each append would
+ * delay the log's own forces. One loss stays undetected: the power fails in that window,
+ * <em>and</em> the disk loses a batch that it reported as forced.
  *
- * <p>Outside this model: a whole folder put back from yesterday, witness and all. That is for
- * others to see, who remember what this node had.
+ * <p><b>Failures.</b> After a failed write or force, the log refuses all changes. A repeated force
+ * could report success for pages that the system has dropped. Damage causes a {@link
+ * QuarantinedException}, and recovery deletes nothing before its checks pass. The log cannot detect
+ * that its whole folder is an old copy. The peers detect that.
  *
- * <p>Threads may share it: changes come one at a time, and reads, which {@link LogEntries} answers,
- * do not wait for a force.
+ * <p>Thread-safe. Changes run one at a time. Reads go to {@link LogEntries}, and do not wait for an
+ * append.
  */
 public final class RecordLog implements Closeable {
   /** One entry. {@code term} is the view number in {@code replicated}, 1 in {@code basic}. */
   @SuppressWarnings("ArrayRecordComponent") // compared nowhere but in tests, field by field
   public record Entry(long index, long term, byte[] payload) {}
 
-  static final String WITNESS = "witness";
+  /** The name is part of the format on disk. */
+  static final String DURABLE_INDEX_FILE = "witness";
+
   private static final int SEGMENT_BYTES = 4 << 20;
 
   private final Disk disk;
   private final Path folder;
   private final int segmentBytes;
-  private final DurableIndexFile durableIndexFile;
+  private final DurableIndexFile durable;
   private final LogEntries entries;
   private final Object changing = new Object();
   private @Nullable IOException broken; // guarded by `changing`
 
   private RecordLog(
-      Disk disk,
-      Path folder,
-      int segmentBytes,
-      DurableIndexFile durableIndexFile,
-      LogRecovery recovered) {
+      Disk disk, Path folder, int segmentBytes, DurableIndexFile durable, LogRecovery recovered) {
     this.disk = disk;
     this.folder = folder;
     this.segmentBytes = segmentBytes;
-    this.durableIndexFile = durableIndexFile;
-    this.entries = new LogEntries(durableIndexFile.promise().first(), recovered);
+    this.durable = durable;
+    this.entries = new LogEntries(durable.range().first(), recovered);
   }
 
   /**
-   * Creates an empty one, beginning at index 1, only when {@code folder} does not exist yet.
+   * Opens a log. If the folder does not exist, creates an empty log that begins at index 1.
    *
-   * @throws QuarantinedException when it holds less than it should, or something else
+   * @throws QuarantinedException if durable entries are missing or damaged
    */
   public static RecordLog open(Disk disk, Path folder) throws IOException {
     return open(disk, folder, SEGMENT_BYTES);
@@ -110,38 +105,38 @@ public final class RecordLog implements Closeable {
       create(disk, folder);
     }
     LocaleDigits.replace(disk, folder, "log", Segment.Name::isName);
-    Path witness = folder.resolve(WITNESS);
-    LogRecovery recovered = LogRecovery.read(disk, folder, DurableIndexFile.read(disk, witness));
+    Path indexFile = folder.resolve(DURABLE_INDEX_FILE);
+    LogRecovery recovered = LogRecovery.read(disk, folder, DurableIndexFile.read(disk, indexFile));
     try {
-      DurableIndexFile.Promise promise = recovered.makeDurable();
-      DurableIndexFile.write(disk, witness, promise);
-      recovered.tidy();
-      return new RecordLog(
-          disk, folder, segmentBytes, DurableIndexFile.open(disk, witness, promise), recovered);
+      Range range = recovered.makeDurable();
+      DurableIndexFile.write(disk, indexFile, range);
+      recovered.removeObsolete();
+      var durable = new DurableIndexFile(disk, indexFile, range);
+      return new RecordLog(disk, folder, segmentBytes, durable, recovered);
     } catch (IOException | RuntimeException e) {
       recovered.close();
       throw e;
     }
   }
 
-  /** The folder appears with its witness in it or not at all. */
+  /** Creates the folder and its durable index file atomically. */
   private static void create(Disk disk, Path folder) throws IOException {
     Path made = folder.resolveSibling(folder.getFileName() + ".new");
     disk.makeFolders(made);
-    DurableIndexFile.write(
-        disk, made.resolve(WITNESS), new DurableIndexFile.Promise(1, 1, 0, 0, 0));
+    DurableIndexFile.write(disk, made.resolve(DURABLE_INDEX_FILE), new Range(1, 1, 0, 0, 0));
     disk.rename(made, folder);
     disk.forceFolder(Objects.requireNonNull(folder.getParent()));
   }
 
-  /** That the log holds these entries. */
-  private DurableIndexFile.Promise promise(long first, long last) {
-    long lastTerm = last < first ? 0 : entries.term(last);
-    return new DurableIndexFile.Promise(
-        durableIndexFile.promise().generation(), first, last, lastTerm, stamp());
+  private long generation() {
+    return durable.range().generation();
   }
 
-  /** Of the oldest entry kept; lastIndex + 1 when empty. */
+  private Range range(long first, long last) {
+    return new Range(generation(), first, last, last < first ? 0 : entries.term(last), stamp());
+  }
+
+  /** The index of the oldest entry; lastIndex + 1 if the log is empty. */
   public long firstIndex() {
     return entries.first();
   }
@@ -166,7 +161,12 @@ public final class RecordLog implements Closeable {
 
   /** The terms of the entries kept, oldest first. */
   public List<TermRun> terms() {
-    return entries.terms();
+    return terms(0, Long.MAX_VALUE);
+  }
+
+  /** The terms of the entries in a range, both ends included. Skips entries that the log lacks. */
+  public List<TermRun> terms(long first, long last) {
+    return entries.terms(first, last);
   }
 
   /**
@@ -183,37 +183,30 @@ public final class RecordLog implements Closeable {
           checkOrder(fresh);
           Segment.Written written = tail().write(fresh);
           Entry newest = fresh.get(fresh.size() - 1);
-          durableIndexFile.note(
-              new DurableIndexFile.Promise(
-                  durableIndexFile.promise().generation(),
-                  firstIndex(),
-                  newest.index(),
-                  newest.term(),
-                  stamp()));
+          durable.update(
+              new Range(generation(), firstIndex(), newest.index(), newest.term(), stamp()));
           entries.add(fresh, written);
         });
   }
 
   /** The number last given to {@link #stamp(long)}; 0 at first. */
   public long stamp() {
-    return durableIndexFile.promise().stamp();
+    return durable.range().stamp();
   }
 
   /**
-   * Keeps a number of the owner's in the witness. So the owner can see that another file of its own
-   * is older than this log has known it to be.
+   * Durably stores a number with the log. The owner stores the version of another file here, to
+   * detect an old copy of that file.
    */
   public void stamp(long newStamp) throws IOException {
     change(
         () -> {
-          DurableIndexFile.Promise p = durableIndexFile.promise();
-          durableIndexFile.force(
-              new DurableIndexFile.Promise(
-                  p.generation(), p.first(), p.last(), p.lastTerm(), newStamp));
+          Range p = durable.range();
+          durable.force(new Range(p.generation(), p.first(), p.last(), p.lastTerm(), newStamp));
         });
   }
 
-  /** Of all segments together. */
+  /** The total size of the segments. */
   public long bytes() {
     return entries.bytes();
   }
@@ -224,13 +217,8 @@ public final class RecordLog implements Closeable {
     for (Entry e : fresh) {
       if (e.index() != ++index || e.term() < term) {
         throw new IllegalArgumentException(
-            String.format(
-                Locale.ROOT,
-                "entry %d of term %d cannot follow entry %d of term %d",
-                e.index(),
-                e.term(),
-                index - 1,
-                term));
+            "entry %s of term %s cannot follow entry %s of term %s"
+                .formatted(e.index(), e.term(), index - 1, term));
       }
       term = e.term();
     }
@@ -242,14 +230,14 @@ public final class RecordLog implements Closeable {
     if (newest != null && newest.bytes() < segmentBytes) {
       return newest;
     }
-    Segment.Name name = new Segment.Name(durableIndexFile.promise().generation(), lastIndex() + 1);
+    Segment.Name name = new Segment.Name(generation(), lastIndex() + 1);
     Segment made = Segment.create(disk, folder, name);
     disk.forceFolder(folder);
     entries.begin(made);
     return made;
   }
 
-  /** Forgets the entries after {@code lastKept}. */
+  /** Removes the entries after {@code lastKept}. */
   public void truncateSuffix(long lastKept) throws IOException {
     change(
         () -> {
@@ -257,13 +245,13 @@ public final class RecordLog implements Closeable {
           if (kept >= lastIndex()) {
             return;
           }
-          durableIndexFile.force(promise(firstIndex(), kept));
-          deleteAny(entries.hideAfter(kept));
+          durable.force(range(firstIndex(), kept));
+          deleteAndForce(entries.hideAfter(kept));
           entries.cut();
         });
   }
 
-  /** Forgets the entries before {@code firstKept}; past the end, the next one has that index. */
+  /** Removes the entries before {@code firstKept}. Past the end, this is a {@link #reset}. */
   public void truncatePrefix(long firstKept) throws IOException {
     if (firstKept > lastIndex() + 1) {
       reset(firstKept);
@@ -274,22 +262,16 @@ public final class RecordLog implements Closeable {
           if (firstKept <= firstIndex()) {
             return;
           }
-          durableIndexFile.force(promise(firstKept, lastIndex()));
-          deleteAny(entries.hideBefore(firstKept));
+          durable.force(range(firstKept, lastIndex()));
+          deleteAndForce(entries.hideBefore(firstKept));
         });
   }
 
-  /** Forgets everything; the next entry has this index. */
+  /** Removes all entries. The next entry gets this index. */
   public void reset(long nextIndex) throws IOException {
     change(
         () -> {
-          durableIndexFile.force(
-              new DurableIndexFile.Promise(
-                  durableIndexFile.promise().generation() + 1,
-                  nextIndex,
-                  nextIndex - 1,
-                  0,
-                  stamp()));
+          durable.force(new Range(generation() + 1, nextIndex, nextIndex - 1, 0, stamp()));
           delete(entries.clear(nextIndex));
           disk.forceFolder(folder);
         });
@@ -302,19 +284,15 @@ public final class RecordLog implements Closeable {
     }
   }
 
-  private void deleteAny(Collection<Segment> gone) throws IOException {
+  private void deleteAndForce(Collection<Segment> gone) throws IOException {
     delete(gone);
     if (!gone.isEmpty()) {
       disk.forceFolder(folder);
     }
   }
 
-  private interface Change {
-    void run() throws IOException;
-  }
-
   /** One change at a time, and none after one has failed. */
-  private void change(Change change) throws IOException {
+  private void change(IoAction change) throws IOException {
     synchronized (changing) {
       if (broken != null) {
         throw new IOException("the log refuses changes since one failed", broken);
@@ -333,7 +311,7 @@ public final class RecordLog implements Closeable {
     synchronized (changing) {
       broken = new IOException("the log is closed");
       entries.close();
-      durableIndexFile.close();
+      durable.close();
     }
   }
 }

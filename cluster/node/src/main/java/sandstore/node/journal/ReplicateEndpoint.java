@@ -6,7 +6,7 @@ import sandstore.proto.BackupServiceGrpc;
 import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
 
-/** The door through which a primary reaches its backup. */
+/** The gRPC service that a primary calls on its backups. */
 final class ReplicateEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
   private final PrimaryBackupJournal journal;
 
@@ -21,7 +21,7 @@ final class ReplicateEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
       response = journal.replicate(request);
     } catch (IOException e) {
       journal.stop(e);
-      return; // the process has ended, or is about to: no answer is the right answer
+      return; // the node halts, and must not reply
     }
     to.onNext(response);
     to.onCompleted();

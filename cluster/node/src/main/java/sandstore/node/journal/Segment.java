@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ import sandstore.wire.checksum.Crc32c;
  * </pre>
  *
  * The length of a record counts from its index on, and its checksum covers the same bytes, so a
- * length of zero (a hole that a crash left) is no record. Not for several threads.
+ * length of zero (a hole that a crash left) is not a valid record. Not thread-safe.
  */
 final class Segment implements Closeable {
   private static final long MAGIC = 0x53414e444c4f4731L; // SANDLOG1
@@ -34,7 +33,7 @@ final class Segment implements Closeable {
   private static final int IDS_BYTES = 16;
   private static final Pattern NAME = Pattern.compile("g([0-9]{6,})-([0-9]{18,})\\.log");
 
-  /** What a file's name says. */
+  /** The parts of a segment's file name. */
   record Name(long generation, long first) {
     static boolean isName(String fileName) {
       return NAME.matcher(fileName).matches();
@@ -117,7 +116,7 @@ final class Segment implements Closeable {
         return what + " is another one: index " + checked.getLong(0) + ", term " + term;
       }
       terms.add(index, term);
-      note(end);
+      addOffset(end);
       end += FRAME_BYTES + length;
     }
     return null;
@@ -144,7 +143,7 @@ final class Segment implements Closeable {
     return end;
   }
 
-  /** Writes and forces the entries behind the last record; they count only once {@link #keep}t. */
+  /** Appends and forces the entries. {@link #publish} makes them readable. */
   Written write(List<RecordLog.Entry> entries) throws IOException {
     int size = 0;
     for (RecordLog.Entry e : entries) {
@@ -165,25 +164,25 @@ final class Segment implements Closeable {
     return new Written(at, Math.addExact(end, size));
   }
 
-  /** Records on the disk that nobody can read yet. */
+  /** Records that are durable, but not readable yet. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Written(int[] starts, int end) {}
 
-  void keep(Written written) {
+  void publish(Written written) {
     for (int start : written.starts()) {
-      note(start);
+      addOffset(start);
     }
     end = written.end();
   }
 
-  private void note(int start) {
+  private void addOffset(int start) {
     if (count == starts.length) {
       starts = Arrays.copyOf(starts, 2 * count);
     }
     starts[count++] = start;
   }
 
-  /** Verified anew at each read. */
+  /** Reads a record, and verifies its checksum. */
   RecordLog.Entry get(long index) throws IOException {
     int i = Math.toIntExact(index - first);
     int next = i + 1 < count ? starts[i + 1] : end;
@@ -200,15 +199,13 @@ final class Segment implements Closeable {
 
   private ByteBuffer read(long at, int length) throws IOException {
     ByteBuffer to = ByteBuffer.allocate(length);
-    while (to.hasRemaining()) {
-      if (file.read(to, at + to.position()) < 0) {
-        throw new EOFException(Objects.toString(path.getFileName()) + " ended early");
-      }
+    if (!file.readFully(to, at)) {
+      throw new EOFException(path.getFileName() + " ended early");
     }
     return to.flip();
   }
 
-  /** Forgets the records behind the one with this index, which may be first - 1. */
+  /** Hides the records after this index, which may be first - 1. */
   void hideAfter(long lastKept) {
     int keep = Math.toIntExact(lastKept - first + 1);
     if (keep < count) {
@@ -217,7 +214,7 @@ final class Segment implements Closeable {
     }
   }
 
-  /** Cuts the file behind the last record that counts, and forces it. */
+  /** Truncates the file after the last visible record, and forces it. */
   void trim() throws IOException {
     if (file.size() != end) {
       file.truncate(end);
@@ -245,7 +242,7 @@ final class Segment implements Closeable {
     disk.rename(unfinished, to);
     Segment copy = new Segment(to, disk.open(to, Disk.Mode.WRITE), name.first());
     for (int i = skipped; i < count; i++) {
-      copy.note(starts[i] - from + HEADER_BYTES);
+      copy.addOffset(starts[i] - from + HEADER_BYTES);
     }
     copy.end = end - from + HEADER_BYTES;
     return copy;

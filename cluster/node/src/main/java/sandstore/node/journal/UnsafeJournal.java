@@ -13,37 +13,36 @@ import sandstore.proto.Operation;
 import sandstore.wire.NodeId;
 
 /**
- * A journal that can be told to be less careful with clients, as one whose owner wanted it to be
- * fast or simple: to answer reads with what this node has applied, whoever leads by now; and to
- * have a retry applied again.
+ * Wraps a journal, and lets the user switch off linearizable reads and the deduplication of
+ * retries. Thread-safe.
  *
- * <p>Whether a retry is looked up stands in the log, with the operation: all replicas apply it in
- * the same way, whichever orders they have. Threads may share it.
+ * <p>Each log entry records whether it is deduplicated. So all replicas apply it in the same way,
+ * whatever their fault configuration is.
  */
 public final class UnsafeJournal implements Journal {
   private final Journal journal;
   private volatile boolean readsLocally;
-  private volatile boolean forgetful;
+  private volatile boolean skipsDedup;
 
   public UnsafeJournal(Journal journal) {
     this.journal = journal;
   }
 
-  /** From now on. */
-  public void obey(boolean answersWithWhatItHas, boolean appliesRetriesAgain) {
-    readsLocally = answersWithWhatItHas;
-    forgetful = appliesRetriesAgain;
+  /** Sets which checks are off for later calls. */
+  public void disableChecks(boolean unsafeReads, boolean unsafeDedup) {
+    readsLocally = unsafeReads;
+    skipsDedup = unsafeDedup;
   }
 
   @Override
   public CompletableFuture<Outcome> propose(Operation operation) {
     return journal.propose(
-        operation.getForgetful() == forgetful
+        operation.getForgetful() == skipsDedup
             ? operation
-            : operation.toBuilder().setForgetful(forgetful).build());
+            : operation.toBuilder().setForgetful(skipsDedup).build());
   }
 
-  /** Careless, it says of what it has that it is the newest. */
+  /** With local reads, returns the local state and does not mark it as stale. */
   @Override
   public CompletableFuture<Reading> readLinearizable() {
     if (!readsLocally) {
@@ -60,8 +59,8 @@ public final class UnsafeJournal implements Journal {
   }
 
   @Override
-  public boolean returnsAtOnce() {
-    return journal.returnsAtOnce();
+  public boolean isNonBlocking() {
+    return journal.isNonBlocking();
   }
 
   @Override
@@ -95,8 +94,8 @@ public final class UnsafeJournal implements Journal {
   }
 
   @Override
-  public void unfence(boolean obeysAnybody) {
-    journal.unfence(obeysAnybody);
+  public void disableFencing(boolean disabled) {
+    journal.disableFencing(disabled);
   }
 
   @Override
@@ -105,8 +104,8 @@ public final class UnsafeJournal implements Journal {
   }
 
   @Override
-  public void introduce(HeartbeatRequest.Builder heartbeat) {
-    journal.introduce(heartbeat);
+  public void addToHeartbeat(HeartbeatRequest.Builder heartbeat) {
+    journal.addToHeartbeat(heartbeat);
   }
 
   @Override

@@ -8,10 +8,9 @@ import sandstore.node.disk.Disk;
 import sandstore.wire.NodeId;
 
 /**
- * View numbers of {@code replicated}, and the newest {@link InSyncReplicas} that this node knows,
- * on disk. As in Viewstamped Replication (Liskov and Cowling, 2012), view v belongs to one node
- * only, the ((v - 1) mod n)-th, so that two primaries never share a view. Unlike there, nobody
- * votes on a new one.
+ * Stores the view number and the newest known {@link InSyncReplicas}. As in Viewstamped Replication
+ * (Liskov and Cowling, 2012), view v belongs to node (v - 1) mod n, so two primaries never share a
+ * view. Unlike there, a view change needs no votes.
  */
 final class ViewNumberFile {
   private static final String FILE = "standing";
@@ -21,7 +20,7 @@ final class ViewNumberFile {
   private final List<NodeId> nodes;
   private InSyncReplicas current;
 
-  /** Reads the newest standing that this node ever knew; before the first, all are in sync. */
+  /** Reads the file. Before the first view there is none, and all nodes are in sync. */
   ViewNumberFile(Disk disk, Path folder, List<NodeId> nodes) throws IOException {
     this.disk = disk;
     this.file = folder.resolve(FILE);
@@ -43,7 +42,7 @@ final class ViewNumberFile {
           Long.parseLong(words[1]),
           List.of(words).subList(2, words.length).stream().map(NodeId::new).toList());
     } catch (IllegalArgumentException e) {
-      throw new QuarantinedException("meta", "the file of views is damaged");
+      throw new QuarantinedException("meta", "the view file is damaged");
     }
   }
 
@@ -51,9 +50,9 @@ final class ViewNumberFile {
     return current;
   }
 
-  /** Whose view this is; {@code nobodys} for view 0. */
-  NodeId owner(long view, NodeId nobodys) {
-    return view == 0 ? nobodys : nodes.get((int) ((view - 1) % nodes.size()));
+  /** The primary of a view; {@code fallback} for view 0. */
+  NodeId owner(long view, NodeId fallback) {
+    return view == 0 ? fallback : nodes.get((int) ((view - 1) % nodes.size()));
   }
 
   /** The lowest view above {@code seen} that belongs to this node. */

@@ -8,24 +8,25 @@ import sandstore.proto.ConfigureRequest;
 import sandstore.wire.NodeId;
 
 /**
- * Who votes on a journal's entries, and how that changes. Peers are written {@code node2:1}: a
- * node's name and its generation. Threads may share it.
+ * The voters and learners of a journal. A peer is written {@code node2:1}: the node's name and its
+ * generation. Thread-safe.
  */
 public interface VotingGroup {
-  /** As this node knows it, committed or not. */
+  /** The newest configuration on this node, committed or not. */
   record Votes(List<String> voters, List<String> learners) {}
 
   Votes votes();
 
   /**
-   * Changes the configuration by one peer; completes when that is committed. What is so already
-   * succeeds. Fails with {@link sandstore.wire.DefiniteFailure} when nothing was begun (or the peer
-   * did not catch up), with {@link sandstore.wire.UnknownOutcome} when nobody can say.
+   * Changes the configuration by one peer. The future completes when the change is committed, or at
+   * once if there is nothing to change. It fails with {@link sandstore.wire.DefiniteFailure} if the
+   * change did not happen (also if the peer did not catch up), and with {@link
+   * sandstore.wire.UnknownOutcome} if it may have happened.
    */
   CompletableFuture<Void> configure(ConfigureRequest.Step step, NodeId node, long generation);
 
   /**
-   * Hands leadership to a peer, once it has all entries; returns when that was begun.
+   * Starts a leadership transfer, and returns. The peer takes over once it has all entries.
    *
    * @throws sandstore.wire.DefiniteFailure {@code NOT_LEADER} if this node cannot do it now, such
    *     as a leader whose configuration is not committed yet; {@code BAD_REQUEST} if the peer
@@ -33,17 +34,16 @@ public interface VotingGroup {
    */
   void transfer(NodeId to);
 
-  /** Saves a snapshot now; its index, once it is durable. Fails definitely. */
+  /** Saves a snapshot, and returns its index once it is durable. Every failure is definite. */
   CompletableFuture<Long> snapshot();
 
   /**
-   * Why a process that is about to start must not take part, by all that this node has in its log,
-   * committed or not (damaged metadata).
+   * Checks a starting node's state against this node's log, including uncommitted entries.
    *
-   * @return null when this node knows nothing against it
+   * @return why that node must not rejoin; null if it may
    */
   @Nullable String objection(NodeId node, Claim claim);
 
-  /** Others know that this process has forgotten something: the node ends, loudly. */
-  void quit(String reason);
+  /** Reports that the peers have found this node's state out of date, and halts the node. */
+  void halt(String reason);
 }

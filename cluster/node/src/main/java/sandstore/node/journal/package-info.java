@@ -1,18 +1,16 @@
 /**
- * The three ways to put metadata operations in an order and keep them: alone on one disk ({@code
- * basic}), copied by a primary to its backups without consensus ({@code replicated}), or agreed by
- * a Raft group ({@code sandstore.node.raft}). Services see only {@link
- * sandstore.node.journal.Journal}.
+ * Orders and stores metadata operations. There are three journals: a local log ({@code basic}),
+ * primary-backup replication without consensus ({@code replicated}), and Raft (in {@code
+ * sandstore.node.raft}). Services use only {@link sandstore.node.journal.Journal}.
  *
- * <p>All three keep their entries in the same kind of file, {@link
- * sandstore.node.journal.RecordLog}: checksummed records, with a witness of what was durable, so
- * that a damaged or shortened log is refused and not mistaken for a short one.
+ * <p>All three store their entries in a {@link sandstore.node.journal.RecordLog}. It has checksums
+ * and records its durable index, so it detects damage and lost entries.
  *
- * <p>Names of files have the digits 0 to 9. Homes of the first release can have others; {@link
- * sandstore.node.journal.LocaleDigits} renames those before anything else reads the folder.
+ * <p>File names use the digits 0 to 9. Homes of the first release can have other digits. {@link
+ * sandstore.node.journal.LocaleDigits} renames those files before recovery.
  *
- * <p>{@link sandstore.node.journal.UnsafeJournal} stands before each of them, and is careful unless
- * a learner has ordered otherwise ({@code unsafe reads off}, {@code unsafe dedup off}).
+ * <p>{@link sandstore.node.journal.UnsafeJournal} wraps each journal. It implements {@code unsafe
+ * reads off} and {@code unsafe dedup off}.
  */
 @NullMarked
 package sandstore.node.journal;

@@ -12,7 +12,7 @@ final class CallCounts {
   final LongAdder nanos = new LongAdder();
   final LongAdder bytesIn = new LongAdder();
   final LongAdder bytesOut = new LongAdder();
-  final CallLatencies callLatencies = new CallLatencies();
+  final CallLatencies latencies = new CallLatencies();
 
   CallCounts(String service, String method) {
     this.service = service;
@@ -22,7 +22,7 @@ final class CallCounts {
   void end(long tookNanos, boolean ok) {
     ended.increment();
     nanos.add(tookNanos);
-    callLatencies.add(tookNanos);
+    latencies.add(tookNanos);
     if (!ok) {
       failed.increment();
     }

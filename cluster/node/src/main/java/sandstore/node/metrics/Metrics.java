@@ -13,26 +13,13 @@ import sandstore.proto.NodeState;
 import sandstore.wire.NodeId;
 
 /** The metrics of this node, for the command {@code metrics}. Thread-safe. */
-public final class Metrics {
+public record Metrics(NodeId self, CallMeter meter, Supplier<NodeState> state) {
   private static final double[] QUANTILES = {0.5, 0.99, 0.999};
-
-  private final NodeId self;
-  private final CallMeter callMeter;
-  private final Supplier<NodeState> state;
-
-  /**
-   * @param state the current state of the node
-   */
-  public Metrics(NodeId self, CallMeter callMeter, Supplier<NodeState> state) {
-    this.self = self;
-    this.callMeter = callMeter;
-    this.state = state;
-  }
 
   /** All metrics as of now, sorted by name and tags. */
   public MetricsResponse read() {
     List<Metric> metrics = new ArrayList<>(ofNode(state.get()));
-    callMeter.counts().forEach(counts -> metrics.addAll(ofCalls(counts)));
+    meter.counts().forEach(counts -> metrics.addAll(ofCalls(counts)));
     metrics.sort(Comparator.comparing(Metric::getName).thenComparing(Metrics::tags));
     return MetricsResponse.newBuilder().setNanos(System.nanoTime()).addAllMetrics(metrics).build();
   }
@@ -76,7 +63,7 @@ public final class Metrics {
     metrics.forEach(metric -> metric.addTags(method));
     for (double quantile : QUANTILES) {
       metrics.add(
-          metric("calls.latency", "seconds", counts.callLatencies.percentile(quantile) / 1e9)
+          metric("calls.latency", "seconds", counts.latencies.percentile(quantile) / 1e9)
               .addTags(method)
               .addTags(tag("quantile", Double.toString(quantile))));
     }

@@ -40,22 +40,17 @@ final class EventLogLine {
               + e.getSnapshotSaved().getBytes()
               + " bytes at entry "
               + e.getSnapshotSaved().getIndex();
-      case FILE_COMMITTED ->
-          e.getFileCommitted().getPath()
-              + " version "
-              + e.getFileCommitted().getVersion()
-              + ": "
-              + e.getFileCommitted().getLength()
-              + " bytes, at entry "
-              + e.getFileCommitted().getIndex();
+      case FILE_COMMITTED -> {
+        var file = e.getFileCommitted();
+        String version = file.getPath() + " version " + file.getVersion();
+        yield version + ": " + file.getLength() + " bytes, at entry " + file.getIndex();
+      }
       case FILE_REMOVED ->
           "removed " + e.getFileRemoved().getPath() + ", at entry " + e.getFileRemoved().getIndex();
-      case FILE_RENAMED ->
-          e.getFileRenamed().getFrom()
-              + " is now "
-              + e.getFileRenamed().getTo()
-              + ", at entry "
-              + e.getFileRenamed().getIndex();
+      case FILE_RENAMED -> {
+        var file = e.getFileRenamed();
+        yield file.getFrom() + " is now " + file.getTo() + ", at entry " + file.getIndex();
+      }
       case PEER_ALIVE ->
           e.getPeerAlive().getPeer() + " is alive" + (e.getPeerAlive().getAgain() ? " again" : "");
       case PEER_SUSPECTED ->

@@ -62,8 +62,8 @@ public final class EventPublisher implements EventReporter, Closeable {
   public synchronized void report(Event.Builder event) {
     Event stamped = stamp(event, ++sequence);
     ring.append(stamped.toByteArray());
-    for (EventSubscriber eventSubscriber : subscribers) {
-      eventSubscriber.offer(stamped);
+    for (EventSubscriber subscriber : subscribers) {
+      subscriber.offer(stamped);
     }
   }
 
@@ -114,33 +114,29 @@ public final class EventPublisher implements EventReporter, Closeable {
    */
   public Closeable subscribe(
       SubscribeRequest from, StreamObserver<Event> out, Supplier<NodeState> state) {
-    EventSubscriber eventSubscriber =
-        new EventSubscriber(this, out, () -> capture(state), queueLimit);
+    EventSubscriber subscriber = new EventSubscriber(this, out, () -> capture(state), queueLimit);
     synchronized (this) {
       // Under the lock, so that every event after this position is in the queue.
-      subscribers.add(eventSubscriber);
-      eventSubscriber.start(from, sequence);
+      subscribers.add(subscriber);
+      subscriber.start(from, sequence);
     }
-    return eventSubscriber;
+    return subscriber;
   }
 
   int subscriberCount() {
     return subscribers.size();
   }
 
-  void remove(EventSubscriber eventSubscriber) {
-    subscribers.remove(eventSubscriber);
+  void remove(EventSubscriber subscriber) {
+    subscribers.remove(subscriber);
   }
 
   /** The events of this incarnation after {@code after}, up to {@code last}, that the ring has. */
   List<Event> stored(long after, long last) {
     List<byte[]> records = ring.records(first -> isBefore(first, after));
     return EventLogFile.parse(records).stream()
-        .filter(
-            e ->
-                e.getIncarnation() == incarnation
-                    && e.getSequence() > after
-                    && e.getSequence() <= last)
+        .filter(e -> e.getIncarnation() == incarnation)
+        .filter(e -> e.getSequence() > after && e.getSequence() <= last)
         .toList();
   }
 

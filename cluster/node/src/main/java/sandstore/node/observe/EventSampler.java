@@ -14,12 +14,12 @@ final class EventSampler<K> {
   private final Map<K, Sample> samples = new HashMap<>();
 
   private static final class Sample {
-    final TokenBucket tokenBucket;
+    final TokenBucket bucket;
     int skipped;
     long firstSkippedNanos;
 
     Sample(int tokens) {
-      this.tokenBucket = new TokenBucket(tokens);
+      this.bucket = new TokenBucket(tokens);
     }
 
     void skip(long nanos) {
@@ -53,7 +53,7 @@ final class EventSampler<K> {
    */
   synchronized int admit(K key, int perSecond, long nanos) {
     Sample sample = samples.computeIfAbsent(key, k -> new Sample(perSecond));
-    if (!sample.tokenBucket.take(1, perSecond, nanos)) {
+    if (!sample.bucket.take(1, perSecond, nanos)) {
       sample.skip(nanos);
       return -1;
     }

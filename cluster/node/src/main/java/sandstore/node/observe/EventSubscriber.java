@@ -30,7 +30,7 @@ final class EventSubscriber implements Closeable {
   /** Too short to notice on a screen; under load it collects dozens of events. */
   private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final EventPublisher eventPublisher;
+  private final EventPublisher publisher;
   private final StreamObserver<Event> out;
   private final @Nullable ServerCallStreamObserver<Event> call;
   private final Supplier<NodeState> state;
@@ -51,11 +51,8 @@ final class EventSubscriber implements Closeable {
   private long stateSequence; // events up to this one may be in the last state that was sent
 
   EventSubscriber(
-      EventPublisher eventPublisher,
-      StreamObserver<Event> out,
-      Supplier<NodeState> state,
-      int limit) {
-    this.eventPublisher = eventPublisher;
+      EventPublisher publisher, StreamObserver<Event> out, Supplier<NodeState> state, int limit) {
+    this.publisher = publisher;
     this.out = out;
     this.state = state;
     this.limit = limit;
@@ -130,7 +127,7 @@ final class EventSubscriber implements Closeable {
       }
     } finally {
       close();
-      eventPublisher.remove(this);
+      publisher.remove(this);
     }
   }
 
@@ -139,9 +136,9 @@ final class EventSubscriber implements Closeable {
       sendState(state.get());
       return;
     }
-    boolean sameIncarnation = from.getIncarnation() == eventPublisher.incarnation();
+    boolean sameIncarnation = from.getIncarnation() == publisher.incarnation();
     sentSequence = sameIncarnation ? from.getAfterSequence() : 0;
-    List<Event> missed = eventPublisher.stored(sentSequence, position);
+    List<Event> missed = publisher.stored(sentSequence, position);
     if (missed.size() != position - sentSequence) {
       restart();
       return;
@@ -165,13 +162,13 @@ final class EventSubscriber implements Closeable {
     if (upto > sentSequence) {
       Event.Builder event = Event.newBuilder();
       event.getEventsLostBuilder().setFirst(sentSequence + 1).setLast(upto);
-      deliver(eventPublisher.stamp(event, upto));
+      deliver(publisher.stamp(event, upto));
     }
     sendState(now);
   }
 
   private void sendState(NodeState now) throws InterruptedException {
-    deliver(eventPublisher.stamp(Event.newBuilder().setNodeState(now), now.getUptoSequence()));
+    deliver(publisher.stamp(Event.newBuilder().setNodeState(now), now.getUptoSequence()));
     sentSequence = now.getUptoSequence();
     stateSequence = now.getTakenSequence();
   }

@@ -64,8 +64,7 @@ public final class EventTextLog implements EventReporter {
   }
 
   private final EventReporter next;
-  private final EventSampler<Subject> eventSampler =
-      new EventSampler<>(TimeUnit.SECONDS.toNanos(1));
+  private final EventSampler<Subject> sampler = new EventSampler<>(TimeUnit.SECONDS.toNanos(1));
 
   /**
    * @param next gets each event before the line is written
@@ -83,7 +82,7 @@ public final class EventTextLog implements EventReporter {
     }
     int skipped = 0;
     if (subject == Subject.FILES) {
-      skipped = eventSampler.admit(subject, FILE_LINES_PER_SECOND, System.nanoTime());
+      skipped = sampler.admit(subject, FILE_LINES_PER_SECOND, System.nanoTime());
     }
     if (skipped >= 0) {
       String more = skipped == 0 ? "" : " (and " + skipped + " like it before)";

@@ -52,52 +52,52 @@ public final class RpcReporter implements RpcTap, Closeable {
     }
   }
 
-  private final EventReporter eventReporter;
-  private final RpcDescriber rpcDescriber;
+  private final EventReporter reporter;
+  private final RpcDescriber describer;
   private final LongSupplier nanos;
-  private final EventSampler<Key> eventSampler =
+  private final EventSampler<Key> sampler =
       new EventSampler<>(TimeUnit.MILLISECONDS.toNanos(FLUSH_MILLIS));
   private final Set<Long> reportedInFlight = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService flusher =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("rpc-counts"));
 
-  public RpcReporter(EventReporter eventReporter, RpcDescriber rpcDescriber) {
-    this(eventReporter, rpcDescriber, System::nanoTime);
+  public RpcReporter(EventReporter reporter, RpcDescriber describer) {
+    this(reporter, describer, System::nanoTime);
     var unused =
         flusher.scheduleWithFixedDelay(
             this::flush, FLUSH_MILLIS, FLUSH_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Without the timer: the caller calls {@link #flush}. */
-  RpcReporter(EventReporter eventReporter, RpcDescriber rpcDescriber, LongSupplier nanos) {
-    this.eventReporter = eventReporter;
-    this.rpcDescriber = rpcDescriber;
+  RpcReporter(EventReporter reporter, RpcDescriber describer, LongSupplier nanos) {
+    this.reporter = reporter;
+    this.describer = describer;
     this.nanos = nanos;
   }
 
   /** Distinguishes methods of the same name in two services. */
   @Override
   public String kind(String method, @Nullable Object request) {
-    return rpcDescriber.kind(RpcKinds.of(method, request), request);
+    return describer.kind(RpcKinds.of(method, request), request);
   }
 
   @Override
   public RpcDetail detail(Object message) {
-    RpcDetail detail = rpcDescriber.detail(message);
+    RpcDetail detail = describer.detail(message);
     return detail == null ? RpcDetail.getDefaultInstance() : detail;
   }
 
   /** Reports every held message, also under load. */
   @Override
   public void held(HeldRpc held) {
-    eventReporter.report(Event.newBuilder().setRpcHeld(held.told()));
+    reporter.report(Event.newBuilder().setRpcHeld(held.told()));
   }
 
   @Override
   public void released(HeldRpc held, HeldFate fate, String reason) {
     Event.Builder event = Event.newBuilder();
     event.getRpcReleasedBuilder().setMessage(held.told()).setFate(fate).setReason(reason);
-    eventReporter.report(event);
+    reporter.report(event);
   }
 
   /** The limit for each kind of event, on each link. */
@@ -121,11 +121,11 @@ public final class RpcReporter implements RpcTap, Closeable {
     }
     Event.Builder event = event(key, rpc.id(), skipped);
     RpcSent.Builder sent = event.getRpcSentBuilder().setDelayMillis((int) delayMillis);
-    RpcDetail detail = rpcDescriber.detail(request);
+    RpcDetail detail = describer.detail(request);
     if (detail != null) {
       sent.setDetail(detail);
     }
-    eventReporter.report(event);
+    reporter.report(event);
   }
 
   @Override
@@ -137,16 +137,16 @@ public final class RpcReporter implements RpcTap, Closeable {
   public void answered(Rpc rpc, Object reply, long tookMicros) {
     Key key = key(KindCase.RPC_ANSWERED, rpc, false, "");
     if (!reportedInFlight.remove(rpc.id())) {
-      eventSampler.skip(key, nanos.getAsLong());
+      sampler.skip(key, nanos.getAsLong());
       return;
     }
-    Event.Builder event = event(key, rpc.id(), eventSampler.takeSkipped(key));
+    Event.Builder event = event(key, rpc.id(), sampler.takeSkipped(key));
     RpcAnswered.Builder answered = event.getRpcAnsweredBuilder().setTookMicros(tookMicros);
-    RpcDetail detail = rpcDescriber.detail(reply);
+    RpcDetail detail = describer.detail(reply);
     if (detail != null) {
       answered.setDetail(detail);
     }
-    eventReporter.report(event);
+    reporter.report(event);
   }
 
   @Override
@@ -158,7 +158,7 @@ public final class RpcReporter implements RpcTap, Closeable {
   public void failed(Rpc rpc, String reason) {
     Key key = key(KindCase.RPC_FAILED, rpc, false, reason);
     if (reportedInFlight.remove(rpc.id())) {
-      eventReporter.report(event(key, rpc.id(), eventSampler.takeSkipped(key)));
+      reporter.report(event(key, rpc.id(), sampler.takeSkipped(key)));
     } else {
       reportOrSkip(key, rpc.id());
     }
@@ -167,19 +167,19 @@ public final class RpcReporter implements RpcTap, Closeable {
   private void reportOrSkip(Key key, long id) {
     int skipped = admit(key);
     if (skipped >= 0) {
-      eventReporter.report(event(key, id, skipped));
+      reporter.report(event(key, id, skipped));
     }
   }
 
   /** Reports the skipped events that no later event has counted. */
   void flush() {
-    for (EventSampler.Skipped<Key> skipped : eventSampler.due(nanos.getAsLong())) {
-      eventReporter.report(event(skipped.key(), 0, skipped.count() - 1));
+    for (EventSampler.Skipped<Key> skipped : sampler.due(nanos.getAsLong())) {
+      reporter.report(event(skipped.key(), 0, skipped.count() - 1));
     }
   }
 
   private int admit(Key key) {
-    return eventSampler.admit(key, perSecond(key.kind()), nanos.getAsLong());
+    return sampler.admit(key, perSecond(key.kind()), nanos.getAsLong());
   }
 
   private static Key key(KindCase event, Rpc rpc, boolean reply, String why) {

@@ -8,19 +8,19 @@ import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
 /**
- * What JRaft says about a change of the configuration that failed. As with entries, only what it
- * says before it has appended anything is definite: that it does not lead, that another change or a
- * transfer is under way, that the new peer did not catch up.
+ * Classifies JRaft's errors for a configuration change. An error is definite only if JRaft returns
+ * it before it appends an entry: the node is not the leader, another change or a transfer is
+ * running, or the new peer did not catch up.
  */
 final class ConfigurationOutcome {
   private ConfigurationOutcome() {}
 
-  static StoreException judge(Status status) {
+  static StoreException classify(Status status) {
     RaftError code = status.getRaftError();
     String message = String.valueOf(status.getErrorMsg());
     if (code == RaftError.ECATCHUP) {
       return new DefiniteFailure(
-          Failure.Code.UNREACHABLE, "the new voter does not get the log in time: " + message);
+          Failure.Code.UNREACHABLE, "the new voter did not catch up in time");
     }
     if (code == RaftError.EBUSY || (code == RaftError.EPERM && message.equals("Not leader"))) {
       return new DefiniteFailure(
@@ -28,11 +28,10 @@ final class ConfigurationOutcome {
     }
     return new UnknownOutcome(
         Failure.Code.LEADER_STEPPED_DOWN,
-        "the change of the configuration was begun, and nobody can say yet whether it holds: "
-            + message);
+        "the configuration change began, and may have happened: " + message);
   }
 
-  /** Nothing was begun. A new leader, for one, gives nothing away until its first entry holds. */
+  /** The transfer did not begin. For example, a new leader must first commit an entry. */
   static DefiniteFailure notTransferred(Status status) {
     RaftError code = status.getRaftError();
     boolean later = code == RaftError.EBUSY || code == RaftError.EPERM;

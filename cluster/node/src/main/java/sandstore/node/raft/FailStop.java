@@ -5,66 +5,51 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.node.journal.JournalEvents;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.observe.EventReporter;
-import sandstore.proto.DiskFailed;
 import sandstore.proto.Event;
-import sandstore.proto.Quarantined;
 
 /**
- * Ends the node when it can no longer keep a promise. A dead node is something that Raft is made
- * for; one that forgot a vote, or an entry that it acknowledged, is not.
+ * Halts the node when it cannot keep its state durable. Raft tolerates a crashed node. It does not
+ * tolerate a node that forgets a vote or an acknowledged entry.
  */
 final class FailStop {
   private static final Logger LOG = LoggerFactory.getLogger(FailStop.class);
 
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final Runnable fatal;
   private final AtomicBoolean done = new AtomicBoolean();
 
-  FailStop(EventReporter eventReporter, Runnable fatal) {
-    this.eventReporter = eventReporter;
+  FailStop(EventReporter reporter, Runnable fatal) {
+    this.reporter = reporter;
     this.fatal = fatal;
   }
 
-  /** A write or a force failed: what is on that disk now, nobody knows. */
+  /** A write or a force failed, so the content of the file is unknown. */
   void diskFailed(Path file, IOException e) {
-    halt(
-        "the disk failed at " + file,
-        e,
-        Event.newBuilder()
-            .setDiskFailed(
-                DiskFailed.newBuilder().setFile(file.toString()).setProblem(String.valueOf(e))));
+    halt("the disk failed at " + file, e, JournalEvents.diskFailed(file.toString(), e));
   }
 
   void damaged(QuarantinedException e) {
-    halt(
-        "damage in the " + e.what(),
-        e,
-        Event.newBuilder()
-            .setQuarantined(
-                Quarantined.newBuilder().setWhat(e.what()).setReason(String.valueOf(e))));
+    halt("damage in the " + e.what(), e, JournalEvents.quarantined(e.what(), e.toString()));
   }
 
-  /** The state machine or JRaft itself gave up. */
+  /** The state machine or JRaft failed. */
   void broken(String what, Throwable e) {
-    halt(
-        what,
-        e,
-        Event.newBuilder()
-            .setQuarantined(Quarantined.newBuilder().setWhat(what).setReason(String.valueOf(e))));
+    halt(what, e, JournalEvents.quarantined(what, e.toString()));
   }
 
   private void halt(String what, Throwable e, Event.Builder event) {
     if (done.compareAndSet(false, true)) {
-      LOG.error("The node ends itself: {}", what, e);
-      eventReporter.report(event);
+      LOG.error("the node halts: {}", what, e);
+      reporter.report(event);
       fatal.run();
     }
   }
 
-  /** The node stops in an orderly way: from now on closed files are no failures. */
-  void retire() {
+  /** Ignores all later failures. An orderly shutdown closes files that JRaft may still use. */
+  void disable() {
     done.set(true);
   }
 }

@@ -13,15 +13,13 @@ import com.google.protobuf.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where JRaft gets its transport from; it finds this class by its service loader, and takes it for
- * its priority. One JVM has one factory, but may have several nodes: a node's own {@link
- * RaftConnections} come with its options.
+ * Gives JRaft its transport. JRaft's service loader chooses this class by its priority. A JVM has
+ * one factory but may run several nodes, so each node passes its {@link RaftConnections} in its
+ * options.
  */
 @SPI(priority = 100)
-public final class GrpcRpcFactory implements RaftRpcFactory {
-  private static final RpcResponseFactory RESPONSES = new TypedResponses();
-
-  /** JRaft's registry of message types; ours is {@link RaftMethod}. */
+public final class GrpcRpcFactory implements RaftRpcFactory, RpcResponseFactory {
+  /** Does nothing: {@link RaftMethod} lists the message types. */
   @Override
   public void registerProtobufSerializer(String className, Object... arguments) {}
 
@@ -36,7 +34,7 @@ public final class GrpcRpcFactory implements RaftRpcFactory {
 
   @Override
   public ConfigHelper<RpcClient> defaultJRaftClientConfigHelper(RpcOptions options) {
-    return client -> ((PeerClient) client).use(((RaftNodeOptions) options).wires());
+    return client -> ((PeerClient) client).use(((RaftNodeOptions) options).connections());
   }
 
   /** A node has one server for everything that it serves, and it is not JRaft's. */
@@ -47,7 +45,7 @@ public final class GrpcRpcFactory implements RaftRpcFactory {
 
   @Override
   public RpcResponseFactory getRpcResponseFactory() {
-    return RESPONSES;
+    return this;
   }
 
   @Override
@@ -56,26 +54,24 @@ public final class GrpcRpcFactory implements RaftRpcFactory {
   }
 
   /** gRPC's methods have one type of reply, so an error travels in a field of it. */
-  private static final class TypedResponses implements RpcResponseFactory {
-    @Override
-    public Message newResponse(
-        @Nullable Message parent, int code, @Nullable String format, Object... arguments) {
-      ErrorResponse.Builder error = ErrorResponse.newBuilder().setErrorCode(code);
-      if (format != null) {
-        error.setErrorMsg(arguments.length == 0 ? format : String.format(format, arguments));
-      }
-      if (parent == null || parent instanceof ErrorResponse) {
-        return error.build();
-      }
-      Message.Builder reply = parent.toBuilder();
-      for (FieldDescriptor field : parent.getDescriptorForType().getFields()) {
-        if (field.isRequired()) {
-          reply.setField(field, parent.getField(field)); // proto2 refuses a message without
-        }
-      }
-      FieldDescriptor errorField =
-          parent.getDescriptorForType().findFieldByNumber(ERROR_RESPONSE_NUM);
-      return reply.setField(errorField, error.build()).build();
+  @Override
+  public Message newResponse(
+      @Nullable Message parent, int code, @Nullable String format, Object... arguments) {
+    ErrorResponse.Builder error = ErrorResponse.newBuilder().setErrorCode(code);
+    if (format != null) {
+      error.setErrorMsg(arguments.length == 0 ? format : String.format(format, arguments));
     }
+    if (parent == null || parent instanceof ErrorResponse) {
+      return error.build();
+    }
+    Message.Builder reply = parent.toBuilder();
+    for (FieldDescriptor field : parent.getDescriptorForType().getFields()) {
+      if (field.isRequired()) {
+        reply.setField(field, parent.getField(field)); // proto2 requires a value
+      }
+    }
+    FieldDescriptor errorField =
+        parent.getDescriptorForType().findFieldByNumber(ERROR_RESPONSE_NUM);
+    return reply.setField(errorField, error.build()).build();
   }
 }

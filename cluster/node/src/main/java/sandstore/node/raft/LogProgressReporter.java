@@ -1,20 +1,17 @@
 package sandstore.node.raft;
 
+import sandstore.node.journal.JournalEvents;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
-import sandstore.proto.Applied;
-import sandstore.proto.CommitAdvanced;
-import sandstore.proto.Event;
 
 /**
- * Reports how far commit and apply are. The first step after a pause is told at once; the steps
- * that follow are folded into one every 50 ms, since a later index says all that an earlier one
- * did.
+ * Reports the commit index and the applied index. The first change after a pause is reported at
+ * once. Later changes are reported every 50 ms, because a higher index implies the lower ones.
  */
 final class LogProgressReporter {
   private static final long PAUSE_NANOS = 50_000_000;
 
-  private final EventReporter eventReporter;
+  private final JournalEvents events;
   private long committed;
   private long applied;
   private Namespace namespace = Namespace.EMPTY;
@@ -22,11 +19,11 @@ final class LogProgressReporter {
   private long reportedApplied;
   private long reportedAt = System.nanoTime() - PAUSE_NANOS;
 
-  LogProgressReporter(EventReporter eventReporter) {
-    this.eventReporter = eventReporter;
+  LogProgressReporter(EventReporter reporter) {
+    this.events = new JournalEvents(reporter);
   }
 
-  /** Where a start or a snapshot has put this node: nothing to report below it. */
+  /** Sets the index at which the node starts. Only higher indexes are reported. */
   synchronized void startAt(long index) {
     committed = Math.max(committed, index);
     applied = Math.max(applied, index);
@@ -34,17 +31,9 @@ final class LogProgressReporter {
     reportedApplied = Math.max(reportedApplied, index);
   }
 
-  /**
-   * Old values are ignored.
-   *
-   * @param newNamespace as of {@code newApplied}
-   */
-  synchronized void at(long newCommitted, long newApplied, Namespace newNamespace) {
-    committed = Math.max(committed, newCommitted);
-    if (newApplied >= applied) {
-      applied = newApplied;
-      namespace = newNamespace;
-    }
+  /** Like {@link #update}, and reports the indexes if a report is due. */
+  synchronized void advance(long newCommitted, long newApplied, Namespace newNamespace) {
+    update(newCommitted, newApplied, newNamespace);
     committed = Math.max(committed, applied);
     if (System.nanoTime() - reportedAt >= PAUSE_NANOS) {
       report();
@@ -52,16 +41,17 @@ final class LogProgressReporter {
   }
 
   /**
-   * A state that says this is about to be told. What is reported from now on is no less: JRaft
-   * knows what is committed long before it has applied it, above all after a start.
+   * Raises the indexes without a report; ignores older values. Call it before a node state with
+   * these indexes is published, so that no later event has a lower one. JRaft knows the commit
+   * index long before it applies the entries, especially after a start.
    *
-   * @param itsNamespace as of {@code itsApplied}
+   * @param newNamespace the state at {@code newApplied}
    */
-  synchronized void described(long itsCommitted, long itsApplied, Namespace itsNamespace) {
-    committed = Math.max(committed, itsCommitted);
-    if (itsApplied >= applied) {
-      applied = itsApplied;
-      namespace = itsNamespace;
+  synchronized void update(long newCommitted, long newApplied, Namespace newNamespace) {
+    committed = Math.max(committed, newCommitted);
+    if (newApplied >= applied) {
+      applied = newApplied;
+      namespace = newNamespace;
     }
   }
 
@@ -69,19 +59,12 @@ final class LogProgressReporter {
     if (committed > reportedCommitted) {
       reportedCommitted = committed;
       reportedAt = System.nanoTime();
-      eventReporter.report(
-          Event.newBuilder().setCommitAdvanced(CommitAdvanced.newBuilder().setTo(committed)));
+      events.commitAdvanced(committed);
     }
     if (applied > reportedApplied) {
       reportedApplied = applied;
       reportedAt = System.nanoTime();
-      eventReporter.report(
-          Event.newBuilder()
-              .setApplied(
-                  Applied.newBuilder()
-                      .setTo(applied)
-                      .setStateHash(namespace.stateHash())
-                      .setFiles(namespace.files())));
+      events.applied(applied, namespace);
     }
   }
 }

@@ -1,45 +1,31 @@
 package sandstore.node.raft;
 
-import com.alipay.sofa.jraft.core.NodePeek;
+import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.entity.LogEntry;
-import com.alipay.sofa.jraft.entity.codec.LogEntryDecoder;
-import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import sandstore.node.journal.LogItemFormat;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.journal.RecordLog;
+import sandstore.proto.LogItem;
 
 /**
- * Reads the log to answer questions. JRaft's own way to an entry ends the node when the entry is
- * damaged, or was compacted between look and read. Here that is an answer, and the node goes on
- * until Raft itself needs the entry.
+ * Reads the log for queries. JRaft's own reader halts the node if an entry is damaged or was just
+ * compacted. This reader returns that to the caller, and the node runs until Raft itself needs the
+ * entry.
+ *
+ * @param internals has the entries that are not on disk yet
  */
-final class LogReader {
-  private final NodePeek peek;
-  private final RecordLog log;
-  private final LogEntryDecoder decoder = LogEntryV2CodecFactory.getInstance().decoder();
-
-  /**
-   * @param peek knows the entries that are not on the disk yet
-   */
-  LogReader(NodePeek peek, RecordLog log) {
-    this.peek = peek;
-    this.log = log;
+record LogReader(NodeInternals internals, RecordLog log) {
+  /** See {@link sandstore.node.journal.Journal#entries}. */
+  List<LogItem> items(long first, int limit) {
+    return LogItemFormat.list(log, internals.lastLogIndex(), first, limit, this::item);
   }
 
-  /** Of the newest entry, on the disk or not. */
-  long lastIndex() {
-    return peek.lastLogIndex();
-  }
-
-  /** Of the oldest entry kept. */
-  long firstIndex() {
-    return log.firstIndex();
-  }
-
-  /** 0 when there is no such entry on the disk. */
-  long term(long index) {
-    return log.term(index);
+  private @Nullable LogItem item(long index) throws IOException {
+    LogEntry entry = entry(index);
+    return entry == null ? null : RaftLogStorage.item(entry);
   }
 
   /**
@@ -48,13 +34,14 @@ final class LogReader {
    * @throws IOException when it cannot be read
    */
   @Nullable LogEntry entry(long index) throws IOException {
-    LogEntry inMemory = peek.entryInMemory(index); // first: an entry leaves memory for the disk
+    LogEntry inMemory =
+        internals.entryInMemory(index); // first: an entry leaves memory for the disk
     if (inMemory != null) {
       return inMemory;
     }
     try {
       RecordLog.Entry entry = log.get(index);
-      return entry == null ? null : decoder.decode(entry.payload());
+      return entry == null ? null : RaftLogStorage.DECODER.decode(entry.payload());
     } catch (QuarantinedException e) {
       throw new IOException("entry " + index + " is damaged", e);
     }

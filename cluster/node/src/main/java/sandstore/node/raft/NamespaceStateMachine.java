@@ -22,25 +22,13 @@ import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.Operation;
-import sandstore.proto.SnapshotInstalled;
 import sandstore.wire.NodeId;
 
 /**
- * Applies committed operations to the namespace. JRaft calls it on one thread; a call that threw
- * could make it apply entries twice or stop for ever, so what cannot be applied ends the node.
+ * Applies committed operations to the namespace. JRaft calls it on one thread. After an exception,
+ * JRaft could apply entries twice or stop forever, so every failure halts the node.
  */
 final class NamespaceStateMachine extends StateMachineAdapter {
-  /** Whom leadership concerns. Same thread. */
-  interface Leadership {
-    void started(long term);
-
-    void stopped(Status why);
-
-    void following(LeaderChangeContext leader);
-
-    void leaderLost(LeaderChangeContext leader);
-  }
-
   /**
    * The namespace after the operation with this index.
    *
@@ -48,25 +36,25 @@ final class NamespaceStateMachine extends StateMachineAdapter {
    */
   record State(Namespace namespace, long index) {}
 
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final Consumer<Namespace.Effect> effects;
-  private final Leadership leadership;
-  private final LogProgressReporter logProgressReporter;
+  private final RoleReporter roles;
+  private final LogProgressReporter progress;
   private final FailStop failStop;
   private final Executor executor;
   private volatile State state = new State(Namespace.EMPTY, 0);
 
   NamespaceStateMachine(
-      EventReporter eventReporter,
+      EventReporter reporter,
       Consumer<Namespace.Effect> effects,
-      Leadership leadership,
-      LogProgressReporter logProgressReporter,
+      RoleReporter roles,
+      LogProgressReporter progress,
       FailStop failStop,
       Executor executor) {
-    this.eventReporter = eventReporter;
+    this.reporter = reporter;
     this.effects = effects;
-    this.leadership = leadership;
-    this.logProgressReporter = logProgressReporter;
+    this.roles = roles;
+    this.progress = progress;
     this.failStop = failStop;
     this.executor = executor;
   }
@@ -88,7 +76,7 @@ final class NamespaceStateMachine extends StateMachineAdapter {
       entries.next();
     }
     State s = state;
-    logProgressReporter.at(s.index(), s.index(), s.namespace());
+    progress.advance(s.index(), s.index(), s.namespace());
   }
 
   /** False when the node must end. */
@@ -104,7 +92,7 @@ final class NamespaceStateMachine extends StateMachineAdapter {
     try {
       step.effects().forEach(effects);
     } catch (RuntimeException e) {
-      failStop.broken("whoever follows the namespace failed at entry " + index, e);
+      failStop.broken("a side effect of entry " + index + " failed", e);
       return false;
     }
     if (closure instanceof Proposal proposal) {
@@ -113,14 +101,14 @@ final class NamespaceStateMachine extends StateMachineAdapter {
     return true;
   }
 
-  /** The capture is the root of a tree that never changes; another thread writes it. */
+  /** The namespace is immutable, so another thread can write it. */
   @Override
   public void onSnapshotSave(SnapshotWriter writer, Closure done) {
     State captured = state;
-    executor.execute(() -> save((SnapshotToSave) writer, captured.namespace(), done));
+    executor.execute(() -> save((PendingSnapshot) writer, captured.namespace(), done));
   }
 
-  private void save(SnapshotToSave writer, Namespace namespace, Closure done) {
+  private void save(PendingSnapshot writer, Namespace namespace, Closure done) {
     try {
       writer.write(namespace);
       done.run(Status.OK());
@@ -147,39 +135,35 @@ final class NamespaceStateMachine extends StateMachineAdapter {
     state = new State(namespace, index);
     NodeId from = snapshot.from();
     if (from != null) {
-      eventReporter.report(
-          Event.newBuilder()
-              .setSnapshotInstalled(
-                  SnapshotInstalled.newBuilder()
-                      .setIndex(index)
-                      .setTerm(snapshot.load().getLastIncludedTerm())
-                      .setFrom(from.name())
-                      .setFiles(namespace.files())));
-      logProgressReporter.at(index, index, namespace);
+      Event.Builder event = Event.newBuilder();
+      var installed = event.getSnapshotInstalledBuilder().setIndex(index).setFrom(from.name());
+      installed.setTerm(snapshot.load().getLastIncludedTerm()).setFiles(namespace.files());
+      reporter.report(event);
+      progress.advance(index, index, namespace);
     } else {
-      logProgressReporter.startAt(index);
+      progress.startAt(index);
     }
     return true;
   }
 
   @Override
   public void onLeaderStart(long term) {
-    leadership.started(term);
+    roles.onLeaderStart(term);
   }
 
   @Override
   public void onLeaderStop(Status status) {
-    leadership.stopped(status);
+    roles.onLeaderStop(status);
   }
 
   @Override
   public void onStartFollowing(LeaderChangeContext leader) {
-    leadership.following(leader);
+    roles.onStartFollowing(leader);
   }
 
   @Override
   public void onStopFollowing(LeaderChangeContext leader) {
-    leadership.leaderLost(leader);
+    roles.onStopFollowing(leader);
   }
 
   @Override

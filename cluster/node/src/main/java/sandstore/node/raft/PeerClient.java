@@ -26,15 +26,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
 
-/** Calls peers for JRaft. Owns no connection: they are the node's. */
+/** Sends JRaft's requests to peers, over the connections of the node. */
 final class PeerClient implements RpcClient {
   private static final long GRACE_MILLIS = 200; // for gRPC to notice a deadline
 
-  private final PendingProbes pendingProbes = new PendingProbes();
-  private @Nullable RaftConnections wires;
+  private final PendingProbes probes = new PendingProbes();
+  private @Nullable RaftConnections connections;
 
-  void use(RaftConnections newWires) {
-    wires = newWires;
+  void use(RaftConnections newConnections) {
+    connections = newConnections;
   }
 
   @Override
@@ -46,8 +46,8 @@ final class PeerClient implements RpcClient {
   public void shutdown() {}
 
   /**
-   * Always: connections are made by calls, and a call to a dead peer fails. Otherwise JRaft pings,
-   * under its lock, before it becomes leader.
+   * Always true: a call opens its connection, and a call to a dead peer fails. Otherwise JRaft
+   * would ping each peer, under its lock, before it becomes leader.
    */
   @Override
   public boolean checkConnection(Endpoint endpoint) {
@@ -70,7 +70,7 @@ final class PeerClient implements RpcClient {
       Endpoint endpoint, Object request, @Nullable InvokeContext context, long timeoutMillis)
       throws InterruptedException, RemotingException {
     CompletableFuture<Object> reply = new CompletableFuture<>();
-    invokeAsync(endpoint, request, context, new Completing(reply), timeoutMillis);
+    invokeAsync(endpoint, request, context, new FutureCallback(reply), timeoutMillis);
     try {
       return reply.get(timeoutMillis + GRACE_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
@@ -80,7 +80,7 @@ final class PeerClient implements RpcClient {
     }
   }
 
-  private record Completing(CompletableFuture<Object> reply) implements InvokeCallback {
+  private record FutureCallback(CompletableFuture<Object> reply) implements InvokeCallback {
     @Override
     public void complete(@Nullable Object result, @Nullable Throwable error) {
       if (error == null) {
@@ -103,69 +103,63 @@ final class PeerClient implements RpcClient {
       @Nullable InvokeContext context,
       InvokeCallback callback,
       long timeoutMillis) {
-    RaftConnections w = Objects.requireNonNull(wires, "not configured");
+    RaftConnections own = Objects.requireNonNull(connections, "not configured");
     NodeId peer = Peers.node(endpoint);
     Message message = (Message) request;
     RaftMethod method = RaftMethod.of(message);
     Supplier<List<InvokeCallback>> waiting = () -> List.of(callback);
-    if (PendingProbes.isOne(message)) {
-      PendingProbes.Probe probe = pendingProbes.ask(peer, message, callback);
+    if (PendingProbes.isProbe(message)) {
+      PendingProbes.Probe probe = probes.add(peer, message, callback);
       if (probe == null) {
         return;
       }
-      waiting = () -> pendingProbes.over(probe);
+      waiting = () -> probes.finish(probe);
     }
-    long patience =
-        method.ofSnapshot() ? timeoutMillis : Math.min(timeoutMillis, w.longestMillis());
-    new Request(w, peer, message, patience, waiting).send();
+    long limit =
+        method.isSnapshotTransfer() ? timeoutMillis : Math.min(timeoutMillis, own.timeoutMillis());
+    new Call(own, peer, message, limit, waiting, System.nanoTime()).send();
   }
 
   /**
-   * A request, and who waits for its answer. That a snapshot is installed is asked again without
-   * them as long as the peer fetches pieces of it: how long that takes depends on the link and on
-   * the size, and the peer answers the newest request.
+   * One attempt at a request. An InstallSnapshot that times out is sent again while the peer still
+   * fetches the snapshot, because the time for that depends on link and size. The peer answers the
+   * newest request.
+   *
+   * @param waiting returns the callbacks that get the reply
+   * @param sentAt in {@link System#nanoTime}
    */
-  private record Request(
-      RaftConnections wires,
+  private record Call(
+      RaftConnections connections,
       NodeId peer,
-      Message message,
-      long patienceMillis,
-      Supplier<List<InvokeCallback>> waiting) {
+      Message request,
+      long timeoutMillis,
+      Supplier<List<InvokeCallback>> waiting,
+      long sentAt)
+      implements StreamObserver<Message> {
     void send() {
-      Reply reply = new Reply(this, System.nanoTime());
-      wires.ear().sending(peer, message);
+      connections.listener().onSendRequest(peer, request);
       try {
-        ClientCalls.asyncUnaryCall(
-            wires
-                .channels()
-                .to(peer)
-                .newCall(
-                    RaftMethod.of(message).descriptor(),
-                    CallOptions.DEFAULT.withDeadlineAfter(patienceMillis, TimeUnit.MILLISECONDS)),
-            message,
-            reply);
+        var channel = connections.channels().to(peer);
+        var options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
+        var call = channel.newCall(RaftMethod.of(request).descriptor(), options);
+        ClientCalls.asyncUnaryCall(call, request, this);
       } catch (RuntimeException e) {
-        reply.onError(e); // no address, say: the call was never made, and whoever asked is told
+        onError(e); // the call was not made, for example because the peer has no address
       }
     }
 
-    boolean goesOn(long sentAt) {
-      return message instanceof InstallSnapshotRequest && wires.ear().fetches(peer, sentAt);
-    }
-  }
-
-  private record Reply(Request request, long sentAt) implements StreamObserver<Message> {
     @Override
     public void onNext(Message reply) {
-      request.wires().ear().answered(request.peer(), request.message(), reply);
+      connections.listener().onReply(request, reply);
       complete(reply, null);
     }
 
     @Override
     public void onError(Throwable t) {
       boolean late = Status.fromThrowable(t).getCode() == Status.Code.DEADLINE_EXCEEDED;
-      if (late && request.goesOn(sentAt)) {
-        request.send();
+      boolean snapshot = request instanceof InstallSnapshotRequest;
+      if (late && snapshot && connections.listener().hasFetchedSince(peer, sentAt)) {
+        new Call(connections, peer, request, timeoutMillis, waiting, System.nanoTime()).send();
       } else {
         complete(null, late ? new InvokeTimeoutException(t) : new RemotingException(t));
       }
@@ -175,18 +169,18 @@ final class PeerClient implements RpcClient {
     public void onCompleted() {}
 
     private void complete(@Nullable Message reply, @Nullable Throwable error) {
-      request.waiting().get().forEach(callback -> complete(callback, reply, error));
+      waiting.get().forEach(callback -> complete(callback, reply, error));
     }
 
-    /** Never on the network's thread, and never lost: JRaft waits for it. */
+    /** Runs the callback outside the network thread. It must run, because JRaft waits for it. */
     private void complete(
         InvokeCallback callback, @Nullable Message reply, @Nullable Throwable error) {
       Runnable run = () -> callback.complete(reply, error);
       Executor preferred = callback.executor();
       try {
-        (preferred == null ? request.wires().executor() : preferred).execute(run);
+        (preferred == null ? connections.executor() : preferred).execute(run);
       } catch (RejectedExecutionException e) {
-        request.wires().executor().execute(run);
+        connections.executor().execute(run);
       }
     }
   }

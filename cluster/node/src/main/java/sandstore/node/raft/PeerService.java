@@ -25,12 +25,12 @@ import sandstore.wire.CallerId;
 import sandstore.wire.NodeId;
 
 /**
- * What peers call, as one gRPC service on the node's own server. JRaft's processors do the work;
- * its commands for operators are not among them, since the lab has its own.
+ * Serves Raft's RPCs on the node's gRPC server, and passes them to JRaft's processors. JRaft's
+ * admin RPCs are left out, because the lab has its own commands.
  */
 final class PeerService {
   private final Executor executor;
-  private final RaftConnections.Ear ear;
+  private final RaftMessageListener listener;
 
   /** The newest request to install a snapshot, answered or not. */
   private final AtomicReference<@Nullable Call> installing = new AtomicReference<>();
@@ -38,9 +38,9 @@ final class PeerService {
   /**
    * @param executor grows as needed, so that a long append never holds up a vote
    */
-  PeerService(Executor executor, RaftConnections.Ear ear) {
+  PeerService(Executor executor, RaftMessageListener listener) {
     this.executor = executor;
-    this.ear = ear;
+    this.listener = listener;
   }
 
   ServerServiceDefinition definition() {
@@ -66,13 +66,13 @@ final class PeerService {
   private void serve(
       RpcProcessor<Message> processor, Message request, StreamObserver<Message> reply) {
     NodeId caller = CallerId.current();
-    // Without a handler, an answer to a call that was given up would be an exception.
+    // Without a handler, a reply to a cancelled call throws.
     ((ServerCallStreamObserver<Message>) reply).setOnCancelHandler(() -> {});
-    ear.heard(caller, request);
+    listener.onRequest(caller, request);
     Call call = new Call(caller, request, reply);
     if (request instanceof InstallSnapshotRequest) {
       Call before = installing.get();
-      if (before != null && before.answers(call)) {
+      if (before != null && before.redirectReplyTo(call)) {
         return; // JRaft would let another thread wait, or fail when it is loading already
       }
       installing.set(call);
@@ -93,8 +93,8 @@ final class PeerService {
       this.reply = reply;
     }
 
-    /** Whether the other call asks the same, and will get the answer instead of this one. */
-    synchronized boolean answers(Call repeated) {
+    /** If the other call repeats this unanswered request, the reply goes to that call instead. */
+    synchronized boolean redirectReplyTo(Call repeated) {
       boolean same =
           reply != null && caller.equals(repeated.caller) && request.equals(repeated.request);
       if (same) {
@@ -109,12 +109,12 @@ final class PeerService {
       return taken;
     }
 
-    /** Once: when the first answer could not be sent, JRaft tries an error, which cannot either. */
+    /** Replies only once. After a failed reply, JRaft tries to send an error, which fails too. */
     @Override
     public void sendResponse(Object response) {
       StreamObserver<Message> to = takeReply();
       if (to != null) {
-        ear.replying(caller, request, (Message) response);
+        listener.onSendReply(request, (Message) response);
         to.onNext((Message) response);
         to.onCompleted();
       }

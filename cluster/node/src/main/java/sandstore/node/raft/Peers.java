@@ -9,23 +9,20 @@ import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
 
 /**
- * Raft identities. A peer is {@code node2:1}: a node's name where JRaft expects an address, and a
- * generation where it expects a port. The log holds these for ever, so nothing that changes between
- * two starts may be in them. A node that lost its data comes back under the next generation, since
- * it cannot keep what its former self has promised.
+ * Converts between nodes and Raft peers. A peer is written {@code node2:1}: the node's name in
+ * place of JRaft's address, and its generation in place of the port. The log keeps these forever,
+ * so they must not change at a restart. A node that lost its data has forgotten its votes and
+ * entries, so it rejoins with the next generation.
  */
 final class Peers {
   /** More than five voters make every commit slower and hardly anything safer. */
-  static final int MOST_VOTERS = 5;
-
-  /** The first life of a node. */
-  static final long FIRST = 1;
+  static final int MAX_VOTERS = 5;
 
   private Peers() {}
 
-  /** A founder. */
+  /** The first generation of a node. */
   static PeerId of(NodeId node) {
-    return of(node, FIRST);
+    return of(node, 1);
   }
 
   static PeerId of(NodeId node, long generation) {
@@ -41,31 +38,25 @@ final class Peers {
     return new NodeId(endpoint.getIp());
   }
 
-  /** Null for the empty peer, which stands for nobody. */
+  /** Null for the empty peer. */
   static @Nullable NodeId node(PeerId peer) {
     return peer.isEmpty() ? null : node(peer.getEndpoint());
   }
 
-  /** Empty for nobody. */
+  /** Empty for the empty peer. */
   static String name(PeerId peer) {
     return peer.isEmpty() ? "" : peer.getEndpoint().getIp();
-  }
-
-  /** Of a peer as text; empty for nobody. */
-  static String name(String peer) {
-    PeerId parsed = new PeerId();
-    return parsed.parse(peer) ? name(parsed) : "";
   }
 
   static List<String> names(@Nullable Collection<PeerId> peers) {
     return peers == null ? List.of() : peers.stream().map(Peers::name).sorted().toList();
   }
 
-  /** Of a cluster that has no log yet: the first nodes vote, the rest learn. */
+  /** The configuration of a new cluster: the first nodes are voters, the rest are learners. */
   static Configuration initial(List<NodeId> nodes) {
     Configuration conf = new Configuration();
     for (NodeId node : nodes) {
-      if (conf.size() < MOST_VOTERS) {
+      if (conf.size() < MAX_VOTERS) {
         conf.addPeer(of(node));
       } else {
         conf.addLearner(of(node));

@@ -11,55 +11,39 @@ import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
 
 /**
- * The questions to peers whether their logs end alike that have no answer yet. JRaft asks anew
- * after each heartbeat that was refused, so a question that somebody holds would have a hundred
- * like it behind it before long. The same question is not sent again while it is under way: the
- * answer is for all who asked. Threads may share it.
+ * The probes that have no reply yet. A probe is an empty AppendEntries that finds out where two
+ * logs match. JRaft sends one after each rejected heartbeat, so hundreds would queue up behind a
+ * held message. Therefore equal probes share one request and its reply. Thread-safe.
  */
 final class PendingProbes {
-  private final Map<NodeId, Probe> underWay = new HashMap<>();
+  private final Map<NodeId, Probe> inFlight = new HashMap<>();
 
-  /** One question that was sent, and who waits for its answer. */
-  static final class Probe {
-    private final NodeId peer;
-    private final Message question;
-    private final List<InvokeCallback> asking = new ArrayList<>();
+  /** A probe that was sent, and the callbacks that wait for its reply. */
+  record Probe(NodeId peer, Message request, List<InvokeCallback> callbacks) {}
 
-    private Probe(NodeId peer, Message question) {
-      this.peer = peer;
-      this.question = question;
-    }
-  }
-
-  /** A heartbeat has no entries either, and no data; this has empty data. */
-  static boolean isOne(Message message) {
+  /** A probe has an empty data field. A heartbeat has no data field. */
+  static boolean isProbe(Message message) {
     return message instanceof AppendEntriesRequest append
         && append.getEntriesCount() == 0
         && append.hasData();
   }
 
-  /**
-   * @return what to send; null if the answer to the one before it will be the answer
-   */
-  synchronized @Nullable Probe ask(NodeId peer, Message question, InvokeCallback asks) {
-    Probe before = underWay.get(peer);
-    if (before != null && before.question.equals(question)) {
-      before.asking.add(asks);
+  /** Returns the probe to send, or null if the callback now waits for an equal probe. */
+  synchronized @Nullable Probe add(NodeId peer, Message request, InvokeCallback callback) {
+    Probe before = inFlight.get(peer);
+    if (before != null && before.request.equals(request)) {
+      before.callbacks.add(callback);
       return null;
     }
-    Probe probe = new Probe(peer, question);
-    probe.asking.add(asks);
-    underWay.put(peer, probe);
+    Probe probe = new Probe(peer, request, new ArrayList<>());
+    probe.callbacks.add(callback);
+    inFlight.put(peer, probe);
     return probe;
   }
 
-  /**
-   * The answer is there, or there will be none: from now on the same may be asked again.
-   *
-   * @return all who wait for it, in the order in which they asked
-   */
-  synchronized List<InvokeCallback> over(Probe probe) {
-    underWay.remove(probe.peer, probe);
-    return List.copyOf(probe.asking);
+  /** Ends a probe that was answered or failed, and returns its callbacks, oldest first. */
+  synchronized List<InvokeCallback> finish(Probe probe) {
+    inFlight.remove(probe.peer, probe);
+    return List.copyOf(probe.callbacks);
   }
 }

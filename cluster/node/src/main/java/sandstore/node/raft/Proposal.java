@@ -22,20 +22,19 @@ final class Proposal implements Closure {
   private final CompletableFuture<Outcome> future = new CompletableFuture<>();
   private final byte[] operation;
   private final Executor executor;
-  private final Runnable settled;
-  private final AtomicBoolean over = new AtomicBoolean();
+  private final Runnable onFinish;
+  private final AtomicBoolean finished = new AtomicBoolean();
 
   /**
-   * @param executor runs what waits for the outcome, which may block
-   * @param settled is told once that it is done with, whatever became of it
+   * @param executor completes the future, because its callbacks may block
+   * @param onFinish runs once, after success or failure
    */
-  Proposal(byte[] operation, Executor executor, Runnable settled) {
+  Proposal(byte[] operation, Executor executor, Runnable onFinish) {
     this.operation = operation;
     this.executor = executor;
-    this.settled = settled;
+    this.onFinish = onFinish;
   }
 
-  /** For the log. */
   Task task() {
     return new Task(ByteBuffer.wrap(operation), this);
   }
@@ -46,33 +45,34 @@ final class Proposal implements Closure {
 
   void applied(Outcome outcome) {
     executor.execute(() -> future.complete(outcome));
-    settle();
+    finish();
   }
 
   void failed(StoreException e) {
     executor.execute(() -> future.completeExceptionally(e));
-    settle();
+    finish();
   }
 
-  private void settle() {
-    if (over.compareAndSet(false, true)) {
-      settled.run();
+  private void finish() {
+    if (finished.compareAndSet(false, true)) {
+      onFinish.run();
     }
   }
 
   @Override
   public void run(Status status) {
     if (!status.isOk()) {
-      failed(judge(status));
+      failed(classify(status));
     }
   }
 
   /**
-   * The code alone does not tell: {@code EPERM} is both "Is not leader." (nothing was proposed) and
-   * "Leader stepped down" (it was, and the next leader may have it). So only messages that JRaft
-   * gives before it appends are definite, and whatever else there is, or will be, is unknown.
+   * Classifies an error of JRaft. The code is not enough: {@code EPERM} stands for "Is not leader."
+   * (nothing was appended) and for "Leader stepped down" (the next leader may have the entry). Only
+   * the messages that JRaft returns before it appends are definite. Every other message is an
+   * unknown outcome.
    */
-  static StoreException judge(Status status) {
+  static StoreException classify(Status status) {
     RaftError code = status.getRaftError();
     String message = String.valueOf(status.getErrorMsg());
     if (code == RaftError.EPERM
@@ -88,7 +88,7 @@ final class Proposal implements Closure {
     if (code == RaftError.EPERM && message.contains("stepped down")) {
       return new UnknownOutcome(
           Failure.Code.LEADER_STEPPED_DOWN,
-          "this node lost its place as leader after it had proposed the operation");
+          "this node stepped down after it proposed the operation");
     }
     return new UnknownOutcome(Failure.Code.INTERNAL, "raft: " + status);
   }

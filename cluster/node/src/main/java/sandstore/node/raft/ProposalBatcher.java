@@ -10,93 +10,96 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Lets operations go into the log in groups when several are under way. What JRaft is given at once
- * it writes, forces and sends at once, and each of these costs more than an operation does.
+ * Batches concurrent operations for the log. JRaft writes, forces and sends a batch at once, and
+ * each of these steps costs more than one operation.
  *
- * <p>An operation waits for the others at most a moment, whatever becomes of those that went before
- * it: on a leader that is cut off, too, each has to get into the log. With few under way it does
- * not wait at all. So long as groups come back whole, the next one waits for as many: those who
- * were answered are about to ask again.
+ * <ul>
+ *   <li>With few operations in flight, an operation does not wait.
+ *   <li>After a large batch, the next one waits for the same number of operations, because those
+ *       clients are about to send again.
+ *   <li>An operation waits at most 1 ms, even if earlier ones never finish. It must reach the log
+ *       on a partitioned leader, too.
+ * </ul>
  *
  * @param <T> an operation
  */
 final class ProposalBatcher<T> {
-  /** So many under way are worth waiting for each other. */
-  private static final int SEVERAL = 4;
+  /** Batching begins at this number of operations in flight. */
+  private static final int MIN_BATCH = 4;
 
-  private static final long LONGEST_WAIT_NANOS = 1_000_000;
+  private static final long MAX_WAIT_NANOS = 1_000_000;
 
   private final ScheduledExecutorService timer;
   private final Consumer<List<T>> log;
 
   // All guarded by this.
   private final List<T> waiting = new ArrayList<>();
-  private final Deque<Group> underWay = new ArrayDeque<>();
+  private final Deque<Batch> inFlight = new ArrayDeque<>();
 
-  /** So many the last group had that came back; 1 if it had few. */
+  /** The size of the last finished batch; 1 if that was small. */
   private int expected = 1;
 
-  private long waitNanos = LONGEST_WAIT_NANOS;
-  private boolean timed;
+  private long waitNanos = MAX_WAIT_NANOS;
+  private boolean flushScheduled;
 
-  /** Operations that went into the log together, and come back in that order. */
-  private static final class Group {
+  /** Operations that entered the log together. They finish in order. */
+  private static final class Batch {
     private final int size;
     private final long since = System.nanoTime();
     private int left;
 
-    Group(int size) {
+    Batch(int size) {
       this.size = size;
       this.left = size;
     }
   }
 
   /**
-   * @param log takes a group, and must not block
+   * @param log appends a batch; must not block
    */
   ProposalBatcher(ScheduledExecutorService timer, Consumer<List<T>> log) {
     this.timer = timer;
     this.log = log;
   }
 
-  /** Into the log with it, now or in a moment. */
+  /** Appends the operation, now or with the next batch. */
   void add(T operation) {
-    List<T> group;
+    List<T> batch;
     boolean waits;
     synchronized (this) {
       waiting.add(operation);
-      group = due();
-      waits = !waiting.isEmpty() && !timed;
-      timed |= waits;
+      batch = takeIfFull();
+      waits = !waiting.isEmpty() && !flushScheduled;
+      flushScheduled |= waits;
     }
-    hand(group);
+    submit(batch);
     if (waits) {
-      waitAMoment();
+      scheduleFlush();
     }
   }
 
-  private void waitAMoment() {
+  private void scheduleFlush() {
     try {
-      var unused = timer.schedule(this::waitedEnough, waitNanos, TimeUnit.NANOSECONDS);
+      var unused = timer.schedule(this::flush, waitNanos, TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException stopping) {
-      waitedEnough();
+      flush();
     }
   }
 
-  private void waitedEnough() {
-    List<T> group;
+  private void flush() {
+    List<T> batch;
     synchronized (this) {
-      timed = false;
-      group = all();
+      flushScheduled = false;
+      batch = takeAll();
     }
-    hand(group);
+    submit(batch);
   }
 
-  /** The oldest of those that went into the log is done with, whatever became of it. */
-  void settled() {
-    List<T> group;
+  /** Records that the oldest operation in flight has succeeded or failed. */
+  void onFinished() {
+    List<T> batch;
     synchronized (this) {
-      Group oldest = underWay.peek();
+      Batch oldest = inFlight.peek();
       if (oldest == null) {
         return;
       }
@@ -104,44 +107,44 @@ final class ProposalBatcher<T> {
       if (oldest.left > 0) {
         return;
       }
-      underWay.remove();
-      expected = oldest.size >= SEVERAL ? oldest.size : 1;
-      waitNanos = Math.min(LONGEST_WAIT_NANOS, (System.nanoTime() - oldest.since) / 2);
-      group = due();
+      inFlight.remove();
+      expected = oldest.size >= MIN_BATCH ? oldest.size : 1;
+      waitNanos = Math.min(MAX_WAIT_NANOS, (System.nanoTime() - oldest.since) / 2);
+      batch = takeIfFull();
     }
-    hand(group);
+    submit(batch);
   }
 
-  private List<T> due() {
-    return waiting.size() >= enough() ? all() : List.of();
+  private List<T> takeIfFull() {
+    return waiting.size() >= targetSize() ? takeAll() : List.of();
   }
 
-  private int enough() {
+  private int targetSize() {
     if (expected > 1) {
       return expected;
     }
-    int many = waiting.size() + underWay.stream().mapToInt(g -> g.left).sum();
-    return underWay.isEmpty() || many < SEVERAL ? 1 : Integer.MAX_VALUE;
+    int pending = waiting.size() + inFlight.stream().mapToInt(g -> g.left).sum();
+    return inFlight.isEmpty() || pending < MIN_BATCH ? 1 : Integer.MAX_VALUE;
   }
 
-  private List<T> all() {
+  private List<T> takeAll() {
     if (waiting.isEmpty()) {
       return List.of();
     }
-    List<T> group = List.copyOf(waiting);
+    List<T> batch = List.copyOf(waiting);
     waiting.clear();
-    underWay.add(new Group(group.size()));
-    return group;
+    inFlight.add(new Batch(batch.size()));
+    return batch;
   }
 
-  private void hand(List<T> group) {
-    if (!group.isEmpty()) {
-      log.accept(group);
+  private void submit(List<T> batch) {
+    if (!batch.isEmpty()) {
+      log.accept(batch);
     }
   }
 
-  /** Whoever waits still has to be told something. */
+  /** Flushes the waiting operations, so that each gets an answer. */
   void close() {
-    waitedEnough();
+    flush();
   }
 }

@@ -1,11 +1,13 @@
 package sandstore.node.raft;
 
+import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.google.common.collect.Iterables;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.QuarantinedException;
@@ -17,31 +19,19 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * Raft's configuration and how it changes: one peer at a time, so that the majorities before and
- * after always share a peer (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 4.1).
- * JRaft itself goes by way of joint consensus (4.3), which is safe for any change.
+ * Changes Raft's configuration, one peer at a time, so that the old and the new majority always
+ * overlap (Ongaro, "Consensus: Bridging Theory and Practice", 2014, section 4.1). JRaft also uses
+ * joint consensus (section 4.3), which is safe for any change.
+ *
+ * @param member throws DefiniteFailure while Raft is not running on this node
+ * @param notLeader returns the error that names the leader
  */
-final class RaftGroup implements VotingGroup {
-  private final PeerId self;
-  private final Supplier<RaftMember> member;
-  private final Supplier<DefiniteFailure> elsewhere;
-  private final FailStop failStop;
-
-  /**
-   * @param member throws DefiniteFailure while this node does not take part
-   * @param elsewhere says who leads
-   */
-  RaftGroup(
-      PeerId self,
-      Supplier<RaftMember> member,
-      Supplier<DefiniteFailure> elsewhere,
-      FailStop failStop) {
-    this.self = self;
-    this.member = member;
-    this.elsewhere = elsewhere;
-    this.failStop = failStop;
-  }
-
+record RaftGroup(
+    PeerId self,
+    Supplier<RaftMember> member,
+    Supplier<DefiniteFailure> notLeader,
+    FailStop failStop)
+    implements VotingGroup {
   @Override
   public Votes votes() {
     Configuration now = member.get().configuration();
@@ -52,7 +42,7 @@ final class RaftGroup implements VotingGroup {
   public CompletableFuture<Void> configure(Step step, NodeId node, long generation) {
     RaftMember m = member.get();
     if (!m.node().isLeader(false)) {
-      return CompletableFuture.failedFuture(elsewhere.get());
+      return CompletableFuture.failedFuture(notLeader.get());
     }
     PeerId peer = Peers.of(node, generation);
     Configuration now = m.configuration();
@@ -76,8 +66,8 @@ final class RaftGroup implements VotingGroup {
     if (now.getPeers().contains(peer)) {
       return CompletableFuture.completedFuture(null);
     }
-    if (now.getPeers().size() >= Peers.MOST_VOTERS) {
-      return refused(String.format(Locale.ROOT, "there are %d voters already", Peers.MOST_VOTERS));
+    if (now.getPeers().size() >= Peers.MAX_VOTERS) {
+      return refused("there are " + Peers.MAX_VOTERS + " voters already");
     }
     return now.getLearners().contains(peer)
         ? change(done -> m.promote(peer, done))
@@ -96,19 +86,15 @@ final class RaftGroup implements VotingGroup {
         : CompletableFuture.completedFuture(null);
   }
 
-  private interface Change {
-    void begin(com.alipay.sofa.jraft.Closure done);
-  }
-
-  private static CompletableFuture<Void> change(Change change) {
+  private static CompletableFuture<Void> change(Consumer<Closure> change) {
     CompletableFuture<Void> future = new CompletableFuture<>();
     try {
-      change.begin(
+      change.accept(
           status -> {
             if (status.isOk()) {
               future.complete(null);
             } else {
-              future.completeExceptionally(ConfigurationOutcome.judge(status));
+              future.completeExceptionally(ConfigurationOutcome.classify(status));
             }
           });
     } catch (IllegalArgumentException | IllegalStateException e) {
@@ -124,11 +110,7 @@ final class RaftGroup implements VotingGroup {
   @Override
   public void transfer(NodeId to) {
     RaftMember m = member.get();
-    PeerId peer =
-        m.configuration().getPeers().stream()
-            .filter(p -> to.equals(Peers.node(p)))
-            .findFirst()
-            .orElse(null);
+    PeerId peer = Iterables.find(m.configuration().getPeers(), p -> to.equals(Peers.node(p)), null);
     if (peer == null) {
       throw new DefiniteFailure(Failure.Code.BAD_REQUEST, to + " has no vote and cannot lead");
     }
@@ -153,15 +135,12 @@ final class RaftGroup implements VotingGroup {
     long durable = m.durableOn(Peers.of(node, claim.getGeneration()));
     return durable <= claim.getLastIndex()
         ? null
-        : String.format(
-            Locale.ROOT,
-            "it has acknowledged entries up to %d, and now has them up to %d only",
-            durable,
-            claim.getLastIndex());
+        : "it has acknowledged entries up to %s, and now has them up to %s only"
+            .formatted(durable, claim.getLastIndex());
   }
 
   @Override
-  public void quit(String reason) {
+  public void halt(String reason) {
     failStop.damaged(new QuarantinedException("peer", reason));
   }
 }

@@ -6,176 +6,127 @@ import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import sandstore.node.disk.Disk;
 import sandstore.node.journal.Journal;
+import sandstore.node.journal.JournalContext;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.journal.VotingGroup;
-import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Claim;
-import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.LogItem;
 import sandstore.proto.NodeState;
 import sandstore.proto.Operation;
-import sandstore.proto.SnapshotSaved;
 import sandstore.wire.Channels;
+import sandstore.wire.DaemonThreads;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.NodeSettings;
 
 /** The journal of topology {@code raft}: this node as a member of a SOFAJRaft group. */
 public final class RaftJournal implements Journal {
-  /** Below the node's folder. In it: {@code log/}, {@code meta}, {@code snapshots/}. */
+  /** The subfolder of a node that holds {@code log/}, {@code meta} and {@code snapshots/}. */
   public static final String FOLDER = "raft";
 
-  /** An operation must fit a message between peers, with room for what surrounds it. */
-  static final int MOST_OPERATION_BYTES = 3 << 20;
+  /** An operation and its envelope must fit into one message between peers. */
+  static final int MAX_OPERATION_BYTES = 3 << 20;
 
   private static final byte[] NO_CONTEXT = {};
-  private static final int LONGEST_RPC_MILLIS = 3_000;
+  private static final int MAX_RPC_MILLIS = 3_000;
   private static final int TICK_MILLIS = 50;
   private static final int IDLE_THREAD_SECONDS = 5;
 
+  private final JournalContext context;
   private final NodeSettings settings;
-  private final Disk disk;
-  private final Channels channels;
-  private final EventReporter eventReporter;
   private final SnapshotPolicy policy;
   private final PeerId self;
   private final FailStop failStop;
-  private final RoleReporter roleReporter;
-  private final ReplicationProgress replicationProgress;
-  private final LogProgressReporter logProgressReporter;
+  private final RoleReporter roles;
+  private final ReplicationProgress replication;
+  private final LogProgressReporter progress;
   private final NamespaceStateMachine machine;
   private final Executor executor;
   private final ScheduledExecutorService timer;
-  private final ProposalBatcher<Proposal> proposalBatcher;
-  private final RaftConnections wires;
+  private final ProposalBatcher<Proposal> batcher;
+  private final RaftConnections connections;
   private final ServerServiceDefinition service;
-  private final long incarnation;
   private final long process = ThreadLocalRandom.current().nextLong();
   private volatile Claim claim = Claim.getDefaultInstance();
   private volatile @Nullable RaftFiles opened;
   private volatile @Nullable RaftMember member;
 
-  /** Also after it has left: a node that ends still has its term and its log. */
-  private volatile @Nullable RaftMember described;
+  /** Stays set after {@link #close}, because a stopping node still has a term and a log. */
+  private volatile @Nullable RaftMember lastMember;
 
   private volatile @Nullable ReadIndex readIndex;
 
   /**
-   * @param channels to the peers; whoever owns them closes them after this
-   * @param effects is told what each applied operation did, in order, on one thread; must not block
-   *     or throw. When a log is replayed at a start, it is told again
-   * @param fatal ends the process; called at most once, after the reason was reported
-   * @param incarnation counts the starts on this folder
+   * @param channels to the peers; close them after this journal
    */
-  public RaftJournal(
-      NodeSettings settings,
-      Disk disk,
-      EventReporter eventReporter,
-      Channels channels,
-      Consumer<Namespace.Effect> effects,
-      Runnable fatal,
-      long incarnation) {
-    this(
-        settings,
-        disk,
-        eventReporter,
-        channels,
-        effects,
-        fatal,
-        SnapshotPolicy.DEFAULT,
-        incarnation);
+  public RaftJournal(JournalContext context, Channels channels) {
+    this(context, channels, SnapshotPolicy.DEFAULT);
   }
 
-  RaftJournal(
-      NodeSettings settings,
-      Disk disk,
-      EventReporter eventReporter,
-      Channels channels,
-      Consumer<Namespace.Effect> effects,
-      Runnable fatal,
-      SnapshotPolicy policy,
-      long incarnation) {
-    this.settings = settings;
-    this.disk = disk;
-    this.eventReporter = eventReporter;
+  RaftJournal(JournalContext context, Channels channels, SnapshotPolicy policy) {
+    this.context = context;
+    this.settings = context.settings();
     this.policy = policy;
     this.self = Peers.of(settings.node(), settings.generation());
-    this.incarnation = incarnation;
-    this.channels = channels;
-    this.failStop = new FailStop(eventReporter, fatal);
-    this.roleReporter = new RoleReporter(self, eventReporter);
-    this.replicationProgress = new ReplicationProgress(eventReporter);
-    this.logProgressReporter = new LogProgressReporter(eventReporter);
-    this.executor =
-        new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            IDLE_THREAD_SECONDS,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            daemons("raft"));
-    this.timer = Executors.newSingleThreadScheduledExecutor(daemons("raft-watch"));
-    this.proposalBatcher = new ProposalBatcher<>(timer, this::log);
+    EventReporter reporter = context.reporter();
+    this.failStop = new FailStop(reporter, context.fatal());
+    this.roles = new RoleReporter(self, reporter);
+    this.replication = new ReplicationProgress(reporter);
+    this.progress = new LogProgressReporter(reporter);
+    var pool = (ThreadPoolExecutor) Executors.newCachedThreadPool(new DaemonThreads("raft"));
+    pool.setKeepAliveTime(IDLE_THREAD_SECONDS, TimeUnit.SECONDS);
+    this.executor = pool;
+    this.timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("raft-watch"));
+    this.batcher = new ProposalBatcher<>(timer, this::append);
     this.machine =
-        new NamespaceStateMachine(
-            eventReporter, effects, roleReporter, logProgressReporter, failStop, executor);
-    RaftConnections.Ear ear =
-        new RaftMessageListener(
-            roleReporter,
-            replicationProgress,
-            () -> Optional.ofNullable(member).ifPresent(RaftMember::preVoteGranted));
-    long patience = Math.min(settings.electionTimeout().toMillis(), LONGEST_RPC_MILLIS);
-    this.wires = new RaftConnections(channels, executor, ear, (int) patience);
-    this.service = new PeerService(executor, ear).definition();
+        new NamespaceStateMachine(reporter, context.effects(), roles, progress, failStop, executor);
+    Runnable onPreVote = () -> Optional.ofNullable(member).ifPresent(RaftMember::preVoteGranted);
+    var listener = new RaftMessageListener(roles, replication, onPreVote);
+    long timeout = Math.min(settings.electionTimeout().toMillis(), MAX_RPC_MILLIS);
+    this.connections = new RaftConnections(channels, executor, listener, (int) timeout);
+    this.service = new PeerService(executor, listener).definition();
   }
 
-  private static ThreadFactory daemons(String name) {
-    return run -> {
-      Thread t = new Thread(run, name);
-      t.setDaemon(true);
-      return t;
-    };
-  }
-
-  /** What peers call: to be added to the node's server before {@link #start}. */
+  @Override
   public List<ServerServiceDefinition> services() {
     return List.of(service);
   }
 
   @Override
   public void start() throws IOException {
+    Path folder = settings.folder().resolve(FOLDER);
+    EventReporter reporter = context.reporter();
     RaftFiles files =
         RaftFiles.open(
-            disk,
-            settings.folder().resolve(FOLDER),
-            new RaftFiles.Company(
-                self, eventReporter, roleReporter, this::saved, failStop, executor));
+            context.disk(),
+            folder,
+            self,
+            reporter,
+            roles::onCandidate,
+            this::saved,
+            failStop,
+            executor);
     opened = files;
-    vouched(files);
+    checkRejoin(files);
     Node node = RaftServiceFactory.createRaftNode(settings.cluster(), self);
-    RaftNodeOptions options = RaftNodeOptions.of(settings, wires);
+    RaftNodeOptions options = RaftNodeOptions.of(settings, connections);
     options.setFsm(machine);
-    options.setServiceFactory(
-        new RaftStorageFactory(files.logStorage(), files.meta(), files.snapshots()));
+    options.setServiceFactory(files);
     NodeManager.getInstance().addAddress(self.getEndpoint());
     boolean joined = false;
     try {
@@ -189,37 +140,30 @@ public final class RaftJournal implements Journal {
     if (!joined) {
       throw new IOException("raft did not start; the node's log file says why");
     }
-    RaftMember made =
-        new RaftMember(
-            self,
-            node,
-            files,
-            machine,
-            roleReporter,
-            replicationProgress,
-            logProgressReporter,
-            policy,
-            settings.electionTimeout());
+    var electionTimeout = settings.electionTimeout();
+    RaftMember started =
+        new RaftMember(node, files, machine, roles, replication, progress, policy, electionTimeout);
     readIndex =
         new ReadIndex(
             answer -> node.readIndex(NO_CONTEXT, answer),
             () -> node.getLeaderId() != null,
             timer,
             executor,
-            2L * wires.longestMillis(),
+            2L * connections.timeoutMillis(),
             this::readingOf);
-    described = made;
-    member = made;
-    var ticking = timer.scheduleWithFixedDelay(made::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    timer.execute(() -> made.watchLeader(timer));
+    lastMember = started;
+    member = started;
+    var ticking =
+        timer.scheduleWithFixedDelay(started::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    timer.execute(() -> started.watchLeader(timer));
   }
 
-  /** Asks the others, unless this life has just begun and there is nothing to forget. */
-  private void vouched(RaftFiles files) {
+  /** Asks the peers whether this node has lost state. A new node has none to lose. */
+  private void checkRejoin(RaftFiles files) {
     claim =
         Claim.newBuilder()
             .setGeneration(settings.generation())
-            .setIncarnation(incarnation)
+            .setIncarnation(context.incarnation())
             .setProcess(process)
             .setLastIndex(Math.max(files.log().lastIndex(), files.snapshots().index()))
             .setMetaVersion(files.meta().version())
@@ -227,8 +171,7 @@ public final class RaftJournal implements Journal {
     if (settings.fresh()) {
       return;
     }
-    String objection =
-        RejoinCheck.ask(channels, settings.node(), settings.others(), claim, settings.silence());
+    String objection = RejoinCheck.ask(connections.channels(), settings, claim);
     if (objection != null) {
       files.meta().shutdown();
       files.logStorage().shutdown();
@@ -236,9 +179,9 @@ public final class RaftJournal implements Journal {
     }
   }
 
-  /** What this process began with, and the version that its term and vote have now. */
+  /** Adds the state at which this process started, and the current version of term and vote. */
   @Override
-  public void introduce(HeartbeatRequest.Builder heartbeat) {
+  public void addToHeartbeat(HeartbeatRequest.Builder heartbeat) {
     RaftFiles files = opened;
     if (files != null) {
       heartbeat.setClaim(claim).setMetaVersion(files.meta().version());
@@ -250,14 +193,7 @@ public final class RaftJournal implements Journal {
     if (m != null) {
       m.snapshotSaved();
     }
-    eventReporter.report(
-        Event.newBuilder()
-            .setSnapshotSaved(
-                SnapshotSaved.newBuilder()
-                    .setIndex(file.index())
-                    .setTerm(file.term())
-                    .setBytes(file.bytes())
-                    .setStateHash(stateHash)));
+    context.events().snapshotSaved(file.index(), file.term(), file.bytes(), stateHash);
   }
 
   private RaftMember running() {
@@ -271,28 +207,25 @@ public final class RaftJournal implements Journal {
   @Override
   public CompletableFuture<Outcome> propose(Operation operation) {
     byte[] bytes = operation.toByteArray();
-    if (bytes.length > MOST_OPERATION_BYTES) {
-      return CompletableFuture.failedFuture(
-          new DefiniteFailure(
-              Failure.Code.BAD_REQUEST,
-              String.format(
-                  Locale.ROOT,
-                  "an operation of %d bytes is too long; the most is %d",
-                  bytes.length,
-                  MOST_OPERATION_BYTES)));
+    if (bytes.length > MAX_OPERATION_BYTES) {
+      String problem =
+          "an operation of "
+              + bytes.length
+              + " bytes is too long; the most is "
+              + MAX_OPERATION_BYTES;
+      return CompletableFuture.failedFuture(new DefiniteFailure(Failure.Code.BAD_REQUEST, problem));
     }
-    RaftMember m = member;
-    if (m == null || !m.node().isLeader(false)) {
-      return CompletableFuture.failedFuture(askAnother());
+    if (!leads()) {
+      return CompletableFuture.failedFuture(notLeader());
     }
-    Proposal proposal = new Proposal(bytes, executor, proposalBatcher::settled);
-    proposalBatcher.add(proposal);
+    Proposal proposal = new Proposal(bytes, executor, batcher::onFinished);
+    batcher.add(proposal);
     return proposal.future();
   }
 
-  private void log(List<Proposal> group) {
+  private void append(List<Proposal> batch) {
     RaftMember m = member;
-    for (Proposal proposal : group) {
+    for (Proposal proposal : batch) {
       try {
         if (m == null) {
           throw new IllegalStateException("not a member any more");
@@ -304,29 +237,25 @@ public final class RaftJournal implements Journal {
     }
   }
 
-  /** JRaft's queues take what there is to do; when they are full, they refuse. */
+  /** JRaft queues all work, and rejects it when a queue is full. */
   @Override
-  public boolean returnsAtOnce() {
+  public boolean isNonBlocking() {
     return true;
   }
 
-  private DefiniteFailure askAnother() {
+  private DefiniteFailure notLeader() {
     NodeId leader = leader();
     if (leader == null || leader.equals(settings.node())) {
       return new DefiniteFailure(Failure.Code.NO_LEADER, "this node knows of no leader");
     }
-    return new DefiniteFailure(
-        Failure.newBuilder()
-            .setCode(Failure.Code.NOT_LEADER)
-            .setMessage("ask " + leader + ", which leads")
-            .setLeader(leader.name())
-            .build());
+    var failure = Failure.newBuilder().setCode(Failure.Code.NOT_LEADER).setLeader(leader.name());
+    return new DefiniteFailure(failure.setMessage("ask " + leader + ", which leads").build());
   }
 
   @Override
   public CompletableFuture<Reading> readLinearizable() {
     ReadIndex r = readIndex;
-    return r == null ? CompletableFuture.failedFuture(askAnother()) : r.begin();
+    return r == null ? CompletableFuture.failedFuture(notLeader()) : r.begin();
   }
 
   private Reading readingOf(long index) {
@@ -340,7 +269,7 @@ public final class RaftJournal implements Journal {
     long applied = m == null ? 0 : m.node().getLastAppliedLogIndex();
     NamespaceStateMachine.State state = machine.state();
     return new Reading(
-        state.namespace(), Math.max(applied, state.index()), roleReporter.silentMillis(), true);
+        state.namespace(), Math.max(applied, state.index()), roles.silentMillis(), true);
   }
 
   @Override
@@ -359,7 +288,7 @@ public final class RaftJournal implements Journal {
   @Override
   public void describe(NodeState.Builder to) {
     to.setElectionTimeoutMillis(settings.manual() ? 0 : settings.electionTimeout().toMillis());
-    RaftMember m = described;
+    RaftMember m = lastMember;
     if (m != null) {
       m.describe(to);
     }
@@ -368,7 +297,7 @@ public final class RaftJournal implements Journal {
   @Override
   public List<LogItem> entries(long first, int limit) {
     RaftMember m = member;
-    return m == null || limit <= 0 ? List.of() : m.entries(first, limit);
+    return m == null || limit <= 0 ? List.of() : m.log().items(first, limit);
   }
 
   @Override
@@ -378,14 +307,14 @@ public final class RaftJournal implements Journal {
 
   @Override
   public Optional<VotingGroup> group() {
-    return Optional.of(new RaftGroup(self, this::running, this::askAnother, failStop));
+    return Optional.of(new RaftGroup(self, this::running, this::notLeader, failStop));
   }
 
   /**
-   * Saves a snapshot now. The log keeps the entries since the one before it, for followers that are
-   * a little behind.
+   * Saves a snapshot now. The log keeps the entries since the previous snapshot, for followers that
+   * lag a little.
    *
-   * @return its index, once it is durable; exceptionally with a DefiniteFailure if none was made
+   * @return the snapshot's index once it is durable, or a DefiniteFailure
    */
   public CompletableFuture<Long> snapshot() {
     return running().snapshot();
@@ -396,13 +325,13 @@ public final class RaftJournal implements Journal {
     RaftMember m = member;
     member = null;
     readIndex = null;
-    failStop.retire();
+    failStop.disable();
     timer.shutdownNow();
-    proposalBatcher.close();
+    batcher.close();
     if (m != null) {
-      m.leave();
+      m.shutDown();
       NodeManager.getInstance().removeAddress(self.getEndpoint());
     }
-    // The executor is left to its end: its threads go when idle, and late answers find it open.
+    // The executor stays open for late replies. Its threads end when they are idle.
   }
 }

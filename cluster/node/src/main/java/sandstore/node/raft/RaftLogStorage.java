@@ -18,39 +18,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import sandstore.node.disk.IoAction;
+import sandstore.node.journal.JournalEvents;
+import sandstore.node.journal.LogItemFormat;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.journal.RecordLog;
 import sandstore.node.observe.EventReporter;
-import sandstore.proto.ConfigurationChanged;
-import sandstore.proto.EntriesAppended;
-import sandstore.proto.EntriesTruncated;
-import sandstore.proto.Event;
-import sandstore.proto.LogCompacted;
+import sandstore.proto.LogItem;
 import sandstore.proto.TermRun;
 
 /**
- * Raft's log in a {@link RecordLog}, which reports what happens to it once that is durable. One
- * thread of JRaft's makes all changes; any may read.
+ * Stores Raft's log in a {@link RecordLog}, and reports each change once it is durable. One JRaft
+ * thread makes all changes. Any thread may read.
  */
 final class RaftLogStorage implements LogStorage {
-  private static final int MOST_NAMED = 100; // of the operations that a truncation discards
+  static final LogEntryDecoder DECODER = LogEntryV2CodecFactory.getInstance().decoder();
+  private static final LogEntryEncoder ENCODER = LogEntryV2CodecFactory.getInstance().encoder();
+
+  // Limits on the operations that one event names.
+  private static final int MAX_NAMED_TRUNCATED = 100;
+  private static final int MAX_NAMED_APPENDED = 3;
+  private static final int MAX_NAMED_BYTES = 4 << 10;
 
   private final RecordLog log;
   private final Path folder;
-  private static final int FEW = 3;
-  private static final int SMALL = 4 << 10;
-
-  private final EventReporter eventReporter;
+  private final JournalEvents events;
   private final FailStop failStop;
-  private final LogEntryEncoder encoder = LogEntryV2CodecFactory.getInstance().encoder();
-  private final LogEntryDecoder decoder = LogEntryV2CodecFactory.getInstance().decoder();
   private final AtomicLong bytesAppended;
   private @Nullable Configuration reported;
 
-  RaftLogStorage(RecordLog log, Path folder, EventReporter eventReporter, FailStop failStop) {
+  RaftLogStorage(RecordLog log, Path folder, EventReporter reporter, FailStop failStop) {
     this.log = log;
     this.folder = folder;
-    this.eventReporter = eventReporter;
+    this.events = new JournalEvents(reporter);
     this.failStop = failStop;
     this.bytesAppended = new AtomicLong(log.bytes());
   }
@@ -64,7 +64,7 @@ final class RaftLogStorage implements LogStorage {
     bytesAppended.set(0);
   }
 
-  /** Tells JRaft which configurations the log has. */
+  /** Loads the configuration entries of the log into JRaft. */
   @Override
   public boolean init(LogStorageOptions options) {
     ConfigurationManager configurations = options.getConfigurationManager();
@@ -104,7 +104,7 @@ final class RaftLogStorage implements LogStorage {
     return log.firstIndex();
   }
 
-  /** 0 when empty, as JRaft has it. */
+  /** Returns 0 for an empty log, as JRaft expects. */
   @Override
   public long getLastLogIndex() {
     return log.lastIndex() < log.firstIndex() ? 0 : log.lastIndex();
@@ -114,7 +114,7 @@ final class RaftLogStorage implements LogStorage {
   public @Nullable LogEntry getEntry(long index) {
     try {
       RecordLog.Entry entry = log.get(index);
-      return entry == null ? null : decoder.decode(entry.payload());
+      return entry == null ? null : DECODER.decode(entry.payload());
     } catch (QuarantinedException e) {
       failStop.damaged(e);
       return null;
@@ -140,40 +140,40 @@ final class RaftLogStorage implements LogStorage {
       return 0;
     }
     List<RecordLog.Entry> records = new ArrayList<>(entries.size());
-    List<TermRun> terms = new ArrayList<>(1);
     long bytes = 0;
-    long lastTerm = -1;
     for (LogEntry entry : entries) {
       LogId id = entry.getId();
-      byte[] payload = encoder.encode(entry);
+      byte[] payload = ENCODER.encode(entry);
       bytes += payload.length;
       records.add(new RecordLog.Entry(id.getIndex(), id.getTerm(), payload));
-      if (id.getTerm() != lastTerm) {
-        lastTerm = id.getTerm();
-        terms.add(TermRun.newBuilder().setFirst(id.getIndex()).setTerm(lastTerm).build());
-      }
     }
     if (!change(() -> log.append(records))) {
       return 0;
     }
     bytesAppended.addAndGet(bytes);
-    eventReporter.report(
-        Event.newBuilder()
-            .setEntriesAppended(
-                EntriesAppended.newBuilder()
-                    .setFirst(records.get(0).index())
-                    .setLast(records.get(records.size() - 1).index())
-                    .addAllTerms(terms)
-                    .addAllOperations(named(entries, bytes))));
+    long first = records.get(0).index();
+    events.appended(log, first, first + records.size() - 1, summaries(entries, bytes));
     entries.forEach(this::reportConfiguration);
     return entries.size();
   }
 
-  /** Under load nobody reads their names. */
-  private static List<String> named(List<LogEntry> entries, long bytes) {
-    return entries.size() > FEW || bytes > SMALL
+  /** Empty for a large batch, to save time under load. */
+  private static List<String> summaries(List<LogEntry> entries, long bytes) {
+    return entries.size() > MAX_NAMED_APPENDED || bytes > MAX_NAMED_BYTES
         ? List.of()
-        : entries.stream().map(RaftLogItems::words).toList();
+        : entries.stream().map(entry -> LogItemFormat.summary(item(entry))).toList();
+  }
+
+  /** Decodes an entry for display. */
+  static LogItem item(LogEntry entry) {
+    LogId id = entry.getId();
+    if (entry.getType() == EntryType.ENTRY_TYPE_DATA) {
+      return LogItemFormat.item(id.getIndex(), id.getTerm(), entry.getData().duplicate());
+    }
+    LogItem.Builder item = LogItem.newBuilder().setIndex(id.getIndex()).setTerm(id.getTerm());
+    return entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION
+        ? item.setKind("configuration").addAllPeers(Peers.names(entry.getPeers())).build()
+        : item.setKind("nothing").build();
   }
 
   private void reportConfiguration(LogEntry entry) {
@@ -183,46 +183,35 @@ final class RaftLogStorage implements LogStorage {
     Configuration conf = new Configuration(entry.getPeers(), entry.getLearners());
     if (!conf.equals(reported)) {
       reported = conf;
-      eventReporter.report(
-          Event.newBuilder()
-              .setConfigurationChanged(
-                  ConfigurationChanged.newBuilder()
-                      .setIndex(entry.getId().getIndex())
-                      .addAllVoters(Peers.names(entry.getPeers()))
-                      .addAllLearners(Peers.names(entry.getLearners()))));
+      events.configurationChanged(
+          entry.getId().getIndex(),
+          Peers.names(entry.getPeers()),
+          Peers.names(entry.getLearners()));
     }
   }
 
   @Override
   public boolean truncateSuffix(long lastKept) {
-    Event.Builder discarded = discarded(lastKept + 1);
-    boolean done = change(() -> log.truncateSuffix(lastKept));
-    if (done && discarded != null) {
-      eventReporter.report(discarded);
-    }
-    return done;
+    return truncate(lastKept + 1, () -> log.truncateSuffix(lastKept));
   }
 
-  /** Read before it is gone. */
-  private Event.@Nullable Builder discarded(long from) {
+  /** Reads the entries from this index on, runs the truncation, and then reports them. */
+  private boolean truncate(long from, IoAction truncation) {
     long first = Math.max(from, log.firstIndex());
     long last = log.lastIndex();
-    if (first > last) {
-      return null;
-    }
-    EntriesTruncated.Builder event = EntriesTruncated.newBuilder().setFirst(first).setLast(last);
-    long term = -1;
-    for (long index = first; index <= last; index++) {
-      if (log.term(index) != term) {
-        term = log.term(index);
-        event.addTerms(TermRun.newBuilder().setFirst(index).setTerm(term));
-      }
-      LogEntry entry = index - first < MOST_NAMED ? getEntry(index) : null;
+    List<TermRun> terms = log.terms(first, last);
+    List<String> operations = new ArrayList<>();
+    for (long index = first; index <= last && index - first < MAX_NAMED_TRUNCATED; index++) {
+      LogEntry entry = getEntry(index);
       if (entry != null) {
-        event.addOperations(RaftLogItems.words(entry));
+        operations.add(LogItemFormat.summary(item(entry)));
       }
     }
-    return Event.newBuilder().setEntriesTruncated(event);
+    boolean done = change(truncation);
+    if (done && first <= last) {
+      events.truncated(first, last, terms, operations);
+    }
+    return done;
   }
 
   @Override
@@ -230,35 +219,22 @@ final class RaftLogStorage implements LogStorage {
     long before = log.firstIndex();
     boolean done = change(() -> log.truncatePrefix(firstKept));
     if (done && log.firstIndex() > before) {
-      reportCompacted();
+      events.compacted(log.firstIndex());
     }
     return done;
   }
 
-  /** The log contradicts a snapshot: all of it goes. */
+  /** Discards the whole log, because it conflicts with a snapshot. */
   @Override
   public boolean reset(long nextIndex) {
-    Event.Builder discarded = discarded(nextIndex);
-    boolean done = change(() -> log.reset(nextIndex));
+    boolean done = truncate(nextIndex, () -> log.reset(nextIndex));
     if (done) {
-      if (discarded != null) {
-        eventReporter.report(discarded);
-      }
-      reportCompacted();
+      events.compacted(log.firstIndex());
     }
     return done;
   }
 
-  private void reportCompacted() {
-    eventReporter.report(
-        Event.newBuilder().setLogCompacted(LogCompacted.newBuilder().setFirst(log.firstIndex())));
-  }
-
-  private interface Change {
-    void run() throws IOException;
-  }
-
-  private boolean change(Change change) {
+  private boolean change(IoAction change) {
     try {
       change.run();
       return true;

@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.core.NodePeek;
+import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -13,8 +13,6 @@ import com.alipay.sofa.jraft.rpc.RpcRequests;
 import com.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -23,145 +21,143 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.node.journal.JournalEvents;
 import sandstore.node.metadata.MemberTable;
 import sandstore.proto.Failure;
-import sandstore.proto.LogItem;
 import sandstore.proto.NodeState;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * A peer while it takes part: JRaft's node, its files, and what is looked up in them. {@link #tick}
- * looks at what JRaft does not tell of itself.
+ * A running Raft peer: JRaft's node and its files. {@link #tick} polls the state for which JRaft
+ * has no callback.
  */
 final class RaftMember {
   private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
-  private static final long NOT_FOLLOWING_MILLIS = 250;
+  private static final long ROLE_POLL_MILLIS = 250;
   private static final long PREPARE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long SNAPSHOT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final Executor A_MOMENT_LATER =
+  private static final Executor RETRY_EXECUTOR =
       CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
 
   private final NodeId id;
   private final PeerId self;
   private final Node node;
-  private final NodePeek peek;
+  private final NodeInternals internals;
   private final RaftFiles files;
   private final LogReader log;
   private final NamespaceStateMachine machine;
-  private final RoleReporter roleReporter;
-  private final ReplicationProgress replicationProgress;
-  private final LogProgressReporter logProgressReporter;
+  private final RoleReporter roles;
+  private final ReplicationProgress replication;
+  private final LogProgressReporter progress;
   private final SnapshotPolicy policy;
   private final AtomicBoolean savingSnapshot = new AtomicBoolean();
-  private volatile boolean left;
+  private volatile boolean stopped;
   private long snapshotTriedAt = System.nanoTime() - SNAPSHOT_PAUSE_NANOS; // ticks only
   private boolean oddTick; // ticks only
   private boolean prepared; // ticks only
   private final long startedAt = System.nanoTime();
-  private final ElectionClock clock;
-  private volatile long grantedAt; // a pre-vote, the newest
+  private final ElectionTimer electionTimer;
+  private volatile long grantedAt; // of the newest pre-vote
 
   RaftMember(
-      PeerId self,
       Node node,
       RaftFiles files,
       NamespaceStateMachine machine,
-      RoleReporter roleReporter,
-      ReplicationProgress replicationProgress,
-      LogProgressReporter logProgressReporter,
+      RoleReporter roles,
+      ReplicationProgress replication,
+      LogProgressReporter progress,
       SnapshotPolicy policy,
       Duration electionTimeout) {
-    this.self = self;
+    this.self = node.getNodeId().getPeerId();
     this.id = Peers.node(self.getEndpoint());
     this.node = node;
-    this.peek = new NodePeek(node);
+    this.internals = new NodeInternals(node);
     this.files = files;
-    this.log = new LogReader(peek, files.log());
+    this.log = new LogReader(internals, files.log());
     this.machine = machine;
-    this.roleReporter = roleReporter;
-    this.replicationProgress = replicationProgress;
-    this.logProgressReporter = logProgressReporter;
+    this.roles = roles;
+    this.replication = replication;
+    this.progress = progress;
     this.policy = policy;
-    this.clock =
-        new ElectionClock(
+    this.electionTimer =
+        new ElectionTimer(
             electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), Utils.monotonicMs());
-    peek.putOffElections();
+    internals.disableElectionTimer();
   }
 
   Node node() {
     return node;
   }
 
-  /**
-   * Reports what moved. Every 50 ms, on one thread; must not throw, or it is never called again.
-   */
+  LogReader log() {
+    return log;
+  }
+
+  /** Reports changes. Runs every 50 ms on one thread. An exception would end the schedule. */
   void tick() {
     try {
       long applied = node.getLastAppliedLogIndex();
       NamespaceStateMachine.State state = machine.state();
-      logProgressReporter.at(
+      progress.advance(
           node.getLastCommittedIndex(), Math.max(applied, state.index()), state.namespace());
       oddTick = !oddTick;
       if (oddTick) {
-        NodePeek.View view = peek.view();
-        roleReporter.compare(view);
-        prepareForElections();
-        replicationProgress.report(replicationProgress.of(peek.replications(), view.term()));
+        NodeInternals.View view = internals.view();
+        roles.compare(view);
+        preloadDescriptors();
+        replication.report(replication.of(internals.replications(), view.term()));
         snapshotIfDue(applied);
-        peek.restoreReplicators();
+        internals.restoreReplicators();
       }
     } catch (RuntimeException e) {
-      if (!left) {
-        LOG.warn("could not look at the raft node", e);
+      if (!stopped) {
+        LOG.warn("failed to poll the raft node", e);
       }
     }
   }
 
   /**
-   * JRaft looks into the first answer that it gets, and for that reads the descriptors of all its
-   * messages: 40 ms, which would come between a pre-vote and its election, when nobody leads. So it
-   * is done on a quiet day.
+   * JRaft loads the descriptors of all its messages when it gets its first reply. That takes 40 ms,
+   * and would delay the first election. So this method loads them earlier.
    */
-  private void prepareForElections() {
+  private void preloadDescriptors() {
     if (!prepared && System.nanoTime() - startedAt > PREPARE_AFTER_NANOS) {
       prepared = true;
       var unused = RpcRequests.getDescriptor();
     }
   }
 
-  /** Stands for election when the leader has been silent for too long; from now until the end. */
+  /** Starts an election whenever the election timer expires. Repeats until the shutdown. */
   void watchLeader(ScheduledExecutorService timer) {
-    long next = NOT_FOLLOWING_MILLIS;
+    long next = ROLE_POLL_MILLIS;
     try {
-      if (peek.follows()) {
-        standIfDue();
-        next = Math.max(1, clock.dueMillis() - Utils.monotonicMs());
+      if (internals.isFollower()) {
+        campaignIfDue();
+        next = Math.max(1, electionTimer.dueMillis() - Utils.monotonicMs());
       }
     } catch (RuntimeException e) {
-      if (!left) {
-        LOG.warn("could not stand for election", e);
+      if (!stopped) {
+        LOG.warn("failed to start an election", e);
       }
     }
-    if (!left && !timer.isShutdown()) {
-      var unused =
-          timer.schedule(
-              () -> watchLeader(timer),
-              Math.min(next, NOT_FOLLOWING_MILLIS),
-              TimeUnit.MILLISECONDS);
+    if (!stopped && !timer.isShutdown()) {
+      long delay = Math.min(next, ROLE_POLL_MILLIS);
+      var unused = timer.schedule(() -> watchLeader(timer), delay, TimeUnit.MILLISECONDS);
     }
   }
 
-  /** Another node may stand for election with this one's consent, and should be left to. */
+  /** Delays this node's own election, so that the other candidate can win. */
   void preVoteGranted() {
     grantedAt = Utils.monotonicMs();
   }
 
-  private void standIfDue() {
-    clock.yieldsTo(grantedAt);
-    if (clock.rings(Utils.monotonicMs(), peek.heardMillis(), node.getLeaderId() != null)
-        && peek.view().configuration().getPeers().contains(self)) {
-      peek.electionTimeout();
+  private void campaignIfDue() {
+    electionTimer.onPreVoteGranted(grantedAt);
+    if (electionTimer.hasExpired(
+            Utils.monotonicMs(), internals.lastContactMillis(), node.getLeaderId() != null)
+        && internals.view().configuration().getPeers().contains(self)) {
+      internals.electionTimeout();
     }
   }
 
@@ -169,11 +165,9 @@ final class RaftMember {
     SnapshotFile newest = files.snapshots().newest();
     long entries = applied - (newest == null ? 0 : newest.index());
     long now = System.nanoTime();
-    if (policy.due(
-            entries,
-            files.logStorage().bytesSinceSnapshot(),
-            machine.state().namespace().files(),
-            newest == null ? 0 : newest.bytes())
+    long bytes = files.logStorage().bytesSinceSnapshot();
+    long lastBytes = newest == null ? 0 : newest.bytes();
+    if (policy.due(entries, bytes, machine.state().namespace().files(), lastBytes)
         && now - snapshotTriedAt >= SNAPSHOT_PAUSE_NANOS) {
       snapshotTriedAt = now;
       var unused = snapshot();
@@ -193,17 +187,17 @@ final class RaftMember {
   }
 
   /**
-   * Asks JRaft only if there is something to save: asked without, it drops the whole log, and each
-   * follower that is an entry behind needs the snapshot. It counts an entry as applied only a
-   * moment after its proposer was answered.
+   * Calls JRaft only if there are new entries to save. Without any, JRaft drops the whole log, and
+   * a follower that lacks one entry needs the snapshot. JRaft counts an entry as applied shortly
+   * after the client gets its answer, so this method may have to wait.
    */
   private void saveUpTo(long atLeast, CompletableFuture<Long> done) {
     long applied = node.getLastAppliedLogIndex();
     long saved = files.snapshots().index();
-    if (left) {
+    if (stopped) {
       saved(new Status(RaftError.ESHUTDOWN, "this node is stopping"), done);
     } else if (applied < atLeast) {
-      A_MOMENT_LATER.execute(() -> saveUpTo(atLeast, done));
+      RETRY_EXECUTOR.execute(() -> saveUpTo(atLeast, done));
     } else if (applied <= saved) {
       savingSnapshot.set(false);
       done.complete(saved);
@@ -227,53 +221,48 @@ final class RaftMember {
   }
 
   void describe(NodeState.Builder to) {
-    NodePeek.View view = peek.view();
+    NodeInternals.View view = internals.view();
     long applied = node.getLastAppliedLogIndex();
     NamespaceStateMachine.State state = machine.state();
     applied = Math.max(applied, state.index());
     long committed = Math.max(node.getLastCommittedIndex(), applied);
-    logProgressReporter.described(committed, state.index(), state.namespace());
-    to.setRole(RoleReporter.role(view, self))
+    progress.update(committed, state.index(), state.namespace());
+    JournalEvents.describe(to, files.log(), state.namespace())
+        .setRole(RoleReporter.role(view, self))
         .setTerm(view.term())
         .setVotedFor(Peers.name(view.voted()))
         .setLeader(Peers.name(view.leader()))
-        .setFirstIndex(files.log().firstIndex())
-        .setLastIndex(files.log().lastIndex())
-        .addAllTerms(files.log().terms())
         .setCommitIndex(committed)
         .setAppliedIndex(applied)
-        .setStateHash(state.namespace().stateHash())
         .setSnapshotIndex(files.snapshots().index())
         .addAllVoters(Peers.names(view.configuration().getPeers()))
         .addAllLearners(Peers.names(view.configuration().getLearners()))
-        .addAllReplicators(replicationProgress.of(peek.replications(), view.term()))
-        .setFiles(state.namespace().files())
-        .setFileChunks(state.namespace().chunks());
+        .addAllReplicators(replication.of(internals.replications(), view.term()));
   }
 
-  /** Gives a learner a vote; when that fails, it goes on learning. */
+  /** Makes a learner a voter. If that fails, it stays a learner. */
   void promote(PeerId learner, Closure done) {
-    peek.promote(
+    internals.promote(
         learner,
         status -> {
-          peek.restoreReplicators();
+          internals.restoreReplicators();
           done.run(status);
         });
   }
 
   Configuration configuration() {
-    return peek.view().configuration();
+    return internals.view().configuration();
   }
 
   /**
-   * The table of members after all that is in the log, committed or not.
+   * Returns the member table after all entries of the log, committed or not.
    *
-   * @throws DefiniteFailure when an entry cannot be read
+   * @throws DefiniteFailure if an entry cannot be read
    */
   MemberTable membersInLog() {
     NamespaceStateMachine.State state = machine.state();
     MemberTable table = state.namespace().members();
-    for (long index = state.index() + 1; index <= log.lastIndex(); index++) {
+    for (long index = state.index() + 1; index <= internals.lastLogIndex(); index++) {
       LogEntry entry;
       try {
         entry = log.entry(index);
@@ -285,55 +274,37 @@ final class RaftMember {
         return membersInLog(); // a snapshot has taken its place
       }
       if (entry != null && entry.getType() == EntryType.ENTRY_TYPE_DATA) {
-        table = table.after(RaftLogItems.of(entry).getOperation(), index);
+        table = table.after(RaftLogStorage.item(entry).getOperation(), index);
       }
     }
     return table;
   }
 
-  /** What a leader knows to be committed and on a peer's disk; 0 when it knows nothing. */
+  /** The highest committed index that the leader knows to be on the peer's disk; 0 if unknown. */
   long durableOn(PeerId peer) {
     long committed = node.getLastCommittedIndex();
-    return replicationProgress.of(peek.replications(), peek.view().term()).stream()
+    return replication.of(internals.replications(), internals.view().term()).stream()
         .filter(r -> node.isLeader(false) && r.getPeer().equals(Peers.name(peer)))
         .mapToLong(r -> Math.min(r.getMatch(), committed))
         .max()
         .orElse(0);
   }
 
-  /** Entries as people read them; those that go meanwhile are left out. */
-  List<LogItem> entries(long first, int limit) {
-    long last = log.lastIndex();
-    long from = Math.max(first > 0 ? first : last - limit + 1, log.firstIndex());
-    List<LogItem> items = new ArrayList<>();
-    for (long index = from; index <= last && items.size() < limit; index++) {
-      try {
-        LogEntry entry = log.entry(index);
-        if (entry != null) {
-          items.add(RaftLogItems.of(entry));
-        }
-      } catch (IOException e) {
-        items.add(RaftLogItems.unreadable(index, log.term(index)));
-      }
-    }
-    return items;
-  }
-
   /** See {@link sandstore.node.journal.Journal#elect}. */
   String elect() {
-    if (!peek.view().configuration().getPeers().contains(self)) {
+    if (!internals.view().configuration().getPeers().contains(self)) {
       return id + " has no vote and cannot lead";
     }
     if (node.isLeader(false)) {
       return id + " leads already";
     }
-    roleReporter.forceNext();
-    return peek.elect() ? "" : id + " cannot stand for election now";
+    roles.forceNext();
+    return internals.elect() ? "" : id + " cannot stand for election now";
   }
 
-  /** Waits until JRaft has let go of all files. */
-  void leave() {
-    left = true;
+  /** Waits until JRaft has closed all files. */
+  void shutDown() {
+    stopped = true;
     node.shutdown();
     try {
       node.join();

@@ -10,57 +10,56 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.wire.NodeId;
 
-/** What peers say to each other tells more about roles and progress than JRaft does. */
-final class RaftMessageListener implements RaftConnections.Ear {
-  private final RoleReporter roleReporter;
-  private final ReplicationProgress replicationProgress;
+/**
+ * Derives roles and replication progress from Raft's messages, because JRaft's callbacks report too
+ * little. No method blocks.
+ */
+final class RaftMessageListener {
+  private final RoleReporter roles;
+  private final ReplicationProgress replication;
   private final Runnable preVoteGranted;
   private final Map<NodeId, Long> fetchedAt = new ConcurrentHashMap<>();
 
   /**
-   * @param preVoteGranted runs when this node has told another that it would get its vote
+   * @param preVoteGranted runs when this node grants a pre-vote
    */
   RaftMessageListener(
-      RoleReporter roleReporter, ReplicationProgress replicationProgress, Runnable preVoteGranted) {
-    this.roleReporter = roleReporter;
-    this.replicationProgress = replicationProgress;
+      RoleReporter roles, ReplicationProgress replication, Runnable preVoteGranted) {
+    this.roles = roles;
+    this.replication = replication;
     this.preVoteGranted = preVoteGranted;
   }
 
-  @Override
-  public void sending(NodeId to, Message request) {
+  void onSendRequest(NodeId to, Message request) {
     if (request instanceof RequestVoteRequest vote && vote.getPreVote()) {
-      roleReporter.preVoteSent(to, vote.getTerm());
+      roles.preVoteSent(to, vote.getTerm());
     } else if (request instanceof AppendEntriesRequest append) {
-      roleReporter.leads(append.getTerm());
+      roles.onLeading(append.getTerm());
     }
   }
 
-  @Override
-  public void answered(NodeId by, Message request, Message reply) {
+  void onReply(Message request, Message reply) {
     if (request instanceof AppendEntriesRequest append
         && reply instanceof AppendEntriesResponse answer) {
-      replicationProgress.answered(append, answer);
+      replication.answered(append, answer);
     }
   }
 
-  @Override
-  public void heard(NodeId from, Message request) {
+  void onRequest(NodeId from, Message request) {
     if (request instanceof AppendEntriesRequest append) {
-      roleReporter.heardLeader(from, append.getTerm());
+      roles.onLeaderContact(from, append.getTerm());
     } else if (request instanceof GetFileRequest) {
       fetchedAt.put(from, System.nanoTime());
     }
   }
 
-  @Override
-  public boolean fetches(NodeId peer, long since) {
+  /** Whether the peer has requested a piece of a snapshot since this {@link System#nanoTime}. */
+  boolean hasFetchedSince(NodeId peer, long since) {
     Long at = fetchedAt.get(peer);
     return at != null && at - since > 0;
   }
 
-  @Override
-  public void replying(NodeId to, Message request, Message reply) {
+  void onSendReply(Message request, Message reply) {
     if (request instanceof RequestVoteRequest vote
         && vote.getPreVote()
         && reply instanceof RequestVoteResponse answer

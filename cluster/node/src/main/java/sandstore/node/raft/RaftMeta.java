@@ -6,74 +6,52 @@ import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.function.LongConsumer;
 import sandstore.node.disk.Disk;
+import sandstore.node.journal.JournalEvents;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.journal.RecordLog;
 import sandstore.node.observe.EventReporter;
-import sandstore.proto.Event;
-import sandstore.proto.TermAdvanced;
-import sandstore.proto.VoteCast;
+import sandstore.node.raft.MetaFile.HardState;
 
 /**
- * Term and vote, in a {@link MetaFile}. Each version of it is also stamped into the log's witness,
- * so that neither of the two files can be lost or put back without the other telling.
+ * Stores term and vote in a {@link MetaFile}. The log also stores the version of that file, so a
+ * start detects if one of the two is missing or an old copy.
  *
- * <p>JRaft calls this under its lock, and answers the candidate after it: what is reported here is
- * durable and has not left the node.
+ * <p>JRaft calls this class under its lock, before it answers the candidate. So a reported vote is
+ * durable and has not been sent yet.
  */
 final class RaftMeta implements RaftMetaStorage {
-  /** Told when this node votes for itself. */
-  interface Candidacy {
-    void stands(long term);
-  }
-
   private final MetaFile file;
   private final Path path;
   private final RecordLog log;
   private final PeerId self;
-  private final EventReporter eventReporter;
-  private final Candidacy candidacy;
+  private final JournalEvents events;
+  private final LongConsumer onCandidate;
   private final FailStop failStop;
 
-  private RaftMeta(
-      MetaFile file,
-      Path path,
-      RecordLog log,
-      PeerId self,
-      EventReporter eventReporter,
-      Candidacy candidacy,
-      FailStop failStop) {
-    this.file = file;
-    this.path = path;
-    this.log = log;
-    this.self = self;
-    this.eventReporter = eventReporter;
-    this.candidacy = candidacy;
-    this.failStop = failStop;
-  }
-
   /**
-   * Makes a new file only for a log that has never held anything.
+   * Opens the file. Creates it only if the log has always been empty.
    *
-   * @param termSeen of the newest entry or snapshot that this node has
-   * @throws QuarantinedException when the file is missing, damaged, or older than the log knows
+   * @param termSeen the term of this node's newest entry or snapshot
+   * @param onCandidate gets each term in which this node votes for itself
+   * @throws QuarantinedException if the file is missing, damaged, or older than the log
    */
-  static RaftMeta open(
+  RaftMeta(
       Disk disk,
       Path path,
       RecordLog log,
       long termSeen,
       PeerId self,
-      EventReporter eventReporter,
-      Candidacy candidacy,
+      EventReporter reporter,
+      LongConsumer onCandidate,
       FailStop failStop)
       throws IOException {
     boolean used = log.stamp() > 1 || log.lastIndex() > 0 || termSeen > 0;
     if (!disk.exists(path) && used) {
       throw new QuarantinedException("meta", "term and vote are missing, but there is a log");
     }
-    MetaFile.Promises found =
-        disk.exists(path) ? MetaFile.read(disk, path) : MetaFile.Promises.NONE;
+    HardState found = disk.exists(path) ? MetaFile.read(disk, path) : HardState.NONE;
     String flaw = null;
     if (found.version() < log.stamp()) {
       flaw = "the log has seen version " + log.stamp() + " of it, and this is " + found.version();
@@ -83,8 +61,13 @@ final class RaftMeta implements RaftMetaStorage {
     if (flaw != null) {
       throw new QuarantinedException("meta", "term and vote are too old: " + flaw);
     }
-    MetaFile file = MetaFile.write(disk, path, found);
-    return new RaftMeta(file, path, log, self, eventReporter, candidacy, failStop);
+    this.file = MetaFile.write(disk, path, found);
+    this.path = path;
+    this.log = log;
+    this.self = self;
+    this.events = new JournalEvents(reporter);
+    this.onCandidate = onCandidate;
+    this.failStop = failStop;
   }
 
   @Override
@@ -103,18 +86,18 @@ final class RaftMeta implements RaftMetaStorage {
 
   /** Counts the changes of term and vote. */
   synchronized long version() {
-    return file.promises().version();
+    return file.state().version();
   }
 
   @Override
   public synchronized long getTerm() {
-    return file.promises().term();
+    return file.state().term();
   }
 
   @Override
   public synchronized PeerId getVotedFor() {
     PeerId vote = new PeerId();
-    vote.parse(file.promises().vote());
+    vote.parse(file.state().vote());
     return vote;
   }
 
@@ -129,32 +112,29 @@ final class RaftMeta implements RaftMetaStorage {
   }
 
   /**
-   * @throws UncheckedIOException after the node was told to end: no answer may leave it any more
+   * @throws UncheckedIOException if the disk fails; the node halts, and must not send a reply
    */
   @Override
   public synchronized boolean setTermAndVotedFor(long term, PeerId peer) {
-    MetaFile.Promises before = file.promises();
+    HardState before = file.state();
     String vote = peer.isEmpty() ? "" : peer.toString();
     if (term < before.term()) {
       throw new IllegalArgumentException("term " + term + " is behind " + before.term());
     }
     try {
-      MetaFile.Promises now = file.save(term, vote);
+      HardState now = file.save(term, vote);
       log.stamp(now.version());
     } catch (IOException e) {
       failStop.diskFailed(path, e);
       throw new UncheckedIOException(e);
     }
     if (term > before.term()) {
-      eventReporter.report(
-          Event.newBuilder().setTermAdvanced(TermAdvanced.newBuilder().setTerm(term)));
+      events.termAdvanced(term);
     }
     if (!vote.isEmpty() && !(term == before.term() && vote.equals(before.vote()))) {
-      eventReporter.report(
-          Event.newBuilder()
-              .setVoteCast(VoteCast.newBuilder().setTerm(term).setCandidate(Peers.name(peer))));
+      events.voteCast(term, Peers.name(peer));
       if (peer.equals(self)) {
-        candidacy.stands(term);
+        onCandidate.accept(term);
       }
     }
     return true;

@@ -58,21 +58,16 @@ enum RaftMethod {
     return descriptor;
   }
 
-  /** Its caller says how long it may take; all others are answered at once. */
-  boolean ofSnapshot() {
+  /** Whether the caller sets the timeout. Peers answer all other calls at once. */
+  boolean isSnapshotTransfer() {
     return this == INSTALL_SNAPSHOT || this == GET_FILE;
   }
 
   static RaftMethod of(Object request) {
-    for (RaftMethod method : values()) {
-      if (method.request.getClass().equals(request.getClass())) {
-        return method;
-      }
-    }
-    throw new IllegalArgumentException("no such call between peers: " + request.getClass());
+    return ofRequestClass(request.getClass().getName());
   }
 
-  /** By the name of the class of its request, as JRaft's processors have it. */
+  /** JRaft's processors identify a call by the class name of its request. */
   static RaftMethod ofRequestClass(String className) {
     for (RaftMethod method : values()) {
       if (method.request.getClass().getName().equals(className)) {

@@ -8,25 +8,26 @@ import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import sandstore.wire.settings.NodeSettings;
 
-/** JRaft's options as this store wants them, and the wires of this node. */
+/** JRaft's options for this store, and the connections of this node. */
 final class RaftNodeOptions extends NodeOptions {
   private static final int DISRUPTOR_SLOTS = 1024; // four rings; JRaft's default is 16 times that
+  private static final int PRIORITY_OFF = new PeerId().getPriority();
 
-  /** Then the leader asks again, if the follower has fetched anything since, or gives up. */
-  private static final int SNAPSHOT_MILLIS = 2 * (int) PieceLimits.LONGEST.toMillis();
+  /** After this time the leader repeats InstallSnapshot if the follower made progress. */
+  private static final int SNAPSHOT_MILLIS = 2 * (int) TransferLimits.MAX_TIMEOUT.toMillis();
 
-  private final RaftConnections wires;
+  private final RaftConnections connections;
 
-  private RaftNodeOptions(RaftConnections wires) {
-    this.wires = wires;
+  private RaftNodeOptions(RaftConnections connections) {
+    this.connections = connections;
   }
 
-  RaftConnections wires() {
-    return wires;
+  RaftConnections connections() {
+    return connections;
   }
 
-  static RaftNodeOptions of(NodeSettings settings, RaftConnections wires) {
-    RaftNodeOptions o = new RaftNodeOptions(wires);
+  static RaftNodeOptions of(NodeSettings settings, RaftConnections connections) {
+    RaftNodeOptions o = new RaftNodeOptions(connections);
     int election = Math.toIntExact(settings.electionTimeout().toMillis());
     int heartbeat = Math.max(1, Math.toIntExact(settings.heartbeat().toMillis()));
 
@@ -39,16 +40,16 @@ final class RaftNodeOptions extends NodeOptions {
     o.setDisableCli(true);
     o.setElectionPriority(PRIORITY_OFF);
 
-    // A wheel that ticks every millisecond for each of four timers would cost an idle node a core's
-    // percent or more; the shared ones are plain scheduled executors.
+    // Four timer wheels that tick every millisecond would cost an idle node 1 % of a core or more.
+    // The shared timers are plain scheduled executors.
     o.setSharedElectionTimer(true);
     o.setSharedVoteTimer(true);
     o.setSharedStepDownTimer(true);
     o.setSharedSnapshotTimer(true);
     o.setTimerPoolSize(2);
 
-    o.setRpcConnectTimeoutMs(wires.longestMillis());
-    o.setRpcDefaultTimeout(wires.longestMillis()); // longer, and a black hole holds a replicator
+    o.setRpcConnectTimeoutMs(connections.timeoutMillis());
+    o.setRpcDefaultTimeout(connections.timeoutMillis()); // a lost message blocks a replicator
     o.setRpcInstallSnapshotTimeout(SNAPSHOT_MILLIS);
     o.setRpcProcessorThreadPoolSize(6);
     o.setAppendEntriesExecutors(
@@ -60,7 +61,7 @@ final class RaftNodeOptions extends NodeOptions {
     r.setElectionHeartbeatFactor(Math.max(1, election / heartbeat));
     r.setReplicatorPipeline(false);
     if (settings.manual()) {
-      r.setMaxEntriesSize(1); // each entry is a message that somebody may hold
+      r.setMaxEntriesSize(1); // so that the user can hold each entry separately
     }
     r.setSync(true);
     r.setEnableLogEntryChecksum(true);
@@ -71,6 +72,4 @@ final class RaftNodeOptions extends NodeOptions {
     o.setRaftOptions(r);
     return o;
   }
-
-  private static final int PRIORITY_OFF = new PeerId().getPriority();
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal.Reading;
@@ -18,79 +19,70 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * Linearizable reads by ReadIndex (Ongaro's dissertation, 6.4): the leader notes its commit index,
- * makes sure by a round of heartbeats that it still leads, and whoever asked waits until it has
- * applied that index. No lease, since a lease trusts clocks and a paused process has none.
+ * Linearizable reads by ReadIndex (Ongaro's thesis, section 6.4). The leader records its commit
+ * index, and confirms its leadership with a round of heartbeats. The reading node then waits until
+ * it has applied that index. There are no leases: they rely on clocks, and fail if a process is
+ * paused.
  *
- * <p>One round serves many: reads that come while one is under way wait for the next, which begins
- * after they came and so is fresh enough for all of them. So many readers cost hardly more
- * heartbeats than one. After a round that served several, the next one waits a moment for as many:
- * those who were answered are about to ask again, and a round costs every node more than a reader
- * costs the leader.
+ * <p>Reads share rounds. A read that arrives during a round waits for the next one, because its
+ * round must begin after it. After a round with several reads, the next round waits up to 1 ms for
+ * the same number. Those clients are about to read again, and a round costs more than a read.
  *
- * <p>A new leader answers "again" until it has committed an entry of its own term; so do elections.
- * A read is tried again until its deadline, and a read that failed has failed definitely: it
- * changed nothing.
+ * <p>JRaft returns {@code EAGAIN} during an election, and until a new leader has committed an entry
+ * of its term. A read is retried until its deadline. It changes nothing, so every failure is
+ * definite.
  */
 final class ReadIndex {
   private static final long FIRST_PAUSE_MILLIS = 2;
-  private static final long LONGEST_PAUSE_MILLIS = 50;
+  private static final long MAX_PAUSE_MILLIS = 50;
 
-  /** A round that served so many makes the next one wait. */
-  private static final int SEVERAL = 4;
+  /** After a round with at least this many reads, the next round waits for more. */
+  private static final int MIN_BATCH = 4;
 
-  private static final long LONGEST_WAIT_NANOS = 1_000_000;
+  private static final long MAX_WAIT_NANOS = 1_000_000;
 
-  /** Asks for a read index. */
-  interface Asking {
-    /**
-     * @throws IllegalStateException when the node is stopping
-     */
-    void ask(ReadIndexClosure answer);
-  }
-
-  private final Asking node;
+  private final Consumer<ReadIndexClosure> node;
   private final BooleanSupplier leaderKnown;
   private final ScheduledExecutorService timer;
   private final Executor executor;
-  private final long patienceNanos;
+  private final long timeoutNanos;
   private final LongFunction<Reading> read;
 
   private final List<Waiter> waiting = new ArrayList<>(); // guarded by this
   private @Nullable Round current; // guarded by this
 
-  /** For so many the next round waits. Guarded by this. */
+  /** The number of reads that the next round waits for. Guarded by this. */
   private int expected;
 
   private record Waiter(CompletableFuture<Reading> reading, long deadlineNanos) {}
 
   /**
-   * @param leaderKnown whether the node knows of a leader now
-   * @param executor runs what waits for the readings, which must not block
-   * @param patienceMillis how long a read is tried
-   * @param read makes a reading that includes the index
+   * @param node requests a read index; throws IllegalStateException if the node is stopping
+   * @param executor completes the futures; their callbacks must not block
+   * @param timeoutMillis how long a read is retried
+   * @param read returns a state that includes the given index
    */
   ReadIndex(
-      Asking node,
+      Consumer<ReadIndexClosure> node,
       BooleanSupplier leaderKnown,
       ScheduledExecutorService timer,
       Executor executor,
-      long patienceMillis,
+      long timeoutMillis,
       LongFunction<Reading> read) {
     this.node = node;
     this.leaderKnown = leaderKnown;
     this.timer = timer;
     this.executor = executor;
-    this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+    this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     this.read = read;
   }
 
   CompletableFuture<Reading> begin() {
-    Waiter waiter = new Waiter(new CompletableFuture<>(), System.nanoTime() + patienceNanos);
+    Waiter waiter = new Waiter(new CompletableFuture<>(), System.nanoTime() + timeoutNanos);
     Round next;
     synchronized (this) {
       waiting.add(waiter);
-      next = current == null && waiting.size() >= expected ? roundOfWaiting() : null;
+      next = current == null && waiting.size() >= expected ? nextRound() : null;
     }
     if (next != null) {
       next.start();
@@ -99,25 +91,25 @@ final class ReadIndex {
   }
 
   /** To be called under the lock. */
-  private @Nullable Round roundOfWaiting() {
+  private @Nullable Round nextRound() {
     expected = 0;
     current = waiting.isEmpty() ? null : new Round(new ArrayList<>(waiting));
     waiting.clear();
     return current;
   }
 
-  /** Enough of waiting, whoever came. */
-  private void waitedEnough() {
+  /** Starts a round for the waiting reads, even if there are fewer than expected. */
+  private void flush() {
     Round next;
     synchronized (this) {
-      next = current == null ? roundOfWaiting() : null;
+      next = current == null ? nextRound() : null;
     }
     if (next != null) {
       next.start();
     }
   }
 
-  /** One question to the leader, asked again until it is answered. */
+  /** One ReadIndex request, with its retries. */
   private final class Round {
     private final List<Waiter> waiters;
     private volatile long pauseMillis = FIRST_PAUSE_MILLIS;
@@ -138,7 +130,7 @@ final class ReadIndex {
 
     private void run() {
       try {
-        node.ask(
+        node.accept(
             new ReadIndexClosure() {
               @Override
               public void run(Status status, long index, byte[] context) {
@@ -166,12 +158,12 @@ final class ReadIndex {
         fail(Failure.Code.NO_LEADER, "this node knows of no leader");
         return;
       }
-      var unused = timer.schedule(this::again, pauseMillis, TimeUnit.MILLISECONDS);
-      pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+      var unused = timer.schedule(this::retry, pauseMillis, TimeUnit.MILLISECONDS);
+      pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
     }
 
-    /** Whoever came meanwhile is served by the new attempt, too. */
-    private void again() {
+    /** The retry also serves the reads that have arrived since the last attempt. */
+    private void retry() {
       synchronized (ReadIndex.this) {
         if (current != this) {
           return;
@@ -182,21 +174,21 @@ final class ReadIndex {
       run();
     }
 
-    /** The oldest has waited long enough; the others get a round of their own. */
+    /** Fails the reads that are past their deadline. The others move to the next round. */
     private void expire() {
       long now = System.nanoTime();
-      List<Waiter> patient = new ArrayList<>();
-      List<Waiter> over = new ArrayList<>();
+      List<Waiter> remaining = new ArrayList<>();
+      List<Waiter> expired = new ArrayList<>();
       synchronized (ReadIndex.this) {
         if (current != this) {
           return;
         }
-        waiters.forEach(w -> (w.deadlineNanos() - now > 0 ? patient : over).add(w));
+        waiters.forEach(w -> (w.deadlineNanos() - now > 0 ? remaining : expired).add(w));
       }
       Status last = problem;
       String why = last == null ? "" : ": " + last.getErrorMsg();
-      if (end(patient, 0)) {
-        fail(over, Failure.Code.TIMEOUT, "no majority confirmed the leader in time" + why);
+      if (end(remaining, 0)) {
+        fail(expired, Failure.Code.TIMEOUT, "no majority confirmed the leader in time" + why);
       }
     }
 
@@ -206,14 +198,13 @@ final class ReadIndex {
       }
     }
 
-    private void fail(List<Waiter> whom, Failure.Code code, String message) {
-      executor.execute(
-          () ->
-              whom.forEach(
-                  w -> w.reading().completeExceptionally(new DefiniteFailure(code, message))));
+    private void fail(List<Waiter> failed, Failure.Code code, String message) {
+      Consumer<Waiter> fail =
+          w -> w.reading().completeExceptionally(new DefiniteFailure(code, message));
+      executor.execute(() -> failed.forEach(fail));
     }
 
-    /** True once; then the next round has begun, or waits for whom this one served. */
+    /** Ends this round, and starts or schedules the next. False if it has already ended. */
     private boolean end(List<Waiter> notServed, int served) {
       Round next;
       boolean waits;
@@ -222,26 +213,22 @@ final class ReadIndex {
           return false;
         }
         waiting.addAll(0, notServed);
-        waits = served >= SEVERAL && waiting.size() < served;
+        waits = served >= MIN_BATCH && waiting.size() < served;
         if (waits) {
           current = null;
           expected = served;
           next = null;
         } else {
-          next = roundOfWaiting();
+          next = nextRound();
         }
       }
-      Future<?> over = timeout;
-      if (over != null) {
-        over.cancel(false);
+      Future<?> expired = timeout;
+      if (expired != null) {
+        expired.cancel(false);
       }
       if (waits) {
-        long took = System.nanoTime() - startedNanos;
-        var unused =
-            timer.schedule(
-                ReadIndex.this::waitedEnough,
-                Math.min(LONGEST_WAIT_NANOS, took / 2),
-                TimeUnit.NANOSECONDS);
+        long delay = Math.min(MAX_WAIT_NANOS, (System.nanoTime() - startedNanos) / 2);
+        var unused = timer.schedule(ReadIndex.this::flush, delay, TimeUnit.NANOSECONDS);
       }
       if (next != null) {
         next.start();

@@ -1,29 +1,30 @@
 package sandstore.node.raft;
 
-import com.alipay.sofa.jraft.core.NodePeek;
+import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import sandstore.node.journal.JournalEvents;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.ReplicatorMoved;
 
 /**
- * How far a leader is with each peer. JRaft knows the next index that it will send; the highest
- * index known to match (Raft's {@code matchIndex}) is in the answers: a success means that the peer
- * has all entries up to the end of the request.
+ * Tracks the leader's {@code nextIndex} and {@code matchIndex} for each peer. JRaft provides the
+ * first. The second comes from the replies: success means that the peer has all entries up to the
+ * end of the request.
  */
 final class ReplicationProgress {
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final Map<String, Long> matches = new HashMap<>();
   private final Map<String, ReplicatorMoved> reported = new HashMap<>();
   private long term;
 
-  ReplicationProgress(EventReporter eventReporter) {
-    this.eventReporter = eventReporter;
+  ReplicationProgress(EventReporter reporter) {
+    this.reporter = reporter;
   }
 
   synchronized void answered(AppendEntriesRequest request, AppendEntriesResponse response) {
@@ -38,20 +39,15 @@ final class ReplicationProgress {
   }
 
   /**
-   * @param seen by {@link NodePeek#replications}
-   * @param seenTerm of this node; what matched in an older one does not count
+   * @param seen the result of {@link NodeInternals#replications}
+   * @param seenTerm the current term; matches of older terms do not count
    */
-  synchronized List<ReplicatorMoved> of(List<NodePeek.Replication> seen, long seenTerm) {
+  synchronized List<ReplicatorMoved> of(List<NodeInternals.Replication> seen, long seenTerm) {
     List<ReplicatorMoved> list = new ArrayList<>();
-    for (NodePeek.Replication r : seen) {
-      String peer = Peers.name(r.peer());
+    for (NodeInternals.Replication r : seen) {
+      long match = seenTerm == term ? matches.getOrDefault(r.peer().toString(), 0L) : 0;
       list.add(
-          ReplicatorMoved.newBuilder()
-              .setPeer(peer)
-              .setNext(Math.max(0, r.next()))
-              .setMatch(seenTerm == term ? matches.getOrDefault(r.peer().toString(), 0L) : 0)
-              .setState(r.state())
-              .build());
+          JournalEvents.replicator(Peers.name(r.peer()), Math.max(0, r.next()), match, r.state()));
     }
     return list;
   }
@@ -61,7 +57,7 @@ final class ReplicationProgress {
     reported.keySet().removeIf(peer -> now.stream().noneMatch(r -> r.getPeer().equals(peer)));
     for (ReplicatorMoved r : now) {
       if (!r.equals(reported.put(r.getPeer(), r))) {
-        eventReporter.report(Event.newBuilder().setReplicatorMoved(r));
+        reporter.report(Event.newBuilder().setReplicatorMoved(r));
       }
     }
   }

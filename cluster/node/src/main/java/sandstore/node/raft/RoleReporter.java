@@ -1,38 +1,35 @@
 package sandstore.node.raft;
 
 import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.core.NodePeek;
-import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import sandstore.node.journal.JournalEvents;
 import sandstore.node.observe.EventReporter;
-import sandstore.proto.ElectionStarted;
-import sandstore.proto.ElectionTimerReset;
 import sandstore.proto.Event;
-import sandstore.proto.LeaderElected;
-import sandstore.proto.LeaderStepped;
 import sandstore.proto.PreVoteStarted;
 import sandstore.proto.Role;
-import sandstore.proto.RoleChanged;
 import sandstore.wire.NodeId;
 
 /**
- * Tells which role this node has, out of what several parts see of it: the meta storage a vote for
- * oneself, the transport the first call of a new leader, the state machine's callbacks the rest.
- * They come on different threads and may overtake each other, so what is older than what was told
- * is left out: a term never falls, and a leader does not become candidate in its own term.
+ * Reports this node's role. The meta storage sees the node vote for itself, the transport sees the
+ * first request of a new leader, and the state machine's callbacks see the rest. These calls come
+ * on different threads and in any order, so outdated ones are ignored: the term never falls, and a
+ * leader does not become a candidate in its own term.
  *
- * <p>Takes no lock of JRaft's, under which some of these calls come.
+ * <p>Some calls hold a lock of JRaft, so this class must not take one.
  */
-final class RoleReporter implements NamespaceStateMachine.Leadership, RaftMeta.Candidacy {
+final class RoleReporter {
   private static final long RESET_SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private record Observation(Role role, long term, String leader) {}
+
   private final PeerId self;
-  private final EventReporter eventReporter;
+  private final JournalEvents events;
   private final Set<NodeId> asked = new HashSet<>(); // in the pre-vote that runs
   private Role role = Role.ROLE_UNKNOWN;
   private long term;
@@ -40,68 +37,60 @@ final class RoleReporter implements NamespaceStateMachine.Leadership, RaftMeta.C
   private long ledTerm; // the newest in which this node led
   private boolean steppedDown = true; // from ledTerm
   private boolean forced;
-  private @Nullable RoleChanged doubt; // what JRaft said at the last look, against this account
-  private long heardAt = System.nanoTime();
-  private long resetToldAt = heardAt - RESET_SAMPLE_NANOS;
-  private String resetToldBy = "";
+  private @Nullable Observation mismatch; // JRaft's state at the last poll, if it differed
+  private long lastContact = System.nanoTime();
+  private long resetReportedAt = lastContact - RESET_SAMPLE_NANOS;
+  private String resetReportedBy = "";
 
-  RoleReporter(PeerId self, EventReporter eventReporter) {
+  RoleReporter(PeerId self, EventReporter reporter) {
     this.self = self;
-    this.eventReporter = eventReporter;
+    this.events = new JournalEvents(reporter);
   }
 
-  /** The next election is by command. */
+  /** Marks the next election as requested by a command. */
   synchronized void forceNext() {
     forced = true;
   }
 
-  @Override
-  public synchronized void stands(long newTerm) {
-    eventReporter.report(
-        Event.newBuilder()
-            .setElectionStarted(ElectionStarted.newBuilder().setTerm(newTerm).setForced(forced)));
-    become(Role.CANDIDATE, newTerm, "", forced ? "was told to stand" : "stands for election");
+  synchronized void onCandidate(long newTerm) {
+    Event.Builder event = Event.newBuilder();
+    event.getElectionStartedBuilder().setTerm(newTerm).setForced(forced);
+    events.report(event);
+    become(Role.CANDIDATE, newTerm, "", forced ? "was asked to stand" : "stands for election");
     forced = false;
   }
 
-  /** This node asks a peer whether it would get its vote. Once around is one pre-vote. */
+  /** Reports one event for each round of pre-vote requests. */
   synchronized void preVoteSent(NodeId to, long newTerm) {
     if (asked.isEmpty() || !asked.add(to)) {
       asked.clear();
       asked.add(to);
-      eventReporter.report(
+      events.report(
           Event.newBuilder().setPreVoteStarted(PreVoteStarted.newBuilder().setTerm(newTerm)));
     }
   }
 
-  @Override
-  public synchronized void started(long newTerm) {
+  synchronized void onLeaderStart(long newTerm) {
     if (newTerm == ledTerm && newTerm == term && steppedDown) {
       steppedDown = false;
-      become(Role.LEADER, newTerm, Peers.name(self), "was to hand over, and nobody took over");
+      become(Role.LEADER, newTerm, Peers.name(self), "the leadership transfer failed");
     } else {
-      leads(newTerm);
+      onLeading(newTerm);
     }
   }
 
-  /** This node has sent entries in this term, as only its leader does. */
-  synchronized void leads(long newTerm) {
+  /** This node has sent AppendEntries in this term, so it is the leader. */
+  synchronized void onLeading(long newTerm) {
     if (newTerm <= ledTerm) {
       return;
     }
     ledTerm = newTerm;
     steppedDown = false;
-    eventReporter.report(elected(newTerm, Peers.name(self)));
+    events.leaderElected(newTerm, Peers.name(self));
     become(Role.LEADER, newTerm, Peers.name(self), "won the election");
   }
 
-  private static Event.Builder elected(long term, String leader) {
-    return Event.newBuilder()
-        .setLeaderElected(LeaderElected.newBuilder().setTerm(term).setLeader(leader));
-  }
-
-  @Override
-  public synchronized void stopped(Status why) {
+  synchronized void onLeaderStop(Status why) {
     stepDown(StepDownReason.of(why));
   }
 
@@ -110,23 +99,19 @@ final class RoleReporter implements NamespaceStateMachine.Leadership, RaftMeta.C
       return;
     }
     steppedDown = true;
-    eventReporter.report(
-        Event.newBuilder()
-            .setLeaderStepped(LeaderStepped.newBuilder().setTerm(ledTerm).setReason(reason)));
+    events.steppedDown(ledTerm, reason);
     if (role == Role.LEADER) {
       become(Role.FOLLOWER, term, "", reason);
     }
   }
 
-  @Override
-  public synchronized void following(LeaderChangeContext context) {
+  synchronized void onStartFollowing(LeaderChangeContext context) {
     String name = Peers.name(context.getLeaderId());
-    eventReporter.report(elected(context.getTerm(), name));
+    events.leaderElected(context.getTerm(), name);
     become(follower(), context.getTerm(), name, "heard the leader");
   }
 
-  @Override
-  public synchronized void leaderLost(LeaderChangeContext context) {
+  synchronized void onStopFollowing(LeaderChangeContext context) {
     if (context.getTerm() == term && role == follower()) {
       become(role, term, "", StepDownReason.of(context.getStatus()));
     }
@@ -136,68 +121,60 @@ final class RoleReporter implements NamespaceStateMachine.Leadership, RaftMeta.C
     return role == Role.LEARNER ? Role.LEARNER : Role.FOLLOWER;
   }
 
-  /** A leader's call came in. */
-  synchronized void heardLeader(NodeId from, long itsTerm) {
-    heardAt = System.nanoTime();
-    if (!from.name().equals(resetToldBy) || heardAt - resetToldAt >= RESET_SAMPLE_NANOS) {
-      resetToldBy = from.name();
-      resetToldAt = heardAt;
-      eventReporter.report(
-          Event.newBuilder()
-              .setElectionTimerReset(
-                  ElectionTimerReset.newBuilder().setBy(from.name()).setTerm(itsTerm)));
+  /** Reports a reset of the election timer, at most once a second for the same leader. */
+  synchronized void onLeaderContact(NodeId from, long itsTerm) {
+    lastContact = System.nanoTime();
+    if (!from.name().equals(resetReportedBy)
+        || lastContact - resetReportedAt >= RESET_SAMPLE_NANOS) {
+      resetReportedBy = from.name();
+      resetReportedAt = lastContact;
+      Event.Builder event = Event.newBuilder();
+      event.getElectionTimerResetBuilder().setBy(from.name()).setTerm(itsTerm);
+      events.report(event);
     }
   }
 
-  /** Since a leader was heard; 0 for one that leads. */
+  /** The time since the last request of a leader; 0 on the leader. */
   synchronized long silentMillis() {
-    return role == Role.LEADER ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - heardAt);
+    return role == Role.LEADER ? 0 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastContact);
   }
 
   /**
-   * Compares with JRaft's own state. What differs twice in a row is told: a role that changed by a
-   * way that nobody watches.
+   * Compares the reported role with JRaft's state, to find changes that have no callback. Reports a
+   * difference that shows twice in a row.
    */
-  synchronized void compare(NodePeek.View view) {
+  synchronized void compare(NodeInternals.View view) {
     Role actual = role(view, self);
     String actualLeader = Peers.name(view.leader());
     if (view.term() < term
         || (actual == role && actualLeader.equals(leader) && view.term() == term)) {
-      doubt = null;
+      mismatch = null;
       return;
     }
-    RoleChanged seen =
-        RoleChanged.newBuilder()
-            .setRole(actual)
-            .setTerm(view.term())
-            .setLeader(actualLeader)
-            .build();
-    if (!seen.equals(doubt)) {
-      doubt = seen;
+    Observation seen = new Observation(actual, view.term(), actualLeader);
+    if (!seen.equals(mismatch)) {
+      mismatch = seen;
       return;
     }
-    doubt = null;
+    mismatch = null;
     if (actual == Role.LEADER) {
-      leads(view.term());
+      onLeading(view.term());
     } else {
       if (role == Role.LEADER) {
-        stepDown("leads no more");
+        stepDown("it is no longer the leader");
       }
       become(actual, view.term(), actualLeader, "");
     }
   }
 
-  static Role role(NodePeek.View view, PeerId self) {
-    if (view.state() == State.STATE_LEADER || view.state() == State.STATE_TRANSFERRING) {
-      return Role.LEADER;
-    }
-    if (view.state() == State.STATE_CANDIDATE) {
-      return Role.CANDIDATE;
-    }
-    if (view.state() != State.STATE_FOLLOWER) {
-      return Role.ROLE_UNKNOWN;
-    }
-    return view.configuration().getLearners().contains(self) ? Role.LEARNER : Role.FOLLOWER;
+  static Role role(NodeInternals.View view, PeerId self) {
+    return switch (view.state()) {
+      case STATE_LEADER, STATE_TRANSFERRING -> Role.LEADER;
+      case STATE_CANDIDATE -> Role.CANDIDATE;
+      case STATE_FOLLOWER ->
+          view.configuration().getLearners().contains(self) ? Role.LEARNER : Role.FOLLOWER;
+      default -> Role.ROLE_UNKNOWN;
+    };
   }
 
   private void become(Role newRole, long newTerm, String newLeader, String reason) {
@@ -211,13 +188,6 @@ final class RoleReporter implements NamespaceStateMachine.Leadership, RaftMeta.C
     term = newTerm;
     leader = newLeader;
     asked.clear();
-    eventReporter.report(
-        Event.newBuilder()
-            .setRoleChanged(
-                RoleChanged.newBuilder()
-                    .setRole(newRole)
-                    .setTerm(newTerm)
-                    .setLeader(newLeader)
-                    .setReason(reason)));
+    events.roleChanged(newRole, newTerm, newLeader, reason);
   }
 }

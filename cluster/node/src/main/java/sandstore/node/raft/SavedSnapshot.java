@@ -15,7 +15,7 @@ import sandstore.node.disk.DiskFile;
 import sandstore.node.metadata.Namespace;
 import sandstore.wire.NodeId;
 
-/** A whole snapshot, to be loaded here or offered to a peer, which fetches it by GetFile. */
+/** A complete snapshot. This node loads it, or a peer fetches it with GetFile. */
 final class SavedSnapshot extends SnapshotReader {
   /** The name under which a peer asks for the file. */
   static final String FILE = "namespace";
@@ -25,12 +25,13 @@ final class SavedSnapshot extends SnapshotReader {
   private @Nullable Namespace namespace;
   private final String self;
   private final @Nullable NodeId from;
-  private @Nullable Offer offer;
+  private @Nullable ServedFile offer;
+  private long readerId; // of the offer
 
   /**
-   * @param namespace what is in it, if somebody has read it already
-   * @param self the peer that offers it
-   * @param from the peer that it was just copied from; null for one that this node made
+   * @param namespace the content, if it is already in memory
+   * @param self this node as a peer
+   * @param from the peer that it was just copied from; null if this node saved it
    */
   SavedSnapshot(
       Disk disk,
@@ -45,7 +46,7 @@ final class SavedSnapshot extends SnapshotReader {
     this.from = from;
   }
 
-  /** To be asked for once. */
+  /** Returns the content, and drops the reference to it. A second call reads the file. */
   Namespace namespace() throws IOException {
     Namespace known = namespace;
     namespace = null;
@@ -65,34 +66,29 @@ final class SavedSnapshot extends SnapshotReader {
   public @Nullable String generateURIForCopy() {
     try {
       if (offer == null) {
-        DiskFile open = disk.open(file.path(), Disk.Mode.READ);
-        Offer made = new Offer(open, file.path().toString());
-        offer = new Offer(open, made.path(), FileService.getInstance().addReader(made));
+        offer = new ServedFile(disk.open(file.path(), Disk.Mode.READ), getPath());
+        readerId = FileService.getInstance().addReader(offer);
       }
-      return REMOTE_SNAPSHOT_URI_SCHEME + self + "/" + offer.id();
+      return REMOTE_SNAPSHOT_URI_SCHEME + self + "/" + readerId;
     } catch (IOException e) {
       return null;
     }
   }
 
   /** The file stays readable while it is open, even when a newer snapshot has replaced it. */
-  private record Offer(DiskFile file, String path, long id) implements FileReader {
-    Offer(DiskFile file, String path) {
-      this(file, path, 0);
-    }
-
+  private record ServedFile(DiskFile file, String path) implements FileReader {
     @Override
     public String getPath() {
       return path;
     }
 
     @Override
-    public int readFile(ByteBufferCollector to, String fileName, long offset, long mostBytes)
+    public int readFile(ByteBufferCollector to, String fileName, long offset, long maxBytes)
         throws IOException {
       if (!fileName.equals(FILE)) {
         throw new IOException("a snapshot has no file " + fileName);
       }
-      ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(mostBytes, 1 << 20));
+      ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(maxBytes, 1 << 20));
       int n = file.read(bytes, offset);
       if (n > 0) {
         to.put(bytes.flip());
@@ -104,7 +100,7 @@ final class SavedSnapshot extends SnapshotReader {
   @Override
   public void close() throws IOException {
     if (offer != null) {
-      FileService.getInstance().removeReader(offer.id());
+      FileService.getInstance().removeReader(readerId);
       offer.file().close();
       offer = null;
     }

@@ -25,21 +25,20 @@ import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
 
 /**
- * Fetches the leader's snapshot, piece by piece, checks all of it, and puts it in place.
+ * Fetches the leader's snapshot in pieces, verifies it, and installs it.
  *
- * <p>The whole may take as long as it needs: the copy goes on while pieces arrive, and the leader
- * waits while it is asked for them. What was copied before a copy ended is used by the next one if
- * the leader offers the same snapshot. After a failed force it is not: the system counts the bytes
- * as written, and no later force would write them.
+ * <p>The copy has no overall deadline: it continues while pieces arrive. If the leader offers the
+ * same snapshot again, the next copy resumes the partial file. A failed force deletes that file,
+ * because no later force would write its bytes.
  *
- * <p>A copy that was cancelled is not put in place. Once it is being put in place it cannot be
- * cancelled any more, as JRaft must then load it: otherwise the files would be ahead of JRaft, and
- * refuse the snapshot of the next leader.
+ * <p>A cancelled copy is not installed. Once the installation has begun, the copy cannot be
+ * cancelled, and JRaft must load it. Otherwise the files would be ahead of JRaft, and would reject
+ * the next leader's snapshot.
  */
 final class SnapshotCopy extends SnapshotCopier {
-  private static final Duration LONGEST_SILENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(60);
   private static final long PAUSE_MILLIS = 200;
-  private static final int SIGN_OF_LIFE_SECONDS = 2;
+  private static final Executor KEEP_ALIVE = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
 
   private final Snapshots snapshots;
   private final String uri;
@@ -48,6 +47,7 @@ final class SnapshotCopy extends SnapshotCopier {
   private final CompletableFuture<@Nullable SavedSnapshot> copied = new CompletableFuture<>();
   private final CompletableFuture<@Nullable Void> cancelled = new CompletableFuture<>();
   private boolean installing; // guarded by this
+  private volatile boolean verifying;
 
   SnapshotCopy(Snapshots snapshots, String uri, RaftClientService peers, Executor executor) {
     this.snapshots = snapshots;
@@ -56,24 +56,20 @@ final class SnapshotCopy extends SnapshotCopier {
     this.executor = executor;
   }
 
-  /** {@code remote://node1:1/4711}: which peer, and what it calls the file. */
+  /** The parts of {@code remote://node1:1/4711}: the peer, and its id for the file. */
   private record Source(Endpoint peer, long reader) {
     static Source parse(String uri) {
-      String rest = uri.substring(Snapshot.REMOTE_SNAPSHOT_URI_SCHEME.length());
-      int slash = rest.indexOf('/');
-      int colon = rest.indexOf(':');
-      Endpoint peer =
-          new Endpoint(
-              rest.substring(0, colon), Integer.parseInt(rest.substring(colon + 1, slash)));
-      return new Source(peer, Long.parseLong(rest.substring(slash + 1)));
+      String[] parts = uri.substring(Snapshot.REMOTE_SNAPSHOT_URI_SCHEME.length()).split("[:/]", 3);
+      Endpoint peer = new Endpoint(parts[0], Integer.parseInt(parts[1]));
+      return new Source(peer, Long.parseLong(parts[2]));
     }
   }
 
-  /** The peer did not give what it had offered. */
-  private static final class PeerFailure extends Exception {
+  /** The copy failed, but not because of the local disk. */
+  private static final class CopyFailedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    PeerFailure(String message) {
+    CopyFailedException(String message) {
       super(message);
     }
   }
@@ -84,7 +80,7 @@ final class SnapshotCopy extends SnapshotCopier {
         () -> {
           try {
             copied.complete(fetch());
-          } catch (PeerFailure | RuntimeException e) {
+          } catch (CopyFailedException | RuntimeException e) {
             fail(RaftError.EINTERNAL, "the snapshot could not be copied: " + e.getMessage());
           } catch (InterruptedException e) {
             fail(RaftError.ECANCELED, "the copying was interrupted");
@@ -103,24 +99,25 @@ final class SnapshotCopy extends SnapshotCopier {
     }
   }
 
-  private SavedSnapshot fetch() throws IOException, PeerFailure, InterruptedException {
+  private SavedSnapshot fetch() throws IOException, CopyFailedException, InterruptedException {
     Source source = Source.parse(uri);
     Path path = snapshots.path(Snapshots.COPYING);
     SnapshotFile.Loaded whole;
     try (DiskFile file = snapshots.disk().open(path, Disk.Mode.CREATE_OR_WRITE)) {
       long end = copy(source, file);
-      try (SignsOfLife signs = new SignsOfLife(source, end)) {
-        signs.run();
-        force(file, path);
-        whole = check(path);
-      }
+      verifying = true;
+      keepAlive(source, end);
+      force(file, path);
+      whole = check(path);
+    } finally {
+      verifying = false;
     }
     if (!mayInstall()) {
-      throw new PeerFailure("it was cancelled");
+      throw new CopyFailedException("it was cancelled");
     }
     SnapshotFile installed = snapshots.install(whole.file());
     if (installed.index() != whole.file().index()) {
-      throw new PeerFailure("this node has a newer one: " + installed.index());
+      throw new CopyFailedException("this node has a newer one: " + installed.index());
     }
     return snapshots.reader(installed, whole.namespace(), Peers.node(source.peer()));
   }
@@ -134,10 +131,10 @@ final class SnapshotCopy extends SnapshotCopier {
     }
   }
 
-  /** Answers the length of the file, which is whole then. */
+  /** Completes the file, and returns its length. */
   private long copy(Source source, DiskFile file)
-      throws IOException, PeerFailure, InterruptedException {
-    PieceLimits limits = new PieceLimits();
+      throws IOException, CopyFailedException, InterruptedException {
+    TransferLimits limits = new TransferLimits();
     GetFileResponse piece = get(source, 0, limits);
     long at = beginsWith(file, piece.getData()) ? file.size() : 0;
     if (at == 0) {
@@ -153,49 +150,44 @@ final class SnapshotCopy extends SnapshotCopier {
     return at;
   }
 
-  /** The first piece says which snapshot it is, by its index, its term and its voters. */
+  /** The first piece identifies the snapshot: it holds index, term and voters. */
   private static boolean beginsWith(DiskFile file, ByteString piece) throws IOException {
     ByteBuffer there = ByteBuffer.allocate(piece.size());
-    while (there.hasRemaining()) {
-      if (file.read(there, there.position()) < 0) {
-        return false;
-      }
-    }
-    return piece.asReadOnlyByteBuffer().equals(there.flip());
+    return file.readFully(there, 0) && piece.asReadOnlyByteBuffer().equals(there.flip());
   }
 
-  private SnapshotFile.Loaded check(Path path) throws IOException, PeerFailure {
+  private SnapshotFile.Loaded check(Path path) throws IOException, CopyFailedException {
     try {
       return SnapshotFile.read(snapshots.disk(), path);
     } catch (IOException e) {
       snapshots.discard(path);
-      throw new PeerFailure("what came is damaged: " + e.getMessage());
+      throw new CopyFailedException("what came is damaged: " + e.getMessage());
     }
   }
 
-  /** Asks until a piece is there; a link may be slow, lose messages, or be cut for a moment. */
-  private GetFileResponse get(Source source, long at, PieceLimits limits)
-      throws PeerFailure, InterruptedException {
+  /** Retries until the piece arrives. The link may be slow, lossy, or cut for a short time. */
+  private GetFileResponse get(Source source, long at, TransferLimits limits)
+      throws CopyFailedException, InterruptedException {
     long began = System.nanoTime();
     while (true) {
       long asked = System.nanoTime();
-      Answer answer = ask(source, at, limits.bytes(), limits.patience());
+      Answer answer = requestPiece(source, at, limits.bytes(), limits.timeout());
       await(CompletableFuture.anyOf(answer.status, cancelled), Long.MAX_VALUE);
       if (cancelled.isDone()) {
-        throw new PeerFailure("it was cancelled");
+        throw new CopyFailedException("it was cancelled");
       }
       Status status = answer.status.join();
       if (status.isOk()) {
         limits.arrived(Duration.ofNanos(System.nanoTime() - asked));
         return answer.getResponse();
       }
-      boolean late = status.getRaftError() == RaftError.ETIMEDOUT;
+      boolean timedOut = status.getRaftError() == RaftError.ETIMEDOUT;
       boolean unreachable = status.getRaftError() == RaftError.EINTERNAL;
-      if (!(late || unreachable) || System.nanoTime() - began > LONGEST_SILENCE.toNanos()) {
-        throw new PeerFailure(String.valueOf(status.getErrorMsg()));
+      if (!(timedOut || unreachable) || System.nanoTime() - began > MAX_SILENCE.toNanos()) {
+        throw new CopyFailedException(String.valueOf(status.getErrorMsg()));
       }
-      if (late) {
-        limits.late();
+      if (timedOut) {
+        limits.timedOut();
       } else {
         await(cancelled, PAUSE_MILLIS);
       }
@@ -212,7 +204,7 @@ final class SnapshotCopy extends SnapshotCopier {
     }
   }
 
-  private Answer ask(Source source, long at, int bytes, Duration patience) {
+  private Answer requestPiece(Source source, long at, int bytes, Duration timeout) {
     GetFileRequest request =
         GetFileRequest.newBuilder()
             .setReaderId(source.reader())
@@ -222,12 +214,11 @@ final class SnapshotCopy extends SnapshotCopier {
             .setReadPartly(true)
             .build();
     Answer answer = new Answer();
-    var unused =
-        peers.getFile(source.peer(), request, Math.toIntExact(patience.toMillis()), answer);
+    var unused = peers.getFile(source.peer(), request, Math.toIntExact(timeout.toMillis()), answer);
     return answer;
   }
 
-  /** What the peer said, or why it said nothing. */
+  /** The peer's reply, or the error. */
   private static final class Answer extends RpcResponseClosureAdapter<GetFileResponse> {
     final CompletableFuture<Status> status = new CompletableFuture<>();
 
@@ -238,33 +229,13 @@ final class SnapshotCopy extends SnapshotCopier {
   }
 
   /**
-   * Asks for a piece behind the end now and then, until it is closed: to force and to check a large
-   * copy takes longer than a leader waits for somebody of whom it hears nothing.
+   * Requests an empty piece every two seconds. Forcing and verifying a large file can take longer
+   * than the leader waits for a silent follower.
    */
-  private final class SignsOfLife implements Runnable, AutoCloseable {
-    private static final Executor LATER =
-        CompletableFuture.delayedExecutor(SIGN_OF_LIFE_SECONDS, TimeUnit.SECONDS);
-
-    private final Source source;
-    private final long end;
-    private volatile boolean closed;
-
-    SignsOfLife(Source source, long end) {
-      this.source = source;
-      this.end = end;
-    }
-
-    @Override
-    public void run() {
-      if (!closed) {
-        var unused = ask(source, end, 1, PieceLimits.LONGEST);
-        LATER.execute(this);
-      }
-    }
-
-    @Override
-    public void close() {
-      closed = true;
+  private void keepAlive(Source source, long end) {
+    if (verifying) {
+      var unused = requestPiece(source, end, 1, TransferLimits.MAX_TIMEOUT);
+      KEEP_ALIVE.execute(() -> keepAlive(source, end));
     }
   }
 
@@ -283,11 +254,7 @@ final class SnapshotCopy extends SnapshotCopier {
 
   @Override
   public void join() throws InterruptedException {
-    try {
-      copied.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    }
+    await(copied, Long.MAX_VALUE);
   }
 
   @Override

@@ -8,10 +8,9 @@ import sandstore.node.journal.NamespaceFile;
 import sandstore.node.metadata.Namespace;
 
 /**
- * A snapshot in a {@link NamespaceFile}, whose head is JRaft's own message about what the snapshot
- * includes.
+ * A snapshot in a {@link NamespaceFile}, with JRaft's metadata as its header.
  *
- * @param bytes of the whole file
+ * @param bytes the size of the file
  */
 record SnapshotFile(Path path, SnapshotMeta meta, long bytes) {
   long index() {
@@ -22,7 +21,7 @@ record SnapshotFile(Path path, SnapshotMeta meta, long bytes) {
     return meta.getLastIncludedTerm();
   }
 
-  /** Forced when this returns; its name is not. */
+  /** Forces the file, but not its folder. */
   static SnapshotFile write(Disk disk, Path path, SnapshotMeta meta, Namespace namespace)
       throws IOException {
     long bytes = NamespaceFile.write(disk, path, meta.toByteString(), namespace);
@@ -33,7 +32,7 @@ record SnapshotFile(Path path, SnapshotMeta meta, long bytes) {
   record Loaded(SnapshotFile file, Namespace namespace) {}
 
   /**
-   * @throws IOException when it is damaged, too
+   * @throws IOException also if the file is damaged
    */
   static Loaded read(Disk disk, Path path) throws IOException {
     NamespaceFile read = NamespaceFile.read(disk, path);

@@ -1,12 +1,12 @@
 package sandstore.node.raft;
 
 /**
- * When a node makes a snapshot by itself: when that shortens the log, and never so often that more
- * is written for snapshots than for the log. A snapshot is as large as the state, so a large state
- * waits for a longer log; a create costs the same at a million files as at a thousand.
+ * Decides when a node saves a snapshot. Snapshots must not write more than the log does, so a large
+ * state waits for a longer log. Then an operation costs the same with a million files as with a
+ * thousand.
  *
- * @param entries applied since the last one, at least
- * @param bytes of log since the last one, at least
+ * @param entries the minimum number of entries between snapshots
+ * @param bytes the minimum growth of the log between snapshots
  */
 record SnapshotPolicy(long entries, long bytes) {
   static final SnapshotPolicy DEFAULT = new SnapshotPolicy(20_000, 32 << 20);

@@ -9,7 +9,6 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executor;
@@ -22,9 +21,9 @@ import sandstore.node.metadata.Namespace;
 import sandstore.wire.NodeId;
 
 /**
- * The newest snapshot, and how another one takes its place (snapshots): its bytes are forced, it is
- * renamed, the folder is forced; only then the old one is deleted, and only then JRaft cuts the
- * log. So at every instant there is one whole snapshot, or the log reaches back to its beginning.
+ * Keeps the newest snapshot. A replacement has this order: force the new file, rename it, force the
+ * folder, delete the old file. Only then does JRaft compact the log. So there is always a complete
+ * snapshot or a complete log.
  */
 final class Snapshots implements SnapshotStorage {
   private static final String SUFFIX = ".snapshot";
@@ -36,16 +35,16 @@ final class Snapshots implements SnapshotStorage {
   private final Path folder;
   private final Executor executor;
   private final String self;
-  private final Saved listener;
+  private final Listener listener;
   private @Nullable SnapshotFile newest;
   private @Nullable Namespace loaded; // of the newest, until JRaft has asked for it
 
-  /** Told when a snapshot that this node made has taken the old one's place. */
-  interface Saved {
+  /** Called after a snapshot that this node saved is installed. */
+  interface Listener {
     void saved(SnapshotFile file, long stateHash);
   }
 
-  private Snapshots(Disk disk, Path folder, Executor executor, String self, Saved listener) {
+  private Snapshots(Disk disk, Path folder, Executor executor, String self, Listener listener) {
     this.disk = disk;
     this.folder = folder;
     this.executor = executor;
@@ -54,19 +53,18 @@ final class Snapshots implements SnapshotStorage {
   }
 
   /**
-   * Reads the newest snapshot whole, so that damage is known before anything else begins.
+   * Reads the whole newest snapshot, to find damage before Raft starts.
    *
-   * @param self this node as a peer, under which its snapshots are offered
-   * @throws QuarantinedException when it is damaged
+   * @param self this node as a peer, for the URIs of its snapshots
+   * @throws QuarantinedException if the snapshot is damaged
    */
-  static Snapshots open(Disk disk, Path folder, Executor executor, String self, Saved listener)
+  static Snapshots open(Disk disk, Path folder, Executor executor, String self, Listener listener)
       throws IOException {
     disk.makeFolders(folder);
     LocaleDigits.replace(disk, folder, "snapshot", name -> NAME.matcher(name).matches());
     disk.forceFolder(folder); // a killed process may have installed one and not forced its name
     Snapshots snapshots = new Snapshots(disk, folder, executor, self, listener);
-    List<String> names = new ArrayList<>(disk.list(folder));
-    names.removeIf(name -> !name.endsWith(SUFFIX));
+    List<String> names = disk.list(folder).stream().filter(name -> name.endsWith(SUFFIX)).toList();
     if (!names.isEmpty()) {
       Path path = folder.resolve(names.get(names.size() - 1));
       try {
@@ -74,20 +72,13 @@ final class Snapshots implements SnapshotStorage {
         snapshots.newest = read.file();
         snapshots.loaded = read.namespace();
       } catch (IOException e) {
-        QuarantinedException damage =
-            new QuarantinedException(
-                "snapshot", "the newest snapshot cannot be read: " + e.getMessage());
-        damage.initCause(e);
-        throw damage;
+        String reason = "the newest snapshot cannot be read: " + e.getMessage();
+        throw new QuarantinedException("snapshot", reason, e);
       }
       snapshots.deleteAllBut(path);
     }
     disk.delete(folder.resolve(COPYING)); // its last force may have failed
     return snapshots;
-  }
-
-  private static String name(long index) {
-    return String.format(Locale.ROOT, "%018d%s", index, SUFFIX);
   }
 
   synchronized @Nullable SnapshotFile newest() {
@@ -108,19 +99,19 @@ final class Snapshots implements SnapshotStorage {
     return disk;
   }
 
-  /** Writes; {@link #install} makes it count. */
+  /** Writes a temporary file for {@link #install}. */
   SnapshotFile write(SnapshotMeta meta, Namespace namespace) throws IOException {
     return SnapshotFile.write(disk, folder.resolve(SAVING), meta, namespace);
   }
 
-  /** Durable, and the only one, when this returns. */
+  /** Keeps the newer of this snapshot and the current one, and returns it. Durable on return. */
   synchronized SnapshotFile install(SnapshotFile written) throws IOException {
     SnapshotFile old = newest;
     if (old != null && old.index() >= written.index()) {
       disk.delete(written.path());
       return old;
     }
-    Path path = folder.resolve(name(written.index()));
+    Path path = folder.resolve(String.format(Locale.ROOT, "%018d%s", written.index(), SUFFIX));
     disk.rename(written.path(), path);
     disk.forceFolder(folder);
     SnapshotFile installed = written.at(path);
@@ -130,7 +121,7 @@ final class Snapshots implements SnapshotStorage {
     return installed;
   }
 
-  /** Like {@link #install}, of one that this node made. */
+  /** Installs a snapshot that this node saved, and calls the listener. */
   void installSaved(SnapshotFile written, long stateHash) throws IOException {
     SnapshotFile installed = install(written);
     if (installed.index() == written.index()) {
@@ -168,7 +159,7 @@ final class Snapshots implements SnapshotStorage {
 
   @Override
   public SnapshotWriter create() {
-    return new SnapshotToSave(this);
+    return new PendingSnapshot(this);
   }
 
   @Override
@@ -179,7 +170,7 @@ final class Snapshots implements SnapshotStorage {
     return n == null ? null : new SavedSnapshot(disk, n, namespace, self, null);
   }
 
-  /** Of one that was just copied. */
+  /** Returns the reader for a snapshot that was just copied. */
   SavedSnapshot reader(SnapshotFile file, Namespace namespace, @Nullable NodeId from) {
     return new SavedSnapshot(disk, file, namespace, self, from);
   }

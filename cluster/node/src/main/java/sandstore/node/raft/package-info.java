@@ -1,40 +1,36 @@
 /**
- * Metadata agreed by a Raft group. This is the only package that knows JRaft; {@link
- * sandstore.node.raft.RaftJournal} is all that the rest of a node sees of it.
+ * Replicates metadata with Raft. Only this package uses JRaft. The rest of the node sees {@link
+ * sandstore.node.raft.RaftJournal}.
  *
- * <p><b>What is JRaft's and what is ours.</b> JRaft decides: elections, replication, commitment,
- * membership. What it decides upon is ours, given to it through its interfaces: where messages go
- * ({@code GrpcRpcFactory}, {@code PeerClient}, {@code PeerService}), what is durable ({@code
- * RaftLogStorage}, {@code RaftMeta}, {@code Snapshots}), and what an entry means ({@code
- * NamespaceStateMachine}). So all that a peer says or keeps passes through a class of this package,
- * and is reported there, without a line in JRaft's.
+ * <p><b>Division of work.</b> JRaft does elections, replication, commitment and membership. This
+ * package provides the transport ({@code GrpcRpcFactory}, {@code PeerClient}, {@code PeerService}),
+ * the storage ({@code RaftLogStorage}, {@code RaftMeta}, {@code Snapshots}) and the state machine
+ * ({@code NamespaceStateMachine}). Every message and every write passes through these classes, so
+ * they can report events without a change in JRaft.
  *
- * <p><b>One thing is taken from it:</b> when a follower stands for election. JRaft's timer does not
- * start anew when the leader is heard, as Raft's does; {@code ElectionClock} does, and tells JRaft
- * when its time is over.
+ * <p><b>Election timer.</b> In Raft, a heartbeat resets the timer. In JRaft it does not, so {@code
+ * ElectionTimer} replaces that timer.
  *
- * <p><b>Promises.</b> A peer that acknowledged an entry or gave its vote must never forget it, not
- * by {@code kill -9} and not by a rotten disk. Log, term and vote are checksummed and watch over
- * each other: the log's witness says how long the log must be and which version of term and vote it
- * has seen; entries say how high the term must be; a log without beginning demands its snapshot. A
- * node whose files contradict each other refuses to start, and one whose disk fails ends itself
- * ({@code FailStop}): Raft survives a dead peer, not a forgetful one.
+ * <p><b>Durability.</b> A peer must never forget an acknowledged entry or a vote, even after {@code
+ * kill -9} or disk corruption. All files have checksums, and a start compares them. The durable
+ * index file gives the minimum length of the log and the minimum version of term and vote. The
+ * entries give the minimum term. A compacted log requires its snapshot. If the files conflict, the
+ * node does not join. If the disk fails, the node halts ({@code FailStop}).
  *
- * <p><b>Three outcomes.</b> What JRaft says about a failed proposal does not tell by its code
- * whether the operation may still happen; {@code Proposal} says why and how it is told.
+ * <p><b>Unknown outcomes.</b> JRaft's error codes do not show whether a failed operation may still
+ * happen. {@code Proposal} decides that.
  *
- * <p><b>Snapshots over slow links.</b> The time for a whole copy has no limit. The leader asks
- * again whether the snapshot is installed, as long as the follower fetches pieces of it ({@code
- * PeerClient}), and the follower answers the newest request ({@code PeerService}). Pieces shrink
- * and get more time until they arrive ({@code SnapshotCopy}).
+ * <p><b>Snapshots over slow links.</b> A transfer has no overall deadline. The leader repeats
+ * InstallSnapshot while the follower fetches pieces ({@code PeerClient}). The follower answers the
+ * newest request ({@code PeerService}). Pieces get smaller and timeouts longer until the pieces
+ * arrive ({@code SnapshotCopy}).
  *
- * <p><b>Questions end nothing.</b> JRaft's log manager reports an error, and so ends the node, when
- * an entry is gone or damaged. Whoever only wants to know reads through {@code LogReader}.
+ * <p><b>Queries.</b> JRaft halts the node if it reads a missing or damaged entry, so queries use
+ * {@code LogReader} instead.
  *
- * <p><b>Left out.</b> JRaft's pipelined replication and its reaction to closed connections: the
- * latter can block a node for many seconds, and the traces of the former are hard to follow. Leases
- * for reads: they are unsafe when a process is paused. JRaft's own commands for operators: the lab
- * has commands.
+ * <p><b>Left out.</b> Pipelined replication: its traces are hard to follow. JRaft's handling of
+ * closed connections: it can block a node for many seconds. Read leases: they are unsafe if a
+ * process is paused. JRaft's admin commands: the lab has its own.
  */
 @NullMarked
 package sandstore.node.raft;

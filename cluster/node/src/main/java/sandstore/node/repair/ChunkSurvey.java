@@ -35,34 +35,28 @@ final class ChunkSurvey {
 
   /** Adds all chunks that need repair to the queue. */
   static void addAll(
-      RepairQueue repairQueue,
-      Namespace namespace,
-      ReportedReplicas reportedReplicas,
-      ClusterSnapshot now) {
+      RepairQueue queue, Namespace namespace, ReportedReplicas reported, ClusterSnapshot now) {
     Map<List<NodeId>, Boolean> needsRepair = new HashMap<>();
     namespace.forEachChunk(
         chunk -> {
           if (needsRepair.computeIfAbsent(chunk.replicas(), now::needsRepair)) {
-            ReportedReplicas.Copies known = reportedReplicas.of(chunk.name().toKey());
-            repairQueue.add(chunk, new RepairPlanner(chunk, known, now).readable());
+            ReportedReplicas.Copies known = reported.of(chunk.name().toKey());
+            queue.add(chunk, new RepairPlanner(chunk, known, now).readable());
           }
         });
-    addFaulty(repairQueue, namespace, reportedReplicas, now);
+    addFaulty(queue, namespace, reported, now);
   }
 
   /** Adds only the chunks with a replica that was reported as faulty. */
   static void addFaulty(
-      RepairQueue repairQueue,
-      Namespace namespace,
-      ReportedReplicas reportedReplicas,
-      ClusterSnapshot now) {
-    for (ChunkKey key : reportedReplicas.faulty()) {
+      RepairQueue queue, Namespace namespace, ReportedReplicas reported, ClusterSnapshot now) {
+    for (ChunkKey key : reported.faulty()) {
       var chunk = namespace.chunk(key.toProto());
       if (chunk == null) {
-        reportedReplicas.remove(key);
+        reported.remove(key);
       } else {
-        RepairPlanner planner = new RepairPlanner(chunk, reportedReplicas.of(key), now);
-        repairQueue.add(chunk, planner.readable());
+        RepairPlanner planner = new RepairPlanner(chunk, reported.of(key), now);
+        queue.add(chunk, planner.readable());
       }
     }
   }
@@ -72,14 +66,14 @@ final class ChunkSurvey {
    * and faulty replicas do not count.
    */
   static long underReplicated(
-      Namespace namespace, ReportedReplicas reportedReplicas, Set<NodeId> alive, int wanted) {
+      Namespace namespace, ReportedReplicas reported, Set<NodeId> alive, int wanted) {
     long count = namespace.census().chunks(nodes -> replicas(nodes, alive) < wanted);
-    for (ChunkKey key : reportedReplicas.faulty()) {
+    for (ChunkKey key : reported.faulty()) {
       var chunk = namespace.chunk(key.toProto());
       if (chunk != null) {
         long listed = replicas(chunk.replicas(), alive);
         long faulty =
-            reportedReplicas.of(key).faulty().stream()
+            reported.of(key).faulty().stream()
                 .filter(n -> alive.contains(n) && chunk.replicas().contains(n))
                 .count();
         count += listed >= wanted && listed - faulty < wanted ? 1 : 0;

@@ -1,5 +1,6 @@
 package sandstore.node.repair;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -14,13 +15,13 @@ import sandstore.wire.NodeId;
  * @param replicas wanted replicas of each chunk
  * @param nodes all members; a node that is not a member counts as gone
  * @param avoid nodes that recently failed to store a copy
- * @param placementPolicy chooses the nodes for new replicas
+ * @param placement chooses the nodes for new replicas
  */
 record ClusterSnapshot(
     int replicas,
     SortedMap<NodeId, NodeStatus> nodes,
     Set<NodeId> avoid,
-    PlacementPolicy placementPolicy) {
+    PlacementPolicy placement) {
   enum Presence {
     /** The node is alive. */
     HERE,
@@ -66,7 +67,7 @@ record ClusterSnapshot(
   ClusterSnapshot withoutAwayNodes() {
     SortedMap<NodeId, NodeStatus> left = new TreeMap<>(nodes);
     left.keySet().removeAll(away());
-    return new ClusterSnapshot(replicas, left, avoid, placementPolicy);
+    return new ClusterSnapshot(replicas, left, avoid, placement);
   }
 
   String zone(NodeId node) {
@@ -81,15 +82,12 @@ record ClusterSnapshot(
 
   /** All nodes, for the placement policy. Only those that can store a new replica are alive. */
   List<PlacementCandidate> candidates(List<NodeId> excluded) {
-    return nodes.values().stream()
-        .map(
-            status ->
-                new PlacementCandidate(
-                    status.node(),
-                    status.zone(),
-                    canStore(status.node()) && !excluded.contains(status.node()),
-                    status.freeBytes()))
-        .toList();
+    List<PlacementCandidate> candidates = new ArrayList<>();
+    for (NodeStatus s : nodes.values()) {
+      boolean usable = canStore(s.node()) && !excluded.contains(s.node());
+      candidates.add(new PlacementCandidate(s.node(), s.zone(), usable, s.freeBytes()));
+    }
+    return candidates;
   }
 
   /** Whether a node can store a new replica. */

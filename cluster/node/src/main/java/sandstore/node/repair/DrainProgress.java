@@ -9,17 +9,18 @@ import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.NodeDrained;
+import sandstore.proto.Work;
 import sandstore.wire.NodeId;
 
 /** Reports how far the draining of nodes is, and when a node is empty. Not thread-safe. */
 final class DrainProgress {
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final Map<NodeId, Long> chunksAtStart = new HashMap<>();
   private final Map<NodeId, Long> reported = new HashMap<>();
   private final Set<NodeId> drained = new HashSet<>();
 
-  DrainProgress(EventReporter eventReporter) {
-    this.eventReporter = eventReporter;
+  DrainProgress(EventReporter reporter) {
+    this.reporter = reporter;
   }
 
   /** How many chunks would have too few replicas without this node. */
@@ -40,17 +41,12 @@ final class DrainProgress {
       long total = chunksAtStart.merge(node, left, Math::max);
       if (!Long.valueOf(left).equals(reported.put(node, left)) && total > 0) {
         Event.Builder event = Event.newBuilder();
-        event
-            .getRepairProgressBuilder()
-            .getWorkBuilder()
-            .setWhat("drain " + node)
-            .setDone(total - left)
-            .setTotal(total)
-            .setFinished(left == 0);
-        eventReporter.report(event);
+        Work.Builder work = event.getRepairProgressBuilder().getWorkBuilder();
+        work.setWhat("drain " + node).setDone(total - left).setTotal(total).setFinished(left == 0);
+        reporter.report(event);
       }
       if (left == 0 && drained.add(node)) {
-        eventReporter.report(
+        reporter.report(
             Event.newBuilder().setNodeDrained(NodeDrained.newBuilder().setNode(node.name())));
       }
     }

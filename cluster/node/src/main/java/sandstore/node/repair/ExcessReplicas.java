@@ -15,7 +15,6 @@ import sandstore.node.metadata.PlacedChunk;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.DropRequest;
-import sandstore.proto.RepairServiceGrpc;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -26,15 +25,15 @@ import sandstore.wire.chunk.ChunkKey;
 final class ExcessReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(ExcessReplicas.class);
   private static final long ANSWER_MILLIS = 3_000;
-  private static final int MOST_AT_ONCE = 500;
+  private static final int MAX_AT_ONCE = 500;
 
-  private final NodeCalls nodeCalls;
+  private final NodeCalls calls;
   private final Journal journal;
   private final Executor thread;
   private boolean running;
 
-  ExcessReplicas(NodeCalls nodeCalls, Journal journal, Executor thread) {
-    this.nodeCalls = nodeCalls;
+  ExcessReplicas(NodeCalls calls, Journal journal, Executor thread) {
+    this.calls = calls;
     this.journal = journal;
     this.thread = thread;
   }
@@ -53,25 +52,25 @@ final class ExcessReplicas {
    */
   void drop(
       ReplicationRepair.Round now,
-      ReportedReplicas reportedReplicas,
+      ReportedReplicas reported,
       Map<PlacedChunk, NodeId> removable,
-      RunningCopies runningCopies) {
+      RunningCopies copies) {
     if (running) {
       return;
     }
     List<Extra> extras = new ArrayList<>();
     removable.forEach((chunk, node) -> extras.add(new Extra(chunk, node, true)));
-    for (Map.Entry<ChunkKey, NodeId> unlisted : reportedReplicas.unlisted()) {
+    for (Map.Entry<ChunkKey, NodeId> unlisted : reported.unlisted()) {
       NodeId node = unlisted.getValue();
       PlacedChunk chunk = now.namespace().chunk(unlisted.getKey().toProto());
       if (chunk == null || chunk.replicas().contains(node)) {
-        reportedReplicas.remove(unlisted.getKey(), node);
-      } else if (extras.size() < MOST_AT_ONCE
+        reported.remove(unlisted.getKey(), node);
+      } else if (extras.size() < MAX_AT_ONCE
           && chunk.replicas().size() >= now.cluster().replicas()) {
         extras.add(new Extra(chunk, node, false));
       }
     }
-    extras.removeIf(extra -> runningCopies.contains(extra.chunk().name().toKey()));
+    extras.removeIf(extra -> copies.contains(extra.chunk().name().toKey()));
     if (extras.isEmpty()) {
       return;
     }
@@ -80,7 +79,7 @@ final class ExcessReplicas {
         journal
             .readLinearizable() // confirms that this node still leads, and has applied every entry
             .thenCompose(fresh -> findSound(extras))
-            .thenComposeAsync(sound -> dropAll(extras, sound, now, reportedReplicas), thread)
+            .thenComposeAsync(sound -> dropAll(extras, sound, now, reported), thread)
             .whenCompleteAsync(
                 (done, problem) -> {
                   running = false;
@@ -99,14 +98,10 @@ final class ExcessReplicas {
     }
     SetMultimap<ChunkId, NodeId> sound = HashMultimap.create();
     List<CompletableFuture<?>> answers = new ArrayList<>();
-    byNode
-        .asMap()
-        .forEach(
-            (node, chunks) ->
-                answers.add(
-                    nodeCalls
-                        .soundReplicas(node, ANSWER_MILLIS, chunks)
-                        .thenAcceptAsync(ids -> ids.forEach(id -> sound.put(id, node)), thread)));
+    for (NodeId node : byNode.keySet()) {
+      var answer = calls.soundReplicas(node, ANSWER_MILLIS, byNode.get(node));
+      answers.add(answer.thenAcceptAsync(ids -> ids.forEach(id -> sound.put(id, node)), thread));
+    }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenApply(done -> sound);
   }
@@ -115,7 +110,7 @@ final class ExcessReplicas {
       List<Extra> extras,
       SetMultimap<ChunkId, NodeId> sound,
       ReplicationRepair.Round now,
-      ReportedReplicas reportedReplicas) {
+      ReportedReplicas reported) {
     int replicas = now.cluster().replicas();
     SetMultimap<NodeId, ChunkId> unlisted = HashMultimap.create();
     List<CompletableFuture<?>> all = new ArrayList<>();
@@ -132,19 +127,15 @@ final class ExcessReplicas {
     }
     unlisted
         .asMap()
-        .forEach((node, ids) -> all.add(dropUnlisted(node, ids, now.fence(), reportedReplicas)));
+        .forEach((node, ids) -> all.add(dropUnlisted(node, ids, now.fence(), reported)));
     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
   }
 
   private CompletableFuture<?> dropUnlisted(
-      NodeId node,
-      Collection<ChunkId> ids,
-      FencingIndex.Point fence,
-      ReportedReplicas reportedReplicas) {
+      NodeId node, Collection<ChunkId> ids, FencingIndex.Point fence, ReportedReplicas reported) {
     DropRequest request = DropRequest.newBuilder().setFence(fence.toProto()).addAllIds(ids).build();
-    return nodeCalls
-        .call(node, ANSWER_MILLIS, RepairServiceGrpc::newFutureStub, stub -> stub.drop(request))
-        .thenAcceptAsync(
-            done -> ids.forEach(id -> reportedReplicas.remove(ChunkKey.of(id), node)), thread);
+    return calls
+        .repair(node, ANSWER_MILLIS, stub -> stub.drop(request))
+        .thenAcceptAsync(done -> ids.forEach(id -> reported.remove(ChunkKey.of(id), node)), thread);
   }
 }

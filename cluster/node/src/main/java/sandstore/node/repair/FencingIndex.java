@@ -3,7 +3,6 @@ package sandstore.node.repair;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -108,13 +107,8 @@ public final class FencingIndex {
     }
     throw new DefiniteFailure(
         Failure.Code.STALE_FENCE,
-        String.format(
-            Locale.ROOT,
-            "an order of term %d at index %d is older than one of term %d at index %d",
-            order.term(),
-            order.index(),
-            seen.term(),
-            seen.index()));
+        "an order of term %s at index %s is older than one of term %s at index %s"
+            .formatted(order.term(), order.index(), seen.term(), seen.index()));
   }
 
   private Point read() throws IOException {

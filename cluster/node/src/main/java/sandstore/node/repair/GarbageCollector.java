@@ -11,7 +11,6 @@ import sandstore.node.journal.Journal;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Operation;
 import sandstore.proto.OrphansRequest;
-import sandstore.proto.RepairServiceGrpc;
 import sandstore.wire.NodeId;
 
 /**
@@ -20,7 +19,7 @@ import sandstore.wire.NodeId;
  * commit that names a marked chunk fails; after an earlier commit the chunk is not marked. Each
  * node moves marked chunks to its trash when it applies the entry.
  */
-record GarbageCollector(NodeCalls nodeCalls, Journal journal) {
+record GarbageCollector(NodeCalls calls, Journal journal) {
   private static final long ANSWER_MILLIS = 5_000;
   private static final int IDS_PER_ENTRY = 1_000;
 
@@ -33,14 +32,9 @@ record GarbageCollector(NodeCalls nodeCalls, Journal journal) {
     Set<ChunkId> orphans = ConcurrentHashMap.newKeySet();
     List<CompletableFuture<?>> answers = new ArrayList<>();
     for (NodeId node : alive) {
+      var call = calls.repair(node, ANSWER_MILLIS, stub -> stub.orphans(request));
       answers.add(
-          nodeCalls
-              .call(
-                  node,
-                  ANSWER_MILLIS,
-                  RepairServiceGrpc::newFutureStub,
-                  stub -> stub.orphans(request))
-              .handle((answer, silent) -> answer != null && orphans.addAll(answer.getIdsList())));
+          call.handle((answer, silent) -> answer != null && orphans.addAll(answer.getIdsList())));
     }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenCompose(done -> mark(List.copyOf(orphans)));

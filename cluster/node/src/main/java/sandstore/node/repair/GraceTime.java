@@ -15,13 +15,13 @@ import sandstore.wire.NodeId;
 final class GraceTime {
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private List<NodeId> reportedNodes = List.of();
   private long reportedChunks;
   private long reportedNanos;
 
-  GraceTime(EventReporter eventReporter) {
-    this.eventReporter = eventReporter;
+  GraceTime(EventReporter reporter) {
+    this.reporter = reporter;
   }
 
   /**
@@ -43,7 +43,7 @@ final class GraceTime {
         .addAllNodes(nodes.stream().map(NodeId::name).toList())
         .setChunks(chunks)
         .setMillis(nodes.isEmpty() ? 0 : TimeUnit.NANOSECONDS.toMillis(leftNanos));
-    eventReporter.report(event);
+    reporter.report(event);
   }
 
   /** Forgets what was reported, because another node leads now. */

@@ -20,6 +20,8 @@ import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ChunkState;
+import sandstore.proto.RepairServiceGrpc;
+import sandstore.proto.RepairServiceGrpc.RepairServiceFutureStub;
 import sandstore.proto.StatChunksRequest;
 import sandstore.proto.StatChunksResponse;
 import sandstore.wire.Channels;
@@ -59,6 +61,12 @@ public record NodeCalls(Channels channels) {
       answer.completeExceptionally(Failures.fromStatus(noAddress, false));
     }
     return answer;
+  }
+
+  /** Calls a method of a node's repair service. */
+  <T> CompletableFuture<T> repair(
+      NodeId to, long limitMillis, Function<RepairServiceFutureStub, ListenableFuture<T>> method) {
+    return call(to, limitMillis, RepairServiceGrpc::newFutureStub, method);
   }
 
   /**

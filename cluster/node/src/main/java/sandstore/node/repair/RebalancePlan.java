@@ -40,11 +40,11 @@ final class RebalancePlan {
   record Move(PlacedChunk chunk, NodeId from, NodeId to) {}
 
   static List<Move> moves(Namespace namespace, ClusterSnapshot now) {
-    RebalancePlan rebalancePlan = new RebalancePlan(namespace, now);
+    RebalancePlan plan = new RebalancePlan(namespace, now);
     List<Move> moves = new ArrayList<>();
     namespace.forEachChunk(
         chunk -> {
-          Move move = rebalancePlan.move(chunk);
+          Move move = plan.move(chunk);
           if (move != null) {
             moves.add(move);
           }

@@ -18,7 +18,7 @@ sealed interface RepairAction {
   record Copy(List<NodeId> from, NodeId to, List<NodeId> drop) implements RepairAction {}
 
   /** The chunk has too many replicas. Remove this one if enough others are sound. */
-  record Thin(NodeId drop) implements RepairAction {}
+  record RemoveReplica(NodeId drop) implements RepairAction {}
 
   /** The chunk has too few replicas, and cannot be copied now. */
   record Wait(String reason) implements RepairAction {}

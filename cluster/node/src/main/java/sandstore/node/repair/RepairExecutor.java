@@ -17,7 +17,7 @@ import sandstore.wire.chunk.ChunkKey;
 
 /** Runs the repair commands of the leader on this node. Thread-safe. */
 public record RepairExecutor(
-    NodeId self, ChunkStore store, Journal journal, Channels channels, FencingIndex fencingIndex) {
+    NodeId self, ChunkStore store, Journal journal, Channels channels, FencingIndex fencing) {
   /**
    * Copies a chunk from another node to this one. Blocks until it is durable.
    *
@@ -25,10 +25,10 @@ public record RepairExecutor(
    */
   public FetchResponse fetch(FetchRequest request) {
     FencingIndex.Point fence = FencingIndex.Point.of(request.getFence());
-    fencingIndex.pass(fence);
+    fencing.pass(fence);
     List<NodeId> from = request.getFromList().stream().map(NodeId::new).toList();
     return new ReplicaFetcher(self, store, channels)
-        .fetch(request.getChunk(), from, () -> fencingIndex.checkTerm(fence));
+        .fetch(request.getChunk(), from, () -> fencing.checkTerm(fence));
   }
 
   /**
@@ -40,7 +40,7 @@ public record RepairExecutor(
    */
   public DropResponse drop(DropRequest request) {
     FencingIndex.Point fence = FencingIndex.Point.of(request.getFence());
-    return fencingIndex.pass(fence, () -> drop(request, fence.index()));
+    return fencing.pass(fence, () -> drop(request, fence.index()));
   }
 
   private DropResponse drop(DropRequest request, long leaderIndex) {

@@ -28,7 +28,7 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, ClusterSn
             .filter(n -> now.counts(n) && !known.faulty().contains(n))
             .toList();
     if (counting.size() > now.replicas()) {
-      return new RepairAction.Thin(leastUseful(counting));
+      return new RepairAction.RemoveReplica(leastUseful(counting));
     }
     return counting.size() >= now.wanted() ? replaceFaulty() : copy(counting);
   }
@@ -86,26 +86,18 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, ClusterSn
    * Second is a node with an unlisted replica. Then the placement policy decides.
    */
   private Optional<NodeId> target(List<NodeId> counting) {
-    return faultyNode()
-        .or(
-            () ->
-                now.nodes().keySet().stream()
-                    .filter(n -> known.unlisted().contains(n) && now.canStore(n))
-                    .findFirst())
-        .or(() -> chooseByPolicy(counting));
+    var unlisted =
+        now.nodes().keySet().stream().filter(n -> known.unlisted().contains(n) && now.canStore(n));
+    return faultyNode().or(unlisted::findFirst).or(() -> chooseByPolicy(counting));
   }
 
   private Optional<NodeId> chooseByPolicy(List<NodeId> counting) {
     ChunkKey key = chunk.name().toKey();
-    PlacementRequest placementRequest =
+    var candidates = now.candidates(chunk.replicas());
+    var request =
         new PlacementRequest(
-            key.upload(),
-            key.index(),
-            now.replicas(),
-            counting,
-            now.candidates(chunk.replicas()),
-            now.avoid());
-    return now.placementPolicy().choose(placementRequest).stream().findFirst();
+            key.upload(), key.index(), now.replicas(), counting, candidates, now.avoid());
+    return now.placement().choose(request).stream().findFirst();
   }
 
   /** In the zone with the most replicas, the node with the least free space. */

@@ -17,6 +17,7 @@ import sandstore.node.membership.Membership;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.placement.PlacementPolicy;
+import sandstore.node.repair.ClusterSnapshot.NodeStatus;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
 import sandstore.proto.Failure;
@@ -53,17 +54,17 @@ public final class RepairScheduler implements AutoCloseable {
   private final NodeSettings settings;
   private final Journal journal;
   private final Membership membership;
-  private final PlacementPolicy placementPolicy;
+  private final PlacementPolicy placement;
   private final Supplier<RepairSettings> repairSettings;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("upkeep"));
   private final ReplicaReporter replicaReporter;
   private final Scrubber scrubber;
-  private final ReplicationRepair replicationRepair;
+  private final ReplicationRepair repair;
   private final GarbageCollector garbageCollector;
   private final ReplicationCount replicationCount;
   private final GraceTime graceTime;
-  private final NodeAbsences nodeAbsences = new NodeAbsences();
+  private final NodeAbsences absences = new NodeAbsences();
   private final AtomicBoolean tickRequested = new AtomicBoolean();
   private long scrubbedNanos = System.nanoTime();
   private long collectedNanos = System.nanoTime();
@@ -75,27 +76,25 @@ public final class RepairScheduler implements AutoCloseable {
       NodeSettings settings,
       Journal journal,
       Membership membership,
-      PlacementPolicy placementPolicy,
+      PlacementPolicy placement,
       ChunkStore store,
-      ReplicaDifferences replicaDifferences,
+      ReplicaDifferences differences,
       Channels channels,
-      EventReporter eventReporter,
+      EventReporter reporter,
       Supplier<RepairSettings> repairSettings) {
     this.settings = settings;
     this.journal = journal;
     this.membership = membership;
-    this.placementPolicy = placementPolicy;
+    this.placement = placement;
     this.repairSettings = repairSettings;
-    NodeCalls nodeCalls = new NodeCalls(channels);
+    NodeCalls calls = new NodeCalls(channels);
     replicaReporter =
-        new ReplicaReporter(
-            settings.node(), journal, store, nodeCalls, replicaDifferences, eventReporter);
-    scrubber = new Scrubber(settings.node(), store, journal, replicaDifferences, eventReporter);
-    replicationRepair =
-        new ReplicationRepair(nodeCalls, journal, thread, eventReporter, this::requestTick);
-    garbageCollector = new GarbageCollector(nodeCalls, journal);
-    replicationCount = new ReplicationCount(eventReporter, settings.replicas());
-    graceTime = new GraceTime(eventReporter);
+        new ReplicaReporter(settings.node(), journal, store, calls, differences, reporter);
+    scrubber = new Scrubber(settings.node(), store, journal, differences, reporter);
+    repair = new ReplicationRepair(calls, journal, thread, reporter, this::requestTick);
+    garbageCollector = new GarbageCollector(calls, journal);
+    replicationCount = new ReplicationCount(reporter, settings.replicas());
+    graceTime = new GraceTime(reporter);
   }
 
   public void start() {
@@ -120,8 +119,8 @@ public final class RepairScheduler implements AutoCloseable {
       if (journal.leads()) {
         lead(nowNanos);
       } else {
-        replicationRepair.clear();
-        nodeAbsences.clear();
+        repair.clear();
+        absences.clear();
         replicationCount.clear();
         graceTime.clear();
       }
@@ -134,17 +133,14 @@ public final class RepairScheduler implements AutoCloseable {
     Journal.Reading reading = journal.readLocal();
     Namespace namespace = reading.namespace();
     ClusterSnapshot cluster = snapshot(namespace, nowNanos);
-    replicationCount.tick(
-        reading, membership.alive(), replicationRepair.reportedReplicas(), nowNanos);
-    long leftNanos = nodeAbsences.graceLeftNanos(nowNanos, graceNanos());
+    replicationCount.tick(reading, membership.alive(), repair.reported(), nowNanos);
+    long leftNanos = absences.graceLeftNanos(nowNanos, graceNanos());
     graceTime.tick(namespace, cluster, leftNanos, nowNanos);
-    FencingIndex.Point fence =
-        replicationRepair.isIdle(namespace, cluster) ? null : LeaderTerm.fence(journal);
+    FencingIndex.Point fence = repair.isIdle(namespace, cluster) ? null : LeaderTerm.fence(journal);
     if (fence != null) {
       long bytesPerSecond =
           orDefault(repairSettings.get().getBytesPerSecond(), DEFAULT_BYTES_PER_SECOND);
-      replicationRepair.tick(
-          new ReplicationRepair.Round(namespace, cluster, fence, bytesPerSecond, nowNanos));
+      repair.tick(new ReplicationRepair.Round(namespace, cluster, fence, bytesPerSecond, nowNanos));
     }
     if (nowNanos - collectedNanos >= COLLECT_EVERY_NANOS) {
       collectedNanos = nowNanos;
@@ -177,39 +173,30 @@ public final class RepairScheduler implements AutoCloseable {
             .filter(m -> m.getHealth() == Health.ALIVE)
             .map(m -> new NodeId(m.getNode()))
             .toList();
-    nodeAbsences.observe(all, alive, nowNanos);
-    SortedMap<NodeId, ClusterSnapshot.NodeStatus> nodes = new TreeMap<>();
+    absences.observe(all, alive, nowNanos);
+    SortedMap<NodeId, NodeStatus> nodes = new TreeMap<>();
     for (Member member : members) {
       NodeId node = new NodeId(member.getNode());
+      var presence = absences.presence(node, nowNanos, graceNanos());
+      boolean draining = namespace.draining().contains(node);
       nodes.put(
-          node,
-          new ClusterSnapshot.NodeStatus(
-              node,
-              member.getZone(),
-              member.getFreeBytes(),
-              nodeAbsences.presence(node, nowNanos, graceNanos()),
-              namespace.draining().contains(node)));
+          node, new NodeStatus(node, member.getZone(), member.getFreeBytes(), presence, draining));
     }
-    return new ClusterSnapshot(
-        settings.replicas(), nodes, replicationRepair.avoid(nowNanos), placementPolicy);
+    return new ClusterSnapshot(settings.replicas(), nodes, repair.avoid(nowNanos), placement);
   }
 
   /** Receives a node's report about its replicas. The leader keeps it until another node leads. */
   public CompletableFuture<ReportResponse> report(ReportRequest report) {
     requireLeader();
-    return CompletableFuture.supplyAsync(
-        () -> {
-          NodeId node = new NodeId(report.getNode());
-          ReportedReplicas reportedReplicas = replicationRepair.reportedReplicas();
-          report.getFaultyList().forEach(id -> reportedReplicas.addFaulty(ChunkKey.of(id), node));
-          report
-              .getUnlistedList()
-              .forEach(id -> reportedReplicas.addUnlisted(ChunkKey.of(id), node));
-          return ReportResponse.newBuilder()
-              .setAppliedIndex(journal.readLocal().appliedIndex())
-              .build();
-        },
-        thread);
+    return CompletableFuture.supplyAsync(() -> accept(report), thread);
+  }
+
+  private ReportResponse accept(ReportRequest report) {
+    NodeId node = new NodeId(report.getNode());
+    ReportedReplicas reported = repair.reported();
+    report.getFaultyList().forEach(id -> reported.addFaulty(ChunkKey.of(id), node));
+    report.getUnlistedList().forEach(id -> reported.addUnlisted(ChunkKey.of(id), node));
+    return ReportResponse.newBuilder().setAppliedIndex(journal.readLocal().appliedIndex()).build();
   }
 
   /** Starts a task that the lab requests. */
@@ -243,7 +230,7 @@ public final class RepairScheduler implements AutoCloseable {
     long nowNanos = System.nanoTime();
     Namespace namespace = journal.readLocal().namespace();
     List<RebalancePlan.Move> moves =
-        replicationRepair.rebalance(namespace, snapshot(namespace, nowNanos), nowNanos);
+        repair.rebalance(namespace, snapshot(namespace, nowNanos), nowNanos);
     return BeginResponse.newBuilder()
         .setChunks(moves.size())
         .setBytes(moves.stream().mapToLong(m -> m.chunk().length()).sum())
@@ -252,13 +239,9 @@ public final class RepairScheduler implements AutoCloseable {
 
   private void requireLeader() {
     if (!journal.leads()) {
-      NodeId leader = journal.leader();
-      throw new DefiniteFailure(
-          Failure.newBuilder()
-              .setCode(Failure.Code.NOT_LEADER)
-              .setLeader(leader == null ? "" : leader.name())
-              .setMessage(settings.node() + " does not lead")
-              .build());
+      var failure = Failure.newBuilder().setCode(Failure.Code.NOT_LEADER);
+      failure.setLeader(journal.leaderName()).setMessage(settings.node() + " does not lead");
+      throw new DefiniteFailure(failure.build());
     }
   }
 

@@ -46,9 +46,9 @@ public final class ReplicaDifferences {
   }
 
   /** Returns a reporter that passes events on, and records changes of chunks on the disk. */
-  public EventReporter observing(EventReporter eventReporter) {
+  public EventReporter observing(EventReporter reporter) {
     return event -> {
-      eventReporter.report(event);
+      reporter.report(event);
       record(event);
     };
   }

@@ -111,14 +111,11 @@ record ReplicaFetcher(NodeId self, ChunkStore store, Channels channels) {
   }
 
   private Iterator<DataFrame> read(ChunkRef chunk, NodeId source) {
+    var request = ReadChunkRequest.newBuilder().setId(chunk.getId()).setLength(chunk.getLength());
     try {
       return ChunkServiceGrpc.newBlockingStub(channels.to(source))
           .withDeadlineAfter(limitMillis(chunk.getLength()), TimeUnit.MILLISECONDS)
-          .read(
-              ReadChunkRequest.newBuilder()
-                  .setId(chunk.getId())
-                  .setLength(chunk.getLength())
-                  .build());
+          .read(request.build());
     } catch (StatusRuntimeException e) {
       throw Failures.fromStatus(e, false);
     }

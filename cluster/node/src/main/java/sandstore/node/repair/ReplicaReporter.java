@@ -9,7 +9,6 @@ import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.OrphansCounted;
-import sandstore.proto.RepairServiceGrpc;
 import sandstore.proto.ReportRequest;
 import sandstore.wire.NodeId;
 
@@ -28,15 +27,15 @@ final class ReplicaReporter {
   /** After this time without a new chunk, an upload counts as given up. */
   private static final long INACTIVE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private static final int MOST_IDS = 5_000;
+  private static final int MAX_IDS = 5_000;
   private static final long ANSWER_MILLIS = 2_000;
 
   private final NodeId self;
   private final Journal journal;
   private final ChunkStore store;
-  private final NodeCalls nodeCalls;
-  private final ReplicaDifferences replicaDifferences;
-  private final EventReporter eventReporter;
+  private final NodeCalls calls;
+  private final ReplicaDifferences differences;
+  private final EventReporter reporter;
   private ReportRequest sent = ReportRequest.getDefaultInstance();
   private @Nullable NodeId sentTo;
   private long sentNanos;
@@ -48,15 +47,15 @@ final class ReplicaReporter {
       NodeId self,
       Journal journal,
       ChunkStore store,
-      NodeCalls nodeCalls,
-      ReplicaDifferences replicaDifferences,
-      EventReporter eventReporter) {
+      NodeCalls calls,
+      ReplicaDifferences differences,
+      EventReporter reporter) {
     this.self = self;
     this.journal = journal;
     this.store = store;
-    this.nodeCalls = nodeCalls;
-    this.replicaDifferences = replicaDifferences;
-    this.eventReporter = eventReporter;
+    this.calls = calls;
+    this.differences = differences;
+    this.reporter = reporter;
   }
 
   /** The number of chunks on this disk that no file needs; -1 if it is not known yet. */
@@ -70,16 +69,16 @@ final class ReplicaReporter {
       return;
     }
     Namespace namespace = journal.readLocal().namespace();
-    if (replicaDifferences.takeAllUnknown()) {
+    if (differences.takeAllUnknown()) {
       compareAll(namespace, nowNanos);
     }
-    if (!replicaDifferences.isEmpty() || orphans != 0) {
-      replicaDifferences.sweep(namespace, nowNanos);
+    if (!differences.isEmpty() || orphans != 0) {
+      differences.sweep(namespace, nowNanos);
       countOrphans();
     }
     ReportRequest.Builder builder = ReportRequest.newBuilder().setNode(self.name());
-    replicaDifferences.faulty(MOST_IDS).forEach(c -> builder.addFaulty(c.toProto()));
-    replicaDifferences.unlisted(MOST_IDS).forEach(c -> builder.addUnlisted(c.toProto()));
+    differences.faulty(MAX_IDS).forEach(c -> builder.addFaulty(c.toProto()));
+    differences.unlisted(MAX_IDS).forEach(c -> builder.addUnlisted(c.toProto()));
     ReportRequest report = builder.build();
     boolean changed = !report.equals(sent) || !Objects.equals(leader, sentTo);
     boolean repeat =
@@ -102,21 +101,21 @@ final class ReplicaReporter {
   }
 
   private void compareAll(Namespace namespace, long nowNanos) {
-    store.stored().forEach(chunk -> replicaDifferences.found(chunk, nowNanos));
+    store.stored().forEach(chunk -> differences.found(chunk, nowNanos));
     namespace.forEachChunk(
         chunk -> {
           if (chunk.replicas().contains(self) && !store.has(chunk.name().toKey())) {
-            replicaDifferences.damaged(chunk.name().toKey());
+            differences.damaged(chunk.name().toKey());
           }
         });
-    store.quarantined().forEach(replicaDifferences::damaged);
+    store.quarantined().forEach(differences::damaged);
   }
 
   private void countOrphans() {
-    long count = replicaDifferences.orphans(INACTIVE_NANOS).size();
+    long count = differences.orphans(INACTIVE_NANOS).size();
     if (count != orphans) {
       orphans = count;
-      eventReporter.report(
+      reporter.report(
           Event.newBuilder().setOrphansCounted(OrphansCounted.newBuilder().setChunks(count)));
     }
   }
@@ -124,12 +123,8 @@ final class ReplicaReporter {
   private void send(NodeId leader, ReportRequest report) {
     sending = true;
     var unused =
-        nodeCalls
-            .call(
-                leader,
-                ANSWER_MILLIS,
-                RepairServiceGrpc::newFutureStub,
-                stub -> stub.report(report))
+        calls
+            .repair(leader, ANSWER_MILLIS, stub -> stub.report(report))
             .whenComplete(
                 (response, problem) -> {
                   if (response != null && leaderIndex < 0) {

@@ -3,9 +3,11 @@ package sandstore.node.repair;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
+import sandstore.proto.ReplicationCounted;
 import sandstore.wire.NodeId;
 
 /**
@@ -15,45 +17,35 @@ import sandstore.wire.NodeId;
 final class ReplicationCount {
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final int replicas;
-  private long reportedIndex = -1;
-  private long reportedCount = -1;
-  private List<NodeId> reportedAlive = List.of();
+  private @Nullable ReplicationCounted last;
   private long reportedNanos;
 
-  ReplicationCount(EventReporter eventReporter, int replicas) {
-    this.eventReporter = eventReporter;
+  ReplicationCount(EventReporter reporter, int replicas) {
+    this.reporter = reporter;
     this.replicas = replicas;
   }
 
-  void tick(
-      Journal.Reading now, List<NodeId> alive, ReportedReplicas reportedReplicas, long nowNanos) {
+  void tick(Journal.Reading now, List<NodeId> alive, ReportedReplicas reported, long nowNanos) {
     long count =
-        ChunkSurvey.underReplicated(now.namespace(), reportedReplicas, Set.copyOf(alive), replicas);
-    boolean same =
-        now.appliedIndex() == reportedIndex
-            && count == reportedCount
-            && alive.equals(reportedAlive);
-    if (same && nowNanos - reportedNanos < REPEAT_NANOS) {
-      return;
+        ChunkSurvey.underReplicated(now.namespace(), reported, Set.copyOf(alive), replicas);
+    ReplicationCounted counted =
+        ReplicationCounted.newBuilder()
+            .setAppliedIndex(now.appliedIndex())
+            .setFiles(now.namespace().files())
+            .setChunks(now.namespace().chunks())
+            .setUnderReplicated(count)
+            .addAllBelievedAlive(alive.stream().map(NodeId::name).toList())
+            .build();
+    if (!counted.equals(last) || nowNanos - reportedNanos >= REPEAT_NANOS) {
+      last = counted;
+      reportedNanos = nowNanos;
+      reporter.report(Event.newBuilder().setReplicationCounted(counted));
     }
-    reportedIndex = now.appliedIndex();
-    reportedCount = count;
-    reportedAlive = alive;
-    reportedNanos = nowNanos;
-    Event.Builder event = Event.newBuilder();
-    event
-        .getReplicationCountedBuilder()
-        .setAppliedIndex(now.appliedIndex())
-        .setFiles(now.namespace().files())
-        .setChunks(now.namespace().chunks())
-        .setUnderReplicated(count)
-        .addAllBelievedAlive(alive.stream().map(NodeId::name).toList());
-    eventReporter.report(event);
   }
 
   void clear() {
-    reportedIndex = -1;
+    last = null;
   }
 }

@@ -47,18 +47,18 @@ final class ReplicationRepair {
       long bytesPerSecond,
       long nowNanos) {}
 
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final Runnable copyEnded;
-  private final RunningCopies runningCopies;
+  private final RunningCopies copies;
   private final ExcessReplicas excessReplicas;
   private final DrainProgress drainProgress;
-  private final ReportedReplicas reportedReplicas = new ReportedReplicas();
-  private final RepairQueue repairQueue = new RepairQueue();
+  private final ReportedReplicas reported = new ReportedReplicas();
+  private final RepairQueue queue = new RepairQueue();
   private final Deque<RebalancePlan.Move> moves = new ArrayDeque<>();
   private final Map<PlacedChunk, NodeId> removable = new LinkedHashMap<>();
   private final Map<NodeId, Long> avoidUntil = new HashMap<>();
   private final Set<ChunkKey> lost = new HashSet<>();
-  private final TokenBucket tokenBucket = new TokenBucket(0);
+  private final TokenBucket bucket = new TokenBucket(0);
   private final TaskProgress repair = new TaskProgress("repair", this::reportProgress);
   private final TaskProgress rebalance = new TaskProgress("rebalance", this::reportProgress);
 
@@ -75,20 +75,20 @@ final class ReplicationRepair {
    * @param copyEnded called when a copy has ended, so that another can start
    */
   ReplicationRepair(
-      NodeCalls nodeCalls,
+      NodeCalls calls,
       Journal journal,
       Executor thread,
-      EventReporter eventReporter,
+      EventReporter reporter,
       Runnable copyEnded) {
-    this.eventReporter = eventReporter;
+    this.reporter = reporter;
     this.copyEnded = copyEnded;
-    this.runningCopies = new RunningCopies(nodeCalls, journal, thread, eventReporter);
-    this.excessReplicas = new ExcessReplicas(nodeCalls, journal, thread);
-    this.drainProgress = new DrainProgress(eventReporter);
+    this.copies = new RunningCopies(calls, journal, thread, reporter);
+    this.excessReplicas = new ExcessReplicas(calls, journal, thread);
+    this.drainProgress = new DrainProgress(reporter);
   }
 
-  ReportedReplicas reportedReplicas() {
-    return reportedReplicas;
+  ReportedReplicas reported() {
+    return reported;
   }
 
   /** Nodes that recently failed to store a copy. They get no new ones for a few seconds. */
@@ -99,8 +99,8 @@ final class ReplicationRepair {
 
   /** Forgets everything, because another node leads. */
   void clear() {
-    reportedReplicas.clear();
-    repairQueue.clear();
+    reported.clear();
+    queue.clear();
     moves.clear();
     removable.clear();
     lost.clear();
@@ -115,7 +115,7 @@ final class ReplicationRepair {
   void tick(Round now) {
     survey(now);
     startCopies(now);
-    excessReplicas.drop(now, reportedReplicas, removable, runningCopies);
+    excessReplicas.drop(now, reported, removable, copies);
     removable.clear();
     drainProgress.tick(now.namespace(), now.cluster());
     updateProgress(now.nowNanos());
@@ -123,10 +123,10 @@ final class ReplicationRepair {
 
   /** Whether there is nothing to do, and nothing running. */
   boolean isIdle(Namespace namespace, ClusterSnapshot cluster) {
-    return repairQueue.size() == 0
+    return queue.size() == 0
         && moves.isEmpty()
-        && runningCopies.size() == 0
-        && reportedReplicas.isEmpty()
+        && copies.size() == 0
+        && reported.isEmpty()
         && namespace.draining().isEmpty()
         && ChunkSurvey.needingRepair(namespace, cluster) == 0
         && !repair.isRunning()
@@ -141,7 +141,7 @@ final class ReplicationRepair {
             .toList();
     boolean due =
         now.nowNanos() - surveyedNanos >= Math.max(SURVEY_EVERY_NANOS, SURVEY_SHARE * surveyNanos);
-    if (nodes.equals(surveyedNodes) && !(repairQueue.size() == 0 && due)) {
+    if (nodes.equals(surveyedNodes) && !(queue.size() == 0 && due)) {
       return;
     }
     surveyedNodes = nodes;
@@ -149,9 +149,9 @@ final class ReplicationRepair {
     waiting = 0;
     waitingBytes = 0;
     if (ChunkSurvey.needingRepair(now.namespace(), now.cluster()) > 0) {
-      ChunkSurvey.addAll(repairQueue, now.namespace(), reportedReplicas, now.cluster());
+      ChunkSurvey.addAll(queue, now.namespace(), reported, now.cluster());
     } else {
-      ChunkSurvey.addFaulty(repairQueue, now.namespace(), reportedReplicas, now.cluster());
+      ChunkSurvey.addFaulty(queue, now.namespace(), reported, now.cluster());
     }
     surveyNanos = System.nanoTime() - now.nowNanos();
   }
@@ -159,17 +159,17 @@ final class ReplicationRepair {
   private void startCopies(Round now) {
     List<PlacedChunk> postponed = new ArrayList<>();
     boolean rateReached = false;
-    while (!rateReached && runningCopies.size() < COPIES && postponed.size() < COPIES) {
-      PlacedChunk next = repairQueue.poll();
+    while (!rateReached && copies.size() < COPIES && postponed.size() < COPIES) {
+      PlacedChunk next = queue.poll();
       if (next == null) {
         break;
       }
       PlacedChunk chunk = now.namespace().chunk(next.name().toProto());
-      if (chunk == null || runningCopies.contains(chunk.name().toKey())) {
+      if (chunk == null || copies.contains(chunk.name().toKey())) {
         continue;
       }
-      RepairAction repairAction = planner(chunk, now).plan();
-      if (repairAction instanceof RepairAction.Copy copy) {
+      RepairAction action = planner(chunk, now).plan();
+      if (action instanceof RepairAction.Copy copy) {
         boolean hasRoom = hasRoom(copy);
         rateReached = hasRoom && !takeTokens(chunk, now);
         if (!hasRoom || rateReached) {
@@ -179,75 +179,73 @@ final class ReplicationRepair {
           copy(chunk, copy, now, repair);
         }
       } else {
-        note(chunk, repairAction, now.cluster());
+        note(chunk, action, now.cluster());
       }
     }
-    postponed.forEach(chunk -> repairQueue.add(chunk, planner(chunk, now).readable()));
-    if (repairQueue.size() == 0 && !rateReached) {
+    postponed.forEach(chunk -> queue.add(chunk, planner(chunk, now).readable()));
+    if (queue.size() == 0 && !rateReached) {
       startMoves(now);
     }
   }
 
   private RepairPlanner planner(PlacedChunk chunk, Round now) {
-    return new RepairPlanner(chunk, reportedReplicas.of(chunk.name().toKey()), now.cluster());
+    return new RepairPlanner(chunk, reported.of(chunk.name().toKey()), now.cluster());
   }
 
   private boolean takeTokens(PlacedChunk chunk, Round now) {
-    return tokenBucket.take(chunk.length(), now.bytesPerSecond(), now.nowNanos());
+    return bucket.take(chunk.length(), now.bytesPerSecond(), now.nowNanos());
   }
 
-  private void note(PlacedChunk chunk, RepairAction repairAction, ClusterSnapshot cluster) {
-    if (repairAction instanceof RepairAction.Thin thin) {
+  private void note(PlacedChunk chunk, RepairAction action, ClusterSnapshot cluster) {
+    if (action instanceof RepairAction.RemoveReplica thin) {
       removable.put(chunk, thin.drop());
-    } else if (repairAction instanceof RepairAction.Wait && !cluster.avoid().isEmpty()) {
+    } else if (action instanceof RepairAction.Wait && !cluster.avoid().isEmpty()) {
       waiting++;
       waitingBytes += chunk.length();
-    } else if (repairAction instanceof RepairAction.Lost && lost.add(chunk.name().toKey())) {
+    } else if (action instanceof RepairAction.Lost && lost.add(chunk.name().toKey())) {
       Event.Builder event = Event.newBuilder();
       event
           .getChunkLostBuilder()
           .setId(chunk.name().toProto())
           .addAllNodes(chunk.replicas().stream().map(NodeId::name).toList());
-      eventReporter.report(event);
+      reporter.report(event);
     }
   }
 
   /** Whether the target and one of the sources take part in few enough copies. */
   private boolean hasRoom(RepairAction.Copy copy) {
-    return runningCopies.load(copy.to()) < COPIES_PER_NODE
-        && copy.from().stream().anyMatch(n -> runningCopies.load(n) < COPIES_PER_NODE);
+    return copies.load(copy.to()) < COPIES_PER_NODE
+        && copy.from().stream().anyMatch(n -> copies.load(n) < COPIES_PER_NODE);
   }
 
-  private void copy(
-      PlacedChunk chunk, RepairAction.Copy copy, Round now, TaskProgress taskProgress) {
-    if (taskProgress == repair) {
+  private void copy(PlacedChunk chunk, RepairAction.Copy copy, Round now, TaskProgress progress) {
+    if (progress == repair) {
       Event.Builder event = Event.newBuilder();
       event
           .getRepairQueuedBuilder()
           .setId(chunk.name().toProto())
           .setCopies(planner(chunk, now).readable())
           .setWanted(now.cluster().wanted());
-      eventReporter.report(event);
+      reporter.report(event);
     }
     List<NodeId> from = new ArrayList<>(copy.from());
-    from.sort(
-        Comparator.comparing(now.cluster()::isDraining).thenComparingInt(runningCopies::load));
+    from.sort(Comparator.comparing(now.cluster()::isDraining).thenComparingInt(copies::load));
     var unused =
-        runningCopies
+        copies
             .begin(chunk, copy, from, now.fence())
-            .whenComplete((done, problem) -> ended(chunk, copy.to(), problem, taskProgress));
+            .whenComplete((done, problem) -> ended(chunk, copy.to(), problem, progress));
   }
 
   private void ended(
-      PlacedChunk chunk, NodeId to, @Nullable Throwable problem, TaskProgress taskProgress) {
+      PlacedChunk chunk, NodeId to, @Nullable Throwable problem, TaskProgress progress) {
     ChunkKey key = chunk.name().toKey();
     if (problem == null) {
-      taskProgress.done(chunk.length());
-      reportedReplicas.remove(key, to);
+      progress.done(chunk.length());
+      reported.remove(key, to);
       lost.remove(key);
     } else {
       Throwable cause = problem instanceof CompletionException ? problem.getCause() : null;
-      taskProgress.failed(to + ": " + (cause == null ? problem : cause).getMessage());
+      progress.failed(to + ": " + (cause == null ? problem : cause).getMessage());
       avoidUntil.put(to, System.nanoTime() + AVOID_NANOS);
     }
     copyEnded.run();
@@ -255,9 +253,7 @@ final class ReplicationRepair {
 
   /** Starts planned moves. Called when no chunk needs repair. */
   private void startMoves(Round now) {
-    for (int tried = 0;
-        tried < COPIES && runningCopies.size() < COPIES && !moves.isEmpty();
-        tried++) {
+    for (int tried = 0; tried < COPIES && copies.size() < COPIES && !moves.isEmpty(); tried++) {
       RebalancePlan.Move move = moves.element();
       PlacedChunk chunk = now.namespace().chunk(move.chunk().name().toProto());
       if (chunk == null
@@ -289,20 +285,20 @@ final class ReplicationRepair {
   }
 
   private void updateProgress(long nowNanos) {
-    boolean noCopies = runningCopies.size() == 0;
+    boolean noCopies = copies.size() == 0;
     long movesBytes = moves.stream().mapToLong(m -> m.chunk().length()).sum();
     rebalance.update(moves.size(), movesBytes, moves.isEmpty() && noCopies, nowNanos);
     boolean isRepairing = !rebalance.isRunning(); // running copies belong to one of the two tasks
-    long left = repairQueue.size() + waiting;
+    long left = queue.size() + waiting;
     repair.update(
-        left + (isRepairing ? runningCopies.size() : 0),
-        repairQueue.bytes() + waitingBytes + (isRepairing ? runningCopies.bytes() : 0),
+        left + (isRepairing ? copies.size() : 0),
+        queue.bytes() + waitingBytes + (isRepairing ? copies.bytes() : 0),
         left == 0 && noCopies,
         nowNanos);
   }
 
   private void reportProgress(Work work) {
-    eventReporter.report(
+    reporter.report(
         Event.newBuilder().setRepairProgress(RepairProgress.newBuilder().setWork(work)));
   }
 }

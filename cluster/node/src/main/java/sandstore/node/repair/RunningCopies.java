@@ -12,7 +12,6 @@ import sandstore.proto.Event;
 import sandstore.proto.FetchRequest;
 import sandstore.proto.FetchResponse;
 import sandstore.proto.Operation;
-import sandstore.proto.RepairServiceGrpc;
 import sandstore.proto.ReplaceReplicas;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
@@ -26,19 +25,18 @@ final class RunningCopies {
   /** Added to the deadlines of the sources. */
   private static final long LIMIT_MILLIS = 5000;
 
-  private final NodeCalls nodeCalls;
+  private final NodeCalls calls;
   private final Journal journal;
   private final Executor thread;
-  private final EventReporter eventReporter;
+  private final EventReporter reporter;
   private final Map<ChunkKey, PlacedChunk> running = new HashMap<>();
   private final Map<NodeId, Integer> load = new HashMap<>();
 
-  RunningCopies(
-      NodeCalls nodeCalls, Journal journal, Executor thread, EventReporter eventReporter) {
-    this.nodeCalls = nodeCalls;
+  RunningCopies(NodeCalls calls, Journal journal, Executor thread, EventReporter reporter) {
+    this.calls = calls;
     this.journal = journal;
     this.thread = thread;
-    this.eventReporter = eventReporter;
+    this.reporter = reporter;
   }
 
   boolean contains(ChunkKey chunk) {
@@ -79,8 +77,8 @@ final class RunningCopies {
             .addAllFrom(from.stream().map(NodeId::name).toList())
             .build();
     long limit = LIMIT_MILLIS + from.size() * ReplicaFetcher.limitMillis(chunk.length());
-    return nodeCalls
-        .call(copy.to(), limit, RepairServiceGrpc::newFutureStub, stub -> stub.fetch(request))
+    return calls
+        .repair(copy.to(), limit, stub -> stub.fetch(request))
         .thenCompose(fetched -> replaceNodes(chunk, copy, fence).thenApply(done -> fetched))
         .whenCompleteAsync(
             (fetched, problem) -> {
@@ -133,6 +131,6 @@ final class RunningCopies {
         .setFrom(fetched.getFrom())
         .setTo(copy.to().name())
         .setBytes(fetched.getBytes());
-    eventReporter.report(event);
+    reporter.report(event);
   }
 }

@@ -40,8 +40,8 @@ final class Scrubber {
   private final NodeId self;
   private final ChunkStore store;
   private final Journal journal;
-  private final ReplicaDifferences replicaDifferences;
-  private final EventReporter eventReporter;
+  private final ReplicaDifferences differences;
+  private final EventReporter reporter;
   private final AtomicBoolean running = new AtomicBoolean();
   private volatile boolean closed;
 
@@ -49,13 +49,13 @@ final class Scrubber {
       NodeId self,
       ChunkStore store,
       Journal journal,
-      ReplicaDifferences replicaDifferences,
-      EventReporter eventReporter) {
+      ReplicaDifferences differences,
+      EventReporter reporter) {
     this.self = self;
     this.store = store;
     this.journal = journal;
-    this.replicaDifferences = replicaDifferences;
-    this.eventReporter = eventReporter;
+    this.differences = differences;
+    this.reporter = reporter;
   }
 
   /**
@@ -98,9 +98,9 @@ final class Scrubber {
 
   private void scrub(Namespace namespace, BeginResponse all, long bytesPerSecond)
       throws InterruptedException {
-    TaskProgress taskProgress = new TaskProgress("scrub", this::reportProgress);
-    TokenBucket tokenBucket = new TokenBucket(0);
-    taskProgress.begin(System.nanoTime());
+    TaskProgress progress = new TaskProgress("scrub", this::reportProgress);
+    TokenBucket bucket = new TokenBucket(0);
+    progress.begin(System.nanoTime());
     long left = all.getChunks();
     long bytesLeft = all.getBytes();
     List<PlacedChunk> chunks = new ArrayList<>();
@@ -111,26 +111,25 @@ final class Scrubber {
           }
         });
     for (PlacedChunk chunk : chunks) {
-      while (!closed && !tokenBucket.take(chunk.length(), bytesPerSecond, System.nanoTime())) {
+      while (!closed && !bucket.take(chunk.length(), bytesPerSecond, System.nanoTime())) {
         TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       }
       if (closed) {
         break;
       }
       if (!isSound(chunk)) {
-        taskProgress.failed("");
+        progress.failed("");
       }
-      taskProgress.done(chunk.length());
+      progress.done(chunk.length());
       left--;
       bytesLeft -= chunk.length();
-      taskProgress.update(left, bytesLeft, false, System.nanoTime());
+      progress.update(left, bytesLeft, false, System.nanoTime());
     }
-    taskProgress.update(0, 0, true, System.nanoTime());
+    progress.update(0, 0, true, System.nanoTime());
   }
 
   private void reportProgress(Work work) {
-    eventReporter.report(
-        Event.newBuilder().setScrubProgress(ScrubProgress.newBuilder().setWork(work)));
+    reporter.report(Event.newBuilder().setScrubProgress(ScrubProgress.newBuilder().setWork(work)));
   }
 
   /** False if the replica is damaged or missing, and the namespace still lists it. */
@@ -144,7 +143,7 @@ final class Scrubber {
       boolean listed = current != null && current.replicas().contains(self);
       if (listed) {
         LOG.info("scrub: {}", e.getMessage());
-        replicaDifferences.damaged(key);
+        differences.damaged(key);
       }
       return !listed;
     }

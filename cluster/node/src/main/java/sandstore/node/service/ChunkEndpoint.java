@@ -41,30 +41,30 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
    * The most bytes on a data connection that one frame announces. Larger is faster, because a frame
    * costs about as much as a part of a MiB.
    */
-  private static final int MOST_ANNOUNCED = 8 << 20;
+  private static final int MAX_ANNOUNCED = 8 << 20;
 
   private final NodeId self;
   private final ChunkStore store;
   private final Channels channels;
-  private final @Nullable DataConnectionListener dataConnectionListener;
-  private final TransferBuffers transferBuffers = new TransferBuffers();
+  private final @Nullable DataConnectionListener dataListener;
+  private final TransferBuffers buffers = new TransferBuffers();
   private final Executor senders;
 
   /**
    * The server's executor must allow blocking threads: each incoming chunk blocks one.
    *
    * @param channels to the other nodes of a chain; the caller closes them
-   * @param dataConnectionListener closed by the caller; null to send data only in frames
+   * @param dataListener closed by the caller; null to send data only in frames
    */
   public ChunkEndpoint(
       NodeId self,
       ChunkStore store,
       Channels channels,
-      @Nullable DataConnectionListener dataConnectionListener) {
+      @Nullable DataConnectionListener dataListener) {
     this.self = self;
     this.store = store;
     this.channels = channels;
-    this.dataConnectionListener = dataConnectionListener;
+    this.dataListener = dataListener;
     this.senders = Executors.newCachedThreadPool(new DaemonThreads("chunk-send"));
   }
 
@@ -76,12 +76,12 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
 
   /** For the current gRPC call. */
   private DataConnectionCall dataConnectionCall() {
-    return new DataConnectionCall(dataConnectionListener, transferBuffers, CallerId.current());
+    return new DataConnectionCall(dataListener, buffers, CallerId.current());
   }
 
   @Override
   public void conduit(ConduitRequest request, StreamObserver<ConduitResponse> caller) {
-    int port = dataConnectionListener == null ? 0 : dataConnectionListener.port();
+    int port = dataListener == null ? 0 : dataListener.port();
     UnaryReply.with(caller, () -> ConduitResponse.newBuilder().setPort(port).build());
   }
 
@@ -123,7 +123,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       long at = from;
       long end = from + wanted;
       while (at < end && reply.awaitReady()) {
-        int size = (int) Math.min(MOST_ANNOUNCED, end - at);
+        int size = (int) Math.min(MAX_ANNOUNCED, end - at);
         OptionalInt crc32c = data.isUsed() ? chunk.crc32c(at, at + size) : OptionalInt.empty();
         long sent;
         if (!data.isUsed()) {
@@ -159,7 +159,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       FlowControlledReply<DataFrame> reply) {
     announce(at, size, crc32c, reply);
     boolean complete =
-        data.write((done, left, to) -> chunk.send(at + done, left, to), size, reply::lasts);
+        data.write((done, left, to) -> chunk.send(at + done, left, to), size, reply::keepWaiting);
     return complete ? size : 0;
   }
 
@@ -175,7 +175,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       OptionalInt crc32c,
       DataConnectionCall data,
       FlowControlledReply<DataFrame> reply) {
-    ByteBuffer buffer = transferBuffers.take();
+    ByteBuffer buffer = buffers.take();
     try {
       ByteBuffer bytes = chunk.read(buffer, at, atMost);
       int size = crc32c.isPresent() ? atMost : bytes.remaining();
@@ -183,13 +183,13 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       for (int sent = 0; sent < size; ) {
         ByteBuffer next = sent == 0 ? bytes : chunk.read(buffer.clear(), at + sent, size - sent);
         sent += next.remaining();
-        if (!data.write(next, reply::lasts)) {
+        if (!data.write(next, reply::keepWaiting)) {
           return 0;
         }
       }
       return size;
     } finally {
-      transferBuffers.give(buffer);
+      buffers.give(buffer);
     }
   }
 

@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,14 +29,14 @@ record ChunkVerification(Channels channels, int minReplicas) {
   private static final long ANSWER_MILLIS = 1500;
 
   /** Keeps the size of the answer below the limit for a message. */
-  private static final int MOST_IDS = 8192;
+  private static final int MAX_IDS = 8192;
 
   /**
    * Returns the commit with only the replicas that exist. Fails with {@code INSUFFICIENT_REPLICAS}
    * if a chunk has too few.
    */
   CompletableFuture<CommitFile> verify(CommitFile commit) {
-    NodeCalls nodeCalls = new NodeCalls(channels);
+    NodeCalls calls = new NodeCalls(channels);
     List<ChunkRef> chunks = chunks(commit);
     Map<String, List<ChunkRef>> byNode = new TreeMap<>();
     for (ChunkRef chunk : chunks) {
@@ -51,11 +50,9 @@ record ChunkVerification(Channels channels, int minReplicas) {
         (node, listed) -> {
           Set<ChunkId> onNode = ConcurrentHashMap.newKeySet();
           sound.put(node, onNode);
-          for (List<ChunkRef> some : Lists.partition(listed, MOST_IDS)) {
-            answers.add(
-                nodeCalls
-                    .soundReplicas(new NodeId(node), ANSWER_MILLIS, some)
-                    .thenAccept(onNode::addAll));
+          for (List<ChunkRef> some : Lists.partition(listed, MAX_IDS)) {
+            var answer = calls.soundReplicas(new NodeId(node), ANSWER_MILLIS, some);
+            answers.add(answer.thenAccept(onNode::addAll));
           }
         });
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
@@ -79,10 +76,8 @@ record ChunkVerification(Channels channels, int minReplicas) {
       if (namespace.isGarbage(chunk.getId())) {
         throw new DefiniteFailure(
             Failure.Code.BAD_REQUEST,
-            String.format(
-                Locale.ROOT,
-                "chunk %d was collected as garbage before the commit: store the file again",
-                chunk.getId().getIndex()));
+            "chunk %s was collected as garbage before the commit: store the file again"
+                .formatted(chunk.getId().getIndex()));
       }
     }
   }
@@ -99,12 +94,8 @@ record ChunkVerification(Channels channels, int minReplicas) {
       if (nodes.size() < minReplicas) {
         throw new DefiniteFailure(
             Failure.Code.INSUFFICIENT_REPLICAS,
-            String.format(
-                Locale.ROOT,
-                "chunk %d has %d verified copies, and needs %d; nothing is visible",
-                chunk.getId().getIndex(),
-                nodes.size(),
-                minReplicas));
+            "chunk %s has %s verified copies, and needs %s; nothing is visible"
+                .formatted(chunk.getId().getIndex(), nodes.size(), minReplicas));
       }
       kept.add(chunk.toBuilder().clearReplicas().addAllReplicas(nodes).build());
     }

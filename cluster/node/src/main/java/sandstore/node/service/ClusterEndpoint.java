@@ -1,7 +1,6 @@
 package sandstore.node.service;
 
 import io.grpc.stub.StreamObserver;
-import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
 import sandstore.node.membership.Membership;
 import sandstore.proto.ClusterServiceGrpc;
@@ -9,7 +8,6 @@ import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.HeartbeatResponse;
 import sandstore.proto.MembersRequest;
 import sandstore.proto.MembersResponse;
-import sandstore.wire.NodeId;
 import sandstore.wire.settings.NodeSettings;
 
 /** The gRPC service for heartbeats and the list of members. */
@@ -31,17 +29,10 @@ public final class ClusterEndpoint extends ClusterServiceGrpc.ClusterServiceImpl
 
   @Override
   public void members(MembersRequest request, StreamObserver<MembersResponse> to) {
+    var reply = MembersResponse.newBuilder().setCluster(settings.cluster());
+    reply.setTopology(settings.topology()).setSelf(settings.node().name());
     UnaryReply.with(
         to,
-        () -> {
-          @Nullable NodeId leader = journal.leader();
-          return MembersResponse.newBuilder()
-              .setCluster(settings.cluster())
-              .setTopology(settings.topology())
-              .setSelf(settings.node().name())
-              .setLeader(leader == null ? "" : leader.name())
-              .addAllMembers(membership.members())
-              .build();
-        });
+        () -> reply.setLeader(journal.leaderName()).addAllMembers(membership.members()).build());
   }
 }

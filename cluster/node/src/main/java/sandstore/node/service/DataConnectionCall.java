@@ -12,25 +12,23 @@ import sandstore.wire.NodeId;
 
 /** The data connection of one gRPC call, on the server's side. Not thread-safe. */
 final class DataConnectionCall {
-  private final @Nullable DataConnectionListener dataConnectionListener;
-  private final TransferBuffers transferBuffers;
+  private final @Nullable DataConnectionListener dataListener;
+  private final TransferBuffers buffers;
   private final NodeId caller;
-  private @Nullable DataConnection dataConnection;
+  private @Nullable DataConnection connection;
 
   /**
-   * @param dataConnectionListener null if this node accepts no data connections
+   * @param dataListener null if this node accepts no data connections
    */
   DataConnectionCall(
-      @Nullable DataConnectionListener dataConnectionListener,
-      TransferBuffers transferBuffers,
-      NodeId caller) {
-    this.dataConnectionListener = dataConnectionListener;
-    this.transferBuffers = transferBuffers;
+      @Nullable DataConnectionListener dataListener, TransferBuffers buffers, NodeId caller) {
+    this.dataListener = dataListener;
+    this.buffers = buffers;
     this.caller = caller;
   }
 
-  TransferBuffers transferBuffers() {
-    return transferBuffers;
+  TransferBuffers buffers() {
+    return buffers;
   }
 
   /**
@@ -41,15 +39,14 @@ final class DataConnectionCall {
     if (id == 0) {
       return;
     }
-    dataConnection =
-        dataConnectionListener == null ? null : dataConnectionListener.take(id, caller);
-    if (dataConnection == null) {
-      throw new DefiniteFailure(Failure.Code.UNREACHABLE, "no such conduit of " + caller);
+    connection = dataListener == null ? null : dataListener.take(id, caller);
+    if (connection == null) {
+      throw new DefiniteFailure(Failure.Code.UNREACHABLE, "no such data connection of " + caller);
     }
   }
 
   boolean isUsed() {
-    return dataConnection != null;
+    return connection != null;
   }
 
   /**
@@ -60,12 +57,12 @@ final class DataConnectionCall {
    */
   void read(ByteBuffer to, BooleanSupplier wanted) {
     try {
-      if (dataConnection == null) {
+      if (connection == null) {
         throw new DefiniteFailure(
             Failure.Code.BAD_REQUEST,
             "the frame announces data, but the call has no data connection");
       }
-      if (!dataConnection.read(to, idle -> wanted.getAsBoolean())) {
+      if (!connection.read(to, idle -> wanted.getAsBoolean())) {
         throw new DefiniteFailure(Failure.Code.CANCELLED, "the caller went away");
       }
     } catch (IOException e) {
@@ -79,7 +76,7 @@ final class DataConnectionCall {
    */
   boolean write(ByteBuffer from, DataConnection.Patience patience) {
     try {
-      return dataConnection != null && dataConnection.write(from, patience);
+      return connection != null && connection.write(from, patience);
     } catch (IOException e) {
       throw broken(e);
     }
@@ -88,7 +85,7 @@ final class DataConnectionCall {
   /** Sends bytes of a source without a copy in this process. */
   boolean write(DataConnection.Source source, long length, DataConnection.Patience patience) {
     try {
-      return dataConnection != null && dataConnection.write(source, length, patience);
+      return connection != null && connection.write(source, length, patience);
     } catch (IOException e) {
       throw broken(e);
     }
@@ -105,9 +102,9 @@ final class DataConnectionCall {
    * @param complete whether every announced byte was sent or received
    */
   void release(boolean complete) {
-    if (dataConnection != null) {
-      dataConnection.release(complete);
-      dataConnection = null;
+    if (connection != null) {
+      connection.release(complete);
+      connection = null;
     }
   }
 }

@@ -14,46 +14,39 @@ import sandstore.wire.MessageHolds;
 
 /** The gRPC service by which the lab sets faults, releases held messages and starts elections. */
 public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
-  private final ActiveFaultConfig activeFaultConfig;
+  private final ActiveFaultConfig faults;
   private final Journal journal;
-  private final MessageHolds messageHolds;
+  private final MessageHolds holds;
 
-  public FaultEndpoint(
-      ActiveFaultConfig activeFaultConfig, Journal journal, MessageHolds messageHolds) {
-    this.activeFaultConfig = activeFaultConfig;
+  public FaultEndpoint(ActiveFaultConfig faults, Journal journal, MessageHolds holds) {
+    this.faults = faults;
     this.journal = journal;
-    this.messageHolds = messageHolds;
+    this.holds = holds;
   }
 
   @Override
   public void obey(Orders request, StreamObserver<ObeyResponse> to) {
-    UnaryReply.with(
-        to, () -> ObeyResponse.newBuilder().setVersion(activeFaultConfig.apply(request)).build());
+    UnaryReply.with(to, () -> ObeyResponse.newBuilder().setVersion(faults.apply(request)).build());
   }
 
   @Override
   public void release(ReleaseRequest request, StreamObserver<ReleaseResponse> to) {
-    UnaryReply.with(
-        to,
-        () ->
-            ReleaseResponse.newBuilder()
-                .addAllHeld(
-                    request.getCopy()
-                        ? messageHolds.copy(request.getHeldList())
-                        : messageHolds.release(request.getHeldList(), request.getFate()))
-                .build());
+    UnaryReply.with(to, () -> release(request));
+  }
+
+  private ReleaseResponse release(ReleaseRequest request) {
+    var ids = request.getHeldList();
+    var held = request.getCopy() ? holds.copy(ids) : holds.release(ids, request.getFate());
+    return ReleaseResponse.newBuilder().addAllHeld(held).build();
   }
 
   @Override
   public void elect(ElectRequest request, StreamObserver<ElectResponse> to) {
-    UnaryReply.with(
-        to,
-        () -> {
-          String reason = journal.elect();
-          return ElectResponse.newBuilder()
-              .setCampaigned(reason.isEmpty())
-              .setReason(reason)
-              .build();
-        });
+    UnaryReply.with(to, this::campaign);
+  }
+
+  private ElectResponse campaign() {
+    String reason = journal.elect();
+    return ElectResponse.newBuilder().setCampaigned(reason.isEmpty()).setReason(reason).build();
   }
 }

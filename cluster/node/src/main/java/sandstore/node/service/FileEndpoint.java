@@ -4,7 +4,6 @@ import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,25 +42,25 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
   private static final int MAX_PLAN = 256;
 
   private final NodeSettings settings;
-  private final NamespaceAccess namespaceAccess;
+  private final NamespaceAccess access;
   private final Membership membership;
   private final SlowWriters slowWriters;
-  private final PlacementPolicy placementPolicy;
-  private final ChunkVerification chunkVerification;
+  private final PlacementPolicy placement;
+  private final ChunkVerification verification;
 
   public FileEndpoint(
       NodeSettings settings,
-      NamespaceAccess namespaceAccess,
+      NamespaceAccess access,
       Membership membership,
       SlowWriters slowWriters,
-      PlacementPolicy placementPolicy,
+      PlacementPolicy placement,
       Channels channels) {
     this.settings = settings;
-    this.namespaceAccess = namespaceAccess;
+    this.access = access;
     this.membership = membership;
     this.slowWriters = slowWriters;
-    this.placementPolicy = placementPolicy;
-    this.chunkVerification = new ChunkVerification(channels, settings.minReplicas());
+    this.placement = placement;
+    this.verification = new ChunkVerification(channels, settings.minReplicas());
   }
 
   @Override
@@ -90,7 +89,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
             .setMinReplicas(minReplicas);
     for (int i = 0; i < count; i++) {
       List<NodeId> chain =
-          placementPolicy.choose(
+          placement.choose(
               PlacementRequest.ofNew(
                   request.getUpload(),
                   request.getFirstChunk() + i,
@@ -100,12 +99,8 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
       if (chain.size() < settings.minReplicas()) {
         throw new DefiniteFailure(
             Failure.Code.INSUFFICIENT_REPLICAS,
-            String.format(
-                Locale.ROOT,
-                "%s knows of %d live nodes, and a chunk needs %d; nothing was stored",
-                settings.node(),
-                chain.size(),
-                settings.minReplicas()));
+            "%s knows of %s live nodes, and a chunk needs %s; nothing was stored"
+                .formatted(settings.node(), chain.size(), settings.minReplicas()));
       }
       plan.addChainsBuilder().addAllNodes(chain.stream().map(NodeId::name).toList());
     }
@@ -114,7 +109,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
 
   /** All members. A draining node gets no chunks, so it counts as not alive. */
   private List<PlacementCandidate> candidates() {
-    Set<NodeId> draining = namespaceAccess.journal().readLocal().namespace().draining();
+    Set<NodeId> draining = access.journal().readLocal().namespace().draining();
     List<PlacementCandidate> candidates = new ArrayList<>();
     for (Member member : membership.members()) {
       NodeId node = new NodeId(member.getNode());
@@ -142,24 +137,20 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     if (!operation.hasCommitFile()) {
       throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "the operation is no CommitFile");
     }
-    Journal journal = namespaceAccess.journal();
+    Journal journal = access.journal();
     if (!journal.leads()) {
-      return namespaceAccess.propose(operation); // the journal refuses it, and names the leader
+      return access.propose(operation); // the journal refuses it, and names the leader
     }
     Journal.Reading now = journal.readLocal();
     if (now.namespace().hasAnswered(operation)) {
       // A retry gets the same answer, whatever has happened to the chunks since.
-      return namespaceAccess.propose(operation);
+      return access.propose(operation);
     }
     ChunkVerification.refuseGarbage(operation.getCommitFile(), now.namespace());
-    return chunkVerification
+    return verification
         .verify(operation.getCommitFile())
-        .thenCompose(
-            verified ->
-                namespaceAccess.propose(
-                    operation.toBuilder()
-                        .setCommitFile(verified.toBuilder().setVerifiedIndex(now.appliedIndex()))
-                        .build()));
+        .thenApply(verified -> verified.toBuilder().setVerifiedIndex(now.appliedIndex()))
+        .thenCompose(commit -> access.propose(operation.toBuilder().setCommitFile(commit).build()));
   }
 
   @Override
@@ -173,7 +164,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     UnaryReply.later(
         to,
         () ->
-            namespaceAccess
+            access
                 .read(request.getConsistency())
                 .thenApplyAsync(reading -> countFaultTolerance(request, reading)));
   }
@@ -185,7 +176,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         membership.members().stream()
             .collect(Collectors.toMap(m -> new NodeId(m.getNode()), Member::getZone));
     PromisesResponse.Builder response =
-        PromisesResponse.newBuilder().setStamp(namespaceAccess.stamp(reading));
+        PromisesResponse.newBuilder().setStamp(access.stamp(reading));
     FaultToleranceCounts.count(reading.namespace(), alive, zones)
         .forEach(
             (faultTolerance, files) -> {
@@ -201,15 +192,12 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
 
   @Override
   public void manifest(ManifestRequest request, StreamObserver<ManifestResponse> to) {
-    UnaryReply.later(
+    access.reply(
         to,
-        () ->
-            namespaceAccess.read(
-                request.getConsistency(),
-                (namespace, stamp) ->
-                    ManifestResponse.newBuilder()
-                        .setManifest(namespace.manifest(request.getPath()))
-                        .setStamp(stamp)
-                        .build()));
+        request.getConsistency(),
+        (namespace, stamp) -> {
+          var manifest = namespace.manifest(request.getPath());
+          return ManifestResponse.newBuilder().setManifest(manifest).setStamp(stamp).build();
+        });
   }
 }

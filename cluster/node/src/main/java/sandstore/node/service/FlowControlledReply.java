@@ -20,7 +20,7 @@ final class FlowControlledReply<T> {
   private static final long POLL_MILLIS = 10;
 
   /** A caller that accepts nothing for this time is considered gone. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final ServerCallStreamObserver<T> caller;
   private final Object monitor = new Object();
@@ -65,7 +65,7 @@ final class FlowControlledReply<T> {
     long began = System.nanoTime();
     synchronized (monitor) {
       while (!cancelled && !caller.isReady()) {
-        requirePatience(System.nanoTime() - began);
+        checkTimeout(System.nanoTime() - began);
         monitor.wait(POLL_MILLIS);
       }
       return !cancelled;
@@ -78,13 +78,13 @@ final class FlowControlledReply<T> {
    * @param idleNanos since the caller last accepted a byte
    * @throws DefiniteFailure if the caller is considered gone
    */
-  boolean lasts(long idleNanos) {
-    requirePatience(idleNanos);
+  boolean keepWaiting(long idleNanos) {
+    checkTimeout(idleNanos);
     return !isCancelled();
   }
 
-  private static void requirePatience(long idleNanos) {
-    if (idleNanos > PATIENCE.toNanos()) {
+  private static void checkTimeout(long idleNanos) {
+    if (idleNanos > TIMEOUT.toNanos()) {
       throw new DefiniteFailure(Failure.Code.TIMEOUT, "the caller takes nothing");
     }
   }

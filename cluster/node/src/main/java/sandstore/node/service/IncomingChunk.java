@@ -50,7 +50,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
 
   private long length = -1; // until the header has arrived
   private @Nullable ChunkWriter chunkWriter;
-  private @Nullable ReplicaChain replicaChain;
+  private @Nullable ReplicaChain chain;
   private @Nullable DefiniteFailure problem;
   private long received;
   private boolean ended;
@@ -118,9 +118,9 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
     if (header.getNextCount() > 0) {
       List<NodeId> rest = header.getNextList().stream().map(NodeId::new).toList();
       check(!rest.contains(self), "the chain comes back to " + self);
-      replicaChain = ReplicaChain.open(channels, rest, header, Context.current().getDeadline());
+      chain = ReplicaChain.open(channels, rest, header, Context.current().getDeadline());
     }
-    if (chunkWriter == null && replicaChain == null) {
+    if (chunkWriter == null && chain == null) {
       answer(own(), List.of(), 0); // no node can use the data
     }
   }
@@ -138,12 +138,12 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
         frame.getLength() > 0 && frame.getLength() <= ChunkSender.CONDUIT_FRAME_BYTES,
         "a frame that is too long");
     check(frame.getData().isEmpty(), "data both in the frame and on the data connection");
-    ByteBuffer buffer = data.transferBuffers().take();
+    ByteBuffer buffer = data.buffers().take();
     try {
       data.read(buffer.limit(frame.getLength()), () -> !caller.isCancelled());
       store(frame, buffer.flip());
     } finally {
-      data.transferBuffers().give(buffer);
+      data.buffers().give(buffer);
     }
   }
 
@@ -166,8 +166,8 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
         chunkWriter = null; // it has deleted what it had written
       }
     }
-    if (replicaChain != null) {
-      replicaChain.send(frame.getOffset(), bytes, frame.getCrc32C(), written(frame.getOffset()));
+    if (chain != null) {
+      chain.send(frame.getOffset(), bytes, frame.getCrc32C(), written(frame.getOffset()));
     }
     received += bytes.remaining();
   }
@@ -188,8 +188,8 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
   private void finish() throws InterruptedException {
     check(length >= 0, "no header");
     check(received == length, "only " + received + " bytes came");
-    if (replicaChain != null) {
-      replicaChain.finish(); // all nodes force their replicas at the same time
+    if (chain != null) {
+      chain.finish(); // all nodes force their replicas at the same time
     }
     int crc32c = 0;
     if (chunkWriter != null) {
@@ -200,8 +200,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
       }
     }
     long durable = System.nanoTime();
-    WriteResult rest =
-        replicaChain == null ? WriteResult.getDefaultInstance() : replicaChain.result();
+    WriteResult rest = chain == null ? WriteResult.getDefaultInstance() : chain.result();
     long waited = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - durable);
     answer(
         own().setRestMicros(waited),
@@ -238,8 +237,8 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
   private void discard(String reason) {
     ended = true;
     data.release(false);
-    if (replicaChain != null) {
-      replicaChain.cancel(reason);
+    if (chain != null) {
+      chain.cancel(reason);
     }
     if (chunkWriter != null) {
       chunkWriter.close();

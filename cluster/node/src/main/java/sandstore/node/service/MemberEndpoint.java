@@ -1,5 +1,6 @@
 package sandstore.node.service;
 
+import com.google.common.base.Strings;
 import io.grpc.stub.StreamObserver;
 import java.util.Collection;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 import sandstore.node.journal.VotingGroup;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.Quorum;
+import sandstore.node.metadata.Namespace;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.ConfigureResponse;
 import sandstore.proto.Failure;
@@ -30,39 +32,26 @@ import sandstore.wire.settings.NodeSettings;
 /** The gRPC service that adds and removes members and voters. */
 public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBase {
   private final NodeSettings settings;
-  private final NamespaceAccess namespaceAccess;
+  private final NamespaceAccess access;
   private final Membership membership;
 
-  public MemberEndpoint(
-      NodeSettings settings, NamespaceAccess namespaceAccess, Membership membership) {
+  public MemberEndpoint(NodeSettings settings, NamespaceAccess access, Membership membership) {
     this.settings = settings;
-    this.namespaceAccess = namespaceAccess;
+    this.access = access;
     this.membership = membership;
   }
 
   private VotingGroup group() {
-    return namespaceAccess
-        .journal()
-        .group()
-        .orElseThrow(
-            () ->
-                new DefiniteFailure(
-                    Failure.Code.UNSUPPORTED,
-                    "this topology has no voters, and no node can join or leave"));
+    String problem = "this topology has no voters, and no node can join or leave";
+    var group = access.journal().group();
+    return group.orElseThrow(() -> new DefiniteFailure(Failure.Code.UNSUPPORTED, problem));
   }
 
   @Override
   public void decide(ProposeRequest request, StreamObserver<ProposeResponse> to) {
-    UnaryReply.later(
-        to,
-        () -> {
-          Operation operation = request.getOperation();
-          if (!operation.hasAdmitNode() && !operation.hasRetireNode()) {
-            throw new DefiniteFailure(
-                Failure.Code.BAD_REQUEST, operation.getKindCase() + " is not for MemberService");
-          }
-          return namespaceAccess.propose(operation);
-        });
+    Operation operation = request.getOperation();
+    boolean accepted = operation.hasAdmitNode() || operation.hasRetireNode();
+    UnaryReply.later(to, () -> access.propose(operation, accepted, "MemberService"));
   }
 
   @Override
@@ -113,22 +102,18 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
 
   @Override
   public void table(TableRequest request, StreamObserver<TableResponse> to) {
-    UnaryReply.later(
-        to,
-        () ->
-            namespaceAccess.read(
-                request.getConsistency(),
-                (namespace, stamp) -> {
-                  VotingGroup.Votes now = group().votes();
-                  NodeId leader = namespaceAccess.journal().leader();
-                  return TableResponse.newBuilder()
-                      .addAllMembers(namespace.members().all())
-                      .addAllVoters(now.voters())
-                      .addAllLearners(now.learners())
-                      .setLeader(leader == null ? "" : leader.name())
-                      .addAllHoldings(NodeRemovalCheck.of(namespace, settings.replicas()))
-                      .build();
-                }));
+    access.reply(to, request.getConsistency(), (namespace, stamp) -> table(namespace));
+  }
+
+  private TableResponse table(Namespace namespace) {
+    VotingGroup.Votes now = group().votes();
+    return TableResponse.newBuilder()
+        .addAllMembers(namespace.members().all())
+        .addAllVoters(now.voters())
+        .addAllLearners(now.learners())
+        .setLeader(access.journal().leaderName())
+        .addAllHoldings(NodeRemovalCheck.of(namespace, settings.replicas()))
+        .build();
   }
 
   @Override
@@ -143,12 +128,9 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
 
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> to) {
+    var reply = SnapshotResponse.newBuilder();
     UnaryReply.later(
-        to,
-        () ->
-            group()
-                .snapshot()
-                .thenApply(index -> SnapshotResponse.newBuilder().setIndex(index).build()));
+        to, () -> group().snapshot().thenApply(index -> reply.setIndex(index).build()));
   }
 
   @Override
@@ -157,9 +139,7 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
         to,
         () -> {
           String objection = group().objection(node(request.getNode()), request.getClaim());
-          return VouchResponse.newBuilder()
-              .setObjection(objection == null ? "" : objection)
-              .build();
+          return VouchResponse.newBuilder().setObjection(Strings.nullToEmpty(objection)).build();
         });
   }
 }

@@ -1,14 +1,17 @@
 package sandstore.node.service;
 
+import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.Namespace;
 import sandstore.proto.Consistency;
+import sandstore.proto.Failure;
 import sandstore.proto.Operation;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.ReadStamp;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
@@ -30,17 +33,29 @@ public record NamespaceAccess(NodeId self, Journal journal, LongSupplier clock) 
                     .build());
   }
 
+  /**
+   * Like {@link #propose(Operation)}, but refuses an operation that the service does not accept.
+   */
+  CompletableFuture<ProposeResponse> propose(
+      Operation operation, boolean accepted, String service) {
+    if (!accepted) {
+      throw new DefiniteFailure(
+          Failure.Code.BAD_REQUEST, operation.getKindCase() + " is not for " + service);
+    }
+    return propose(operation);
+  }
+
   CompletableFuture<Journal.Reading> read(Consistency consistency) {
     return consistency == Consistency.STALE
         ? CompletableFuture.completedFuture(journal.readLocal())
         : journal.readLinearizable();
   }
 
-  /** Reads the namespace, and makes the answer from it and its stamp. */
-  <T> CompletableFuture<T> read(
-      Consistency consistency, BiFunction<Namespace, ReadStamp, T> answer) {
-    return read(consistency)
-        .thenApply(reading -> answer.apply(reading.namespace(), stamp(reading)));
+  /** Reads the namespace, and replies with the answer or the error. */
+  <T> void reply(
+      StreamObserver<T> to, Consistency consistency, BiFunction<Namespace, ReadStamp, T> answer) {
+    UnaryReply.later(
+        to, () -> read(consistency).thenApply(now -> answer.apply(now.namespace(), stamp(now))));
   }
 
   /** Describes how fresh a reading is. */

@@ -3,6 +3,7 @@ package sandstore.node.service;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import sandstore.node.metadata.Namespace;
 import sandstore.proto.Holding;
 import sandstore.proto.MemberEntry;
@@ -33,15 +34,13 @@ final class NodeRemovalCheck {
     staying.remove(node);
     long wanted = Math.min(replicas, staying.size());
     var census = namespace.census();
+    Predicate<List<NodeId>> tooFew =
+        nodes -> nodes.stream().filter(staying::contains).count() < wanted;
     return Holding.newBuilder()
         .setNode(node.name())
         .setChunks(census.chunksOn(node))
         .setOnlyCopies(census.chunks(nodes -> nodes.contains(node) && nodes.size() == 1))
-        .setMissed(
-            census.chunks(
-                nodes ->
-                    nodes.contains(node)
-                        && nodes.stream().filter(staying::contains).count() < wanted))
+        .setMissed(census.chunks(nodes -> nodes.contains(node) && tooFew.test(nodes)))
         .build();
   }
 }

@@ -19,36 +19,30 @@ public final class ObserveEndpoint extends ObserveServiceGrpc.ObserveServiceImpl
   private static final int DEFAULT_ITEMS = 100;
   private static final int MAX_ITEMS = 1000;
 
-  private final EventPublisher eventPublisher;
+  private final EventPublisher publisher;
   private final Supplier<NodeState> state;
   private final Journal journal;
 
-  public ObserveEndpoint(
-      EventPublisher eventPublisher, Supplier<NodeState> state, Journal journal) {
-    this.eventPublisher = eventPublisher;
+  public ObserveEndpoint(EventPublisher publisher, Supplier<NodeState> state, Journal journal) {
+    this.publisher = publisher;
     this.state = state;
     this.journal = journal;
   }
 
   @Override
   public void subscribe(SubscribeRequest request, StreamObserver<Event> to) {
-    var unused = eventPublisher.subscribe(request, to, state);
+    var unused = publisher.subscribe(request, to, state);
   }
 
   @Override
   public void state(StateRequest request, StreamObserver<NodeState> to) {
-    UnaryReply.with(to, () -> eventPublisher.capture(state));
+    UnaryReply.with(to, () -> publisher.capture(state));
   }
 
   @Override
   public void position(PositionRequest request, StreamObserver<PositionResponse> to) {
-    UnaryReply.with(
-        to,
-        () ->
-            PositionResponse.newBuilder()
-                .setIncarnation(eventPublisher.incarnation())
-                .setSequence(eventPublisher.position())
-                .build());
+    var reply = PositionResponse.newBuilder().setIncarnation(publisher.incarnation());
+    UnaryReply.with(to, () -> reply.setSequence(publisher.position()).build());
   }
 
   @Override

@@ -20,50 +20,41 @@ import sandstore.wire.chunk.ChunkKey;
 
 /** The gRPC service for repair: reports of nodes, commands of the leader, requests of the lab. */
 public final class RepairEndpoint extends RepairServiceGrpc.RepairServiceImplBase {
-  private final RepairScheduler repairScheduler;
-  private final RepairExecutor repairExecutor;
-  private final ReplicaDifferences replicaDifferences;
+  private final RepairScheduler scheduler;
+  private final RepairExecutor executor;
+  private final ReplicaDifferences differences;
 
   public RepairEndpoint(
-      RepairScheduler repairScheduler,
-      RepairExecutor repairExecutor,
-      ReplicaDifferences replicaDifferences) {
-    this.repairScheduler = repairScheduler;
-    this.repairExecutor = repairExecutor;
-    this.replicaDifferences = replicaDifferences;
+      RepairScheduler scheduler, RepairExecutor executor, ReplicaDifferences differences) {
+    this.scheduler = scheduler;
+    this.executor = executor;
+    this.differences = differences;
   }
 
   @Override
   public void report(ReportRequest request, StreamObserver<ReportResponse> to) {
-    UnaryReply.later(to, () -> repairScheduler.report(request));
+    UnaryReply.later(to, () -> scheduler.report(request));
   }
 
   @Override
   public void fetch(FetchRequest request, StreamObserver<FetchResponse> to) {
-    UnaryReply.with(to, () -> repairExecutor.fetch(request));
+    UnaryReply.with(to, () -> executor.fetch(request));
   }
 
   @Override
   public void drop(DropRequest request, StreamObserver<DropResponse> to) {
-    UnaryReply.with(to, () -> repairExecutor.drop(request));
+    UnaryReply.with(to, () -> executor.drop(request));
   }
 
   @Override
   public void orphans(OrphansRequest request, StreamObserver<OrphansResponse> to) {
     long inactiveNanos = TimeUnit.MILLISECONDS.toNanos(request.getOlderMillis());
-    UnaryReply.with(
-        to,
-        () ->
-            OrphansResponse.newBuilder()
-                .addAllIds(
-                    replicaDifferences.orphans(inactiveNanos).stream()
-                        .map(ChunkKey::toProto)
-                        .toList())
-                .build());
+    var ids = differences.orphans(inactiveNanos).stream().map(ChunkKey::toProto).toList();
+    UnaryReply.with(to, () -> OrphansResponse.newBuilder().addAllIds(ids).build());
   }
 
   @Override
   public void begin(BeginRequest request, StreamObserver<BeginResponse> to) {
-    UnaryReply.later(to, () -> repairScheduler.begin(request));
+    UnaryReply.later(to, () -> scheduler.begin(request));
   }
 }

@@ -23,11 +23,11 @@ final class ReplicaChain {
   /** Time of the caller's deadline that is left for the answer. */
   private static final Duration MARGIN = Duration.ofMillis(500);
 
-  private static final Duration LONGEST = Duration.ofSeconds(30);
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
 
   private final List<NodeId> nodes;
   private final Duration patience;
-  private @Nullable ChunkSender chunkSender;
+  private @Nullable ChunkSender sender;
   private String problem = "";
 
   private ReplicaChain(List<NodeId> nodes) {
@@ -43,9 +43,9 @@ final class ReplicaChain {
       Channels channels, List<NodeId> nodes, WriteHeader header, @Nullable Deadline deadline) {
     ReplicaChain chain = new ReplicaChain(nodes);
     try {
-      chain.chunkSender = ChunkSender.open(channels, nodes.get(0), limit(deadline));
+      chain.sender = ChunkSender.open(channels, nodes.get(0), limit(deadline));
       List<String> after = header.getNextList().subList(1, header.getNextCount());
-      chain.chunkSender.send(header.toBuilder().clearNext().addAllNext(after).build());
+      chain.sender.send(header.toBuilder().clearNext().addAllNext(after).build());
     } catch (StoreException e) {
       chain.giveUp(e);
     }
@@ -54,7 +54,7 @@ final class ReplicaChain {
 
   private static Duration limit(@Nullable Deadline deadline) {
     if (deadline == null) {
-      return LONGEST;
+      return MAX_TIMEOUT;
     }
     Duration left = Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)).minus(MARGIN);
     return left.isNegative() ? Duration.ZERO : left;
@@ -67,7 +67,7 @@ final class ReplicaChain {
    */
   void send(long offset, ByteBuffer data, int crc32c, DataConnection.@Nullable Source source)
       throws InterruptedException {
-    ChunkSender to = chunkSender;
+    ChunkSender to = sender;
     if (to == null) {
       return;
     }
@@ -81,14 +81,14 @@ final class ReplicaChain {
   }
 
   void finish() {
-    if (chunkSender != null) {
-      chunkSender.finish();
+    if (sender != null) {
+      sender.finish();
     }
   }
 
   /** Waits for the outcome of each replica. */
   WriteResult result() throws InterruptedException {
-    ChunkSender to = chunkSender;
+    ChunkSender to = sender;
     if (to != null) {
       try {
         return withWaitedTime(to.result(patience), to.waitedMicros());
@@ -120,12 +120,12 @@ final class ReplicaChain {
   private void giveUp(StoreException e) {
     problem = String.valueOf(e.getMessage());
     cancel(problem);
-    chunkSender = null;
+    sender = null;
   }
 
   void cancel(String reason) {
-    if (chunkSender != null) {
-      chunkSender.cancel(reason);
+    if (sender != null) {
+      sender.cancel(reason);
     }
   }
 }

@@ -2,7 +2,10 @@ package sandstore.node.topology;
 
 import com.google.auto.service.AutoService;
 import sandstore.node.journal.Journal;
+import sandstore.node.journal.JournalContext;
 import sandstore.node.journal.LocalJournal;
+import sandstore.node.membership.Membership;
+import sandstore.wire.Channels;
 
 /** One node: metadata in a local log, forced before the answer. */
 @AutoService(Topology.class)
@@ -13,12 +16,7 @@ public final class BasicTopology implements Topology {
   }
 
   @Override
-  public Journal journal(JournalParts journalParts) {
-    return new LocalJournal(
-        journalParts.settings(),
-        journalParts.disk(),
-        journalParts.eventReporter(),
-        journalParts.effects(),
-        journalParts.fatal());
+  public Journal journal(JournalContext context, Channels channels, Membership membership) {
+    return new LocalJournal(context);
   }
 }

@@ -2,8 +2,11 @@ package sandstore.node.topology;
 
 import com.google.auto.service.AutoService;
 import sandstore.node.journal.Journal;
+import sandstore.node.journal.JournalContext;
 import sandstore.node.membership.HeartbeatSender;
+import sandstore.node.membership.Membership;
 import sandstore.node.raft.RaftJournal;
+import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
 
 /** A Raft group agrees on the log; a majority keeps it. */
@@ -15,8 +18,8 @@ public final class RaftTopology implements Topology {
   }
 
   /**
-   * Raft's own messages tell the leader who is alive. While all nodes are starting, a connection
-   * from each to each other would only be in the way of the first election.
+   * Heartbeats start late. Raft's messages already show the leader which nodes are alive, and
+   * connections between all nodes would delay the first election.
    */
   @Override
   public HeartbeatSender heartbeats(NodeSettings settings) {
@@ -24,14 +27,7 @@ public final class RaftTopology implements Topology {
   }
 
   @Override
-  public Journal journal(JournalParts journalParts) {
-    return new RaftJournal(
-        journalParts.settings(),
-        journalParts.disk(),
-        journalParts.eventReporter(),
-        journalParts.channels(),
-        journalParts.effects(),
-        journalParts.fatal(),
-        journalParts.incarnation());
+  public Journal journal(JournalContext context, Channels channels, Membership membership) {
+    return new RaftJournal(context, channels);
   }
 }

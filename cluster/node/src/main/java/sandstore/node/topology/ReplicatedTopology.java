@@ -3,8 +3,11 @@ package sandstore.node.topology;
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import sandstore.node.journal.Journal;
+import sandstore.node.journal.JournalContext;
 import sandstore.node.journal.PrimaryBackupJournal;
 import sandstore.node.membership.HeartbeatSender;
+import sandstore.node.membership.Membership;
+import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -17,21 +20,14 @@ public final class ReplicatedTopology implements Topology {
     return "replicated";
   }
 
-  /** At once, since others wait for them; and a promotion rests on what each was answered. */
+  /** Heartbeats start at once, because the choice of a primary depends on their replies. */
   @Override
   public HeartbeatSender heartbeats(NodeSettings settings) {
     return new HeartbeatSender(Duration.ZERO, true);
   }
 
   @Override
-  public Journal journal(JournalParts journalParts) {
-    return new PrimaryBackupJournal(
-        journalParts.settings(),
-        journalParts.disk(),
-        journalParts.eventReporter(),
-        journalParts.channels(),
-        journalParts.membership(),
-        journalParts.effects(),
-        journalParts.fatal());
+  public Journal journal(JournalContext context, Channels channels, Membership membership) {
+    return new PrimaryBackupJournal(context, channels, membership);
   }
 }

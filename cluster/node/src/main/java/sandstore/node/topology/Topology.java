@@ -2,18 +2,21 @@ package sandstore.node.topology;
 
 import java.util.ServiceLoader;
 import sandstore.node.journal.Journal;
+import sandstore.node.journal.JournalContext;
 import sandstore.node.membership.HeartbeatSender;
+import sandstore.node.membership.Membership;
+import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
 
-/** A recipe for a node. Found by {@link ServiceLoader}. */
+/** Chooses the journal and the heartbeats of a node. Found by {@link ServiceLoader}. */
 public interface Topology {
   /** As typed after {@code up}. */
   String name();
 
   /** The journal that orders this topology's operations; not yet started. */
-  Journal journal(JournalParts journalParts);
+  Journal journal(JournalContext context, Channels channels, Membership membership);
 
-  /** How its nodes tell each other that they are there. */
+  /** How the nodes send heartbeats. */
   default HeartbeatSender heartbeats(NodeSettings settings) {
     return HeartbeatSender.PLAIN;
   }

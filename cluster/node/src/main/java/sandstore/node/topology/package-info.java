@@ -1,8 +1,8 @@
 /**
- * What differs between {@code basic}, {@code replicated} and {@code raft}: one recipe each, which
- * says how metadata operations are put in order and kept. Everything else of a node is the same.
+ * The topologies {@code basic}, {@code replicated} and {@code raft}. Each chooses how metadata
+ * operations are ordered and stored. All other parts of a node are the same.
  *
- * <p>A new topology is one more class here.
+ * <p>To add a topology, add one class here.
  */
 @NullMarked
 package sandstore.node.topology;

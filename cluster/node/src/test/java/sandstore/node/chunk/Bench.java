@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
-import sandstore.node.disk.TroubledDisk;
+import sandstore.node.disk.FailingDisk;
 import sandstore.proto.DataFrame;
 import sandstore.proto.Event;
 import sandstore.proto.NodeState;
@@ -20,7 +20,7 @@ final class Bench {
   static final ChunkKey KEY = new ChunkKey("00000000000000ab", 3, 0);
   static final int FRAME = 200_000; // neither a block nor a part of one
 
-  final TroubledDisk disk = new TroubledDisk();
+  final FailingDisk disk = new FailingDisk();
   final List<Event> events = new CopyOnWriteArrayList<>();
   final Path folder;
   ChunkStore store;

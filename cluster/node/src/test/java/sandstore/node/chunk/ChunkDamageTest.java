@@ -103,7 +103,7 @@ class ChunkDamageTest {
   }
 
   @Test
-  void aScrubFindsWhatNobodyReads() throws IOException {
+  void aScrubFindsDamageInUnreadChunks() throws IOException {
     flip(4096 + 150_000);
     assertThatThrownBy(() -> Bench.verify(bench.store, Bench.KEY))
         .isInstanceOf(DefiniteFailure.class);
@@ -112,7 +112,7 @@ class ChunkDamageTest {
   }
 
   @Test
-  void aDamagedChunkMayBeWrittenAnewAndTheOldBytesStay() throws IOException {
+  void aDamagedChunkMayBeWrittenAgainAndTheOldBytesStay() throws IOException {
     for (int round = 0; round < 3; round++) {
       flip(4096);
       assertThatThrownBy(() -> Bench.verify(bench.store, Bench.KEY))
@@ -149,7 +149,7 @@ class ChunkDamageTest {
   }
 
   @Test
-  void aFileThatIsGoneIsToldOnce() throws IOException {
+  void aFileThatIsGoneIsReportedOnce() throws IOException {
     Files.delete(bench.file(Bench.KEY));
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(() -> bench.store.open(Bench.KEY))

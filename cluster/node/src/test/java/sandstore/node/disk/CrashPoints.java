@@ -15,12 +15,12 @@ public final class CrashPoints<S> {
   /** Every so many states the recovery is ended too. */
   private static final int RECOVERY_EVERY = 5;
 
-  /** Does something to a disk, and tells after each answer what has been promised by then. */
+  /** Does something to a disk, and reports after each answer what has been promised by then. */
   public interface Work<S> {
     void run(CrashDisk disk, Promises<S> promises) throws Exception;
   }
 
-  /** Is told what has been acknowledged. */
+  /** Receives what has been acknowledged. */
   public interface Promises<S> {
     void made(S all);
   }

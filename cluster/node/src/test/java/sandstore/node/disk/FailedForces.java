@@ -112,7 +112,7 @@ public final class FailedForces<S> {
   }
 
   /**
-   * @param same the same life without a failure, which tells what was under way at the end
+   * @param same the same life without a failure, which shows what was under way at the end
    */
   private Life<S> live(
       CrashPoints.Work<S> what, CrashDisk disk, Moment<S> before, @Nullable Life<S> same)

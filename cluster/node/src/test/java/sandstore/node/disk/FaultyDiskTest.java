@@ -52,7 +52,7 @@ class FaultyDiskTest {
   }
 
   @Test
-  void whoeverWaitsForASlowDiskGoesOnWhenItIsHealed() {
+  void aWriteToASlowDiskContinuesWhenItIsHealed() {
     disk.setFault(new FaultyDisk.Fault(FaultyDisk.NO_LIMIT, 3_600_000, false));
     CompletableFuture<Void> writing =
         CompletableFuture.runAsync(

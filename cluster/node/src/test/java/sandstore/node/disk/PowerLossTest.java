@@ -175,7 +175,7 @@ class PowerLossTest {
 
   @Test
   void aFileWhoseForceFailedIsNeverForcedAgain() throws IOException {
-    TroubledDisk troubled = new TroubledDisk();
+    FailingDisk troubled = new FailingDisk();
     disk = PowerLossDisk.open(troubled, root);
     try (DiskFile file = disk.open(path("a/1"), Disk.Mode.CREATE)) {
       file.writeFully(ByteBuffer.allocate(10), 0);

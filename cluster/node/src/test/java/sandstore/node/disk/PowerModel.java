@@ -51,7 +51,7 @@ final class PowerModel {
       }
     }
 
-    /** Whether the rest is there until it is gone, nobody knows. */
+    /** Until the rest is gone, it may or may not be there. */
     void beginTruncate(int size) {
       forced = Math.min(forced, size);
     }

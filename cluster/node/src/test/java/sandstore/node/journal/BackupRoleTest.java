@@ -83,13 +83,15 @@ final class BackupRoleTest {
     }
     backup =
         new PrimaryBackupJournal(
-            settings,
-            new SystemDisk(),
-            event -> events.add(event.build()),
+            new JournalContext(
+                settings,
+                new SystemDisk(),
+                event -> events.add(event.build()),
+                effect -> {},
+                () -> fatal.set(true),
+                1),
             channels,
-            membership,
-            effect -> {},
-            () -> fatal.set(true));
+            membership);
     backup.start();
   }
 
@@ -122,7 +124,7 @@ final class BackupRoleTest {
     assertThat(state().getAppliedIndex()).isEqualTo(1);
     assertThat(state().getStateHash()).isEqualTo(hash);
     Event last = events.get(events.size() - 1);
-    assertThat(last.getApplied().getTo()).as("the view is told").isEqualTo(1);
+    assertThat(last.getApplied().getTo()).as("the applied index is reported").isEqualTo(1);
     assertThat(last.getApplied().getStateHash()).isEqualTo(hash);
     assertThat(backup.replicate(request(1, 3, 1, 4, 4)).getAccepted()).as("view 1").isFalse();
   }
@@ -150,7 +152,7 @@ final class BackupRoleTest {
 
   private HeartbeatState heartbeatState() {
     HeartbeatRequest.Builder heartbeat = HeartbeatRequest.newBuilder();
-    backup.introduce(heartbeat);
+    backup.addToHeartbeat(heartbeat);
     return HeartbeatState.of(heartbeat.build());
   }
 

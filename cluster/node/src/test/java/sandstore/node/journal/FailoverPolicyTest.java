@@ -17,7 +17,7 @@ final class FailoverPolicyTest {
 
   @Test
   void aNewClusterBeginsWithItsFirstNodeOnceAllAreThere() {
-    HeartbeatState fresh = restarted(standing(0, 0, ONE, TWO, THREE), 0, 0);
+    HeartbeatState fresh = restarted(replicas(0, 0, ONE, TWO, THREE), 0, 0);
     assertThat(decide(ONE, fresh, ONE, Map.of(TWO, fresh)))
         .isEqualTo("waits for [node3], which may have acknowledged more");
     assertThat(decide(ONE, fresh, ONE, Map.of(TWO, fresh, THREE, fresh)))
@@ -28,15 +28,15 @@ final class FailoverPolicyTest {
 
   @Test
   void theLowestInSyncTakesOver() {
-    HeartbeatState backup = running(standing(1, 1, ONE, TWO, THREE), 1, 9);
+    HeartbeatState backup = running(replicas(1, 1, ONE, TWO, THREE), 1, 9);
     assertThat(decide(TWO, backup, ONE, Map.of(THREE, backup)))
         .startsWith("begins with [node2, node3]");
-    assertThat(decide(THREE, backup, ONE, Map.of(TWO, backup))).isEqualTo("node2 is before it");
+    assertThat(decide(THREE, backup, ONE, Map.of(TWO, backup))).isEqualTo("node2 has priority");
   }
 
   @Test
   void whoIsStillCatchingUpDoesNotTakeOverThoughItsNumberIsLower() {
-    InSyncReplicas withoutTwo = standing(1, 2, ONE, THREE);
+    InSyncReplicas withoutTwo = replicas(1, 2, ONE, THREE);
     HeartbeatState catchingUp = restarted(withoutTwo, 1, 4);
     HeartbeatState backup = running(withoutTwo, 1, 9);
     assertThat(decide(TWO, catchingUp, ONE, Map.of(THREE, backup)))
@@ -47,7 +47,7 @@ final class FailoverPolicyTest {
 
   @Test
   void aPrimaryThatCameBackAtOnceIsFollowedByABackup() {
-    InSyncReplicas all = standing(1, 1, ONE, TWO, THREE);
+    InSyncReplicas all = replicas(1, 1, ONE, TWO, THREE);
     HeartbeatState backup = running(all, 1, 9);
     HeartbeatState old = restarted(all, 1, 9);
     assertThat(decide(ONE, old, ONE, Map.of(TWO, backup, THREE, backup)))
@@ -58,8 +58,8 @@ final class FailoverPolicyTest {
 
   @Test
   void anAnswerFromBeforeTheViewDoesNotMeanThatItsPrimaryIsGone() {
-    HeartbeatState backup = running(standing(1, 1, ONE, TWO, THREE), 1, 9);
-    HeartbeatState before = restarted(standing(0, 0, ONE, TWO, THREE), 0, 0);
+    HeartbeatState backup = running(replicas(1, 1, ONE, TWO, THREE), 1, 9);
+    HeartbeatState before = restarted(replicas(0, 0, ONE, TWO, THREE), 0, 0);
     assertThat(decide(TWO, backup, ONE, Map.of(ONE, before, THREE, backup)))
         .isEqualTo("node1 is alive and has not answered yet");
   }
@@ -67,9 +67,9 @@ final class FailoverPolicyTest {
   /** node1 died first; what node2 and node3 acknowledged then, it does not have. */
   @Test
   void whoDiedFirstWaitsForThoseThatWentOn() {
-    HeartbeatState first = restarted(standing(1, 1, ONE, TWO, THREE), 1, 5);
-    HeartbeatState second = restarted(standing(2, 1, TWO, THREE), 2, 9);
-    HeartbeatState last = restarted(standing(3, 2, THREE), 3, 12);
+    HeartbeatState first = restarted(replicas(1, 1, ONE, TWO, THREE), 1, 5);
+    HeartbeatState second = restarted(replicas(2, 1, TWO, THREE), 2, 9);
+    HeartbeatState last = restarted(replicas(3, 2, THREE), 3, 12);
     assertThat(decide(ONE, first, ONE, Map.of()))
         .isEqualTo("waits for [node2, node3], which may have acknowledged more");
     assertThat(decide(ONE, first, ONE, Map.of(TWO, second)))
@@ -81,16 +81,16 @@ final class FailoverPolicyTest {
   }
 
   @Test
-  void nobodyBeginsWhileSomebodyLeads() {
-    HeartbeatState leads = new HeartbeatState(true, true, standing(2, 1, TWO, THREE), 2, 9);
-    HeartbeatState old = restarted(standing(1, 1, ONE, TWO, THREE), 1, 5);
+  void noBackupTakesOverWhileThereIsAPrimary() {
+    HeartbeatState leads = new HeartbeatState(true, true, replicas(2, 1, TWO, THREE), 2, 9);
+    HeartbeatState old = restarted(replicas(1, 1, ONE, TWO, THREE), 1, 5);
     assertThat(decide(ONE, old, ONE, Map.of(TWO, leads))).isEqualTo("node2 is primary");
   }
 
   @Test
   void whatADeadNodeSaidDoesNotCount() {
-    HeartbeatState backup = running(standing(1, 1, ONE, TWO, THREE), 1, 9);
-    HeartbeatState led = new HeartbeatState(true, true, standing(1, 1, ONE, TWO, THREE), 1, 9);
+    HeartbeatState backup = running(replicas(1, 1, ONE, TWO, THREE), 1, 9);
+    HeartbeatState led = new HeartbeatState(true, true, replicas(1, 1, ONE, TWO, THREE), 1, 9);
     FailoverPolicy.Decision decision =
         FailoverPolicy.decide(
             TWO, backup, ONE, Set.of(TWO, THREE), Map.of(ONE, led, THREE, backup));
@@ -102,10 +102,10 @@ final class FailoverPolicyTest {
     Map<NodeId, HeartbeatState> alive = new TreeMap<>(answers);
     alive.put(self, own);
     FailoverPolicy.Decision d = FailoverPolicy.decide(self, own, owner, alive.keySet(), answers);
-    return d.begins() ? "begins with " + d.inSync() + ": " + d.reason() : d.reason();
+    return d.takesOver() ? "begins with " + d.inSync() + ": " + d.reason() : d.reason();
   }
 
-  private static InSyncReplicas standing(long view, long change, NodeId... inSync) {
+  private static InSyncReplicas replicas(long view, long change, NodeId... inSync) {
     return new InSyncReplicas(view, change, List.of(inSync));
   }
 

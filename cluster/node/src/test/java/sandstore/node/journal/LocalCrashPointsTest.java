@@ -52,7 +52,10 @@ final class LocalCrashPointsTest {
     NodeSettings settings = LoneNode.settings(Path.of("/node"), true);
     LocalJournal journal =
         new LocalJournal(
-            settings, disk, event -> {}, effect -> {}, stopped::incrementAndGet, SNAPSHOT_EVERY, 4);
+            new JournalContext(
+                settings, disk, event -> {}, effect -> {}, stopped::incrementAndGet, 1),
+            SNAPSHOT_EVERY,
+            4);
     journal.start();
     return journal;
   }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.node.InEachLocale;
 import sandstore.node.LoneNode;
 import sandstore.node.disk.Disk;
+import sandstore.node.disk.FailingDisk;
 import sandstore.node.disk.SystemDisk;
-import sandstore.node.disk.TroubledDisk;
 import sandstore.node.journal.Journal.Outcome;
 import sandstore.node.metadata.Namespace.Effect;
 import sandstore.proto.ChunkId;
@@ -51,11 +51,13 @@ class LocalJournalTest {
     NodeSettings settings = NodeSettings.of(LoneNode.settings(home, true).toProperties());
     LocalJournal journal =
         new LocalJournal(
-            settings,
-            disk,
-            event -> events.add(event.getKindCase()),
-            effects::add,
-            fatal::incrementAndGet,
+            new JournalContext(
+                settings,
+                disk,
+                event -> events.add(event.getKindCase()),
+                effects::add,
+                fatal::incrementAndGet,
+                1),
             snapshotEvery,
             10);
     open.add(journal);
@@ -134,7 +136,7 @@ class LocalJournalTest {
   }
 
   @Test
-  void afterARestartOnlyGarbageIsToldAgain() throws IOException {
+  void afterARestartOnlyGarbageIsReportedAgain() throws IOException {
     LocalJournal journal = start();
     long session = openSession(journal);
     journal.propose(put(session, 1, "/f")).join();
@@ -202,7 +204,7 @@ class LocalJournalTest {
   /** The folder is copied in the middle of writing, as kill -9 would have left it. */
   @Test
   void killedAtAnyMomentItHasWhatItHadAnswered() throws Exception {
-    TroubledDisk disk = new TroubledDisk();
+    FailingDisk disk = new FailingDisk();
     LocalJournal journal = start(folder, disk, 60);
     long session = openSession(journal);
     AtomicLong answered = new AtomicLong();
@@ -232,7 +234,7 @@ class LocalJournalTest {
 
   @Test
   void afterAFailedForceNothingIsAnsweredAnyMore() throws IOException {
-    TroubledDisk disk = new TroubledDisk();
+    FailingDisk disk = new FailingDisk();
     LocalJournal journal = start(folder, disk, 1_000_000);
     long session = openSession(journal);
     disk.failing = "force ";

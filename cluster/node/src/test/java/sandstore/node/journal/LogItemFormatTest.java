@@ -32,13 +32,14 @@ class LogItemFormatTest {
   void entriesThatAreCompactedMeanwhileAreLeftOut() throws IOException {
     try (RecordLog log = log(5)) {
       List<LogItem> items =
-          LogItemFormat.of(
+          LogItemFormat.list(
               log,
+              log.lastIndex(),
               1,
               10,
               index -> {
                 log.truncatePrefix(4);
-                return log.get(index);
+                return LogItemFormat.read(log, index);
               });
       assertThat(items).extracting(LogItem::getIndex).containsExactly(4L, 5L);
     }
@@ -48,15 +49,16 @@ class LogItemFormatTest {
   void aDamagedEntryIsShownAsUnreadable() throws IOException {
     try (RecordLog log = log(3)) {
       List<LogItem> items =
-          LogItemFormat.of(
+          LogItemFormat.list(
               log,
+              log.lastIndex(),
               0,
               10,
               index -> {
                 if (index == 2) {
                   throw new QuarantinedException("log", "bad checksum");
                 }
-                return log.get(index);
+                return LogItemFormat.read(log, index);
               });
       assertThat(items)
           .extracting(LogItem::getKind)

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.node.InEachLocale;
+import sandstore.node.disk.FailingDisk;
 import sandstore.node.disk.SystemDisk;
-import sandstore.node.disk.TroubledDisk;
 
-/** Each test tells what was done to a log and how it looks afterwards, in a line. */
+/** Each test changes a log, and compares a one-line summary of it. */
 class RecordLogTest {
   private static final int SEGMENT = 200; // bytes: three or four entries
 
@@ -110,7 +110,7 @@ class RecordLogTest {
   }
 
   @InEachLocale
-  void beginsAnewElsewhere() throws IOException {
+  void restartsAtAnotherIndex() throws IOException {
     append(1, 1, 9);
     log.reset(6);
     assertThat(picture()).isEqualTo("6..5 []");
@@ -154,7 +154,7 @@ class RecordLogTest {
   /** kill -9 in the middle of an append: any part of an unacknowledged record may be there. */
   @ParameterizedTest
   @ValueSource(ints = {1, 4, 8, 12, 24, 30, 40})
-  void aTornTailThatNobodyWasPromisedIsCut(int bytes) throws IOException {
+  void anUnacknowledgedTornTailIsCut(int bytes) throws IOException {
     append(1, 1, 6);
     byte[] record = lastRecord();
     log.close();
@@ -191,16 +191,16 @@ class RecordLogTest {
     assertThat(picture()).isEqualTo("1..9 [1:t1]");
   }
 
-  /** Written and never acknowledged, since the process died before the witness was. */
+  /** Written and never acknowledged, since the process died before it wrote the durable index. */
   @Test
-  void wholeRecordsBeyondTheWitnessAreKeptAndThenPromised() throws IOException {
+  void wholeRecordsBeyondTheDurableIndexAreKeptAndThenPromised() throws IOException {
     append(1, 1, 5);
     log.close();
-    byte[] witness = Files.readAllBytes(folder.resolve("witness"));
+    byte[] durableIndex = Files.readAllBytes(folder.resolve(RecordLog.DURABLE_INDEX_FILE));
     open();
     append(6, 1, 6);
     log.close();
-    Files.write(folder.resolve("witness"), witness);
+    Files.write(folder.resolve(RecordLog.DURABLE_INDEX_FILE), durableIndex);
     open();
     assertThat(picture()).isEqualTo("1..6 [1:t1]");
     log.close();
@@ -236,11 +236,14 @@ class RecordLogTest {
             "file replaced by its neighbour",
             t -> Files.write(t.segments().get(2), Files.readAllBytes(t.segments().get(1))),
             "header is damaged"),
-        new Case("witness deleted", t -> Files.delete(t.folder.resolve("witness")), "is missing"),
         new Case(
-            "witness zeroed",
-            t -> Files.write(t.folder.resolve("witness"), new byte[12288]),
-            "witness is damaged"),
+            "durable index deleted",
+            t -> Files.delete(t.folder.resolve(RecordLog.DURABLE_INDEX_FILE)),
+            "is missing"),
+        new Case(
+            "durable index zeroed",
+            t -> Files.write(t.folder.resolve(RecordLog.DURABLE_INDEX_FILE), new byte[12288]),
+            "durable index file is damaged"),
         new Case(
             "all segments deleted",
             t -> {
@@ -301,10 +304,11 @@ class RecordLogTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
-  void anySingleSlotOfTheWitnessMayTear(int slot) throws IOException {
+  void anySingleSlotOfTheDurableIndexMayTear(int slot) throws IOException {
     append(1, 1, 6);
     log.close();
-    try (FileChannel c = FileChannel.open(folder.resolve("witness"), StandardOpenOption.WRITE)) {
+    try (FileChannel c =
+        FileChannel.open(folder.resolve(RecordLog.DURABLE_INDEX_FILE), StandardOpenOption.WRITE)) {
       c.write(ByteBuffer.allocate(20), slot * 4096L + 16);
     }
     open();
@@ -314,7 +318,7 @@ class RecordLogTest {
   @Test
   void afterAFailedForceItRefusesEveryChange() throws IOException {
     log.close();
-    TroubledDisk disk = new TroubledDisk();
+    FailingDisk disk = new FailingDisk();
     log = RecordLog.open(disk, folder, SEGMENT);
     append(1, 1, 2);
     disk.failing = "force ";

@@ -25,10 +25,12 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
 import sandstore.wire.settings.NodeSettings;
 
-/** A backup of {@code replicated} keeps its log and its standing, whenever the machine ends. */
+/**
+ * A backup of {@code replicated} keeps its log and its in-sync replicas, whenever the machine ends.
+ */
 final class ReplicatedCrashPointsTest {
   private static final NodeSettings SETTINGS = LoneNode.settings(Path.of("/node"), true);
-  private static final Membership NOBODY =
+  private static final Membership NO_PEERS =
       new Membership(
           SETTINGS,
           new Channels(SETTINGS.node(), Token.random(), new LinkGate(), RpcTap.SILENT),
@@ -38,7 +40,7 @@ final class ReplicatedCrashPointsTest {
           new HeartbeatSender(Duration.ZERO, true));
 
   /**
-   * What the node has told its primary.
+   * What the node has acknowledged to its primary.
    *
    * @param entries the view of each, from the first on
    */
@@ -48,81 +50,79 @@ final class ReplicatedCrashPointsTest {
       new Kept(new InSyncReplicas(0, 0, List.of(NodeId.of(1))), List.of());
 
   @Test
-  void whatThePrimaryWasToldIsThere() throws Exception {
+  void acknowledgedStateSurvivesACrash() throws Exception {
     CrashPoints.Tried tried = CrashPoints.all("replicated", NOTHING, this::work, this::check);
     assertThat(tried.states()).isGreaterThan(200);
   }
 
   @Test
-  void whatThePrimaryIsToldAfterAFailedForceOutlivesThePower() throws Exception {
+  void stateAcknowledgedAfterAFailedForceSurvivesPowerLoss() throws Exception {
     int failed = new FailedForces<>(NOTHING, this::work, this::goOn, this::check).all("replicated");
     assertThat(failed).isGreaterThan(20);
   }
 
-  private static ReplicaPosition open(CrashDisk disk) throws IOException {
+  private static ReplicaState open(CrashDisk disk) throws IOException {
     return disk.closes(
-        ReplicaPosition.open(SETTINGS, disk, NOBODY, new JournalEvents(event -> {}), effect -> {}));
+        new ReplicaState(
+            new JournalContext(SETTINGS, disk, event -> {}, effect -> {}, () -> {}, 1), NO_PEERS));
   }
 
-  private static Kept kept(ReplicaPosition replicaPosition) {
+  private static Kept kept(ReplicaState replica) {
     List<Long> entries = new ArrayList<>();
-    for (long i = 1; i <= replicaPosition.log().lastIndex(); i++) {
-      entries.add(replicaPosition.log().view(i));
+    for (long i = 1; i <= replica.log().lastIndex(); i++) {
+      entries.add(replica.log().view(i));
     }
-    return new Kept(replicaPosition.inSyncReplicas(), entries);
+    return new Kept(replica.inSyncReplicas(), entries);
   }
 
   /** Follows one primary after the other; the third lacks what the second had written. */
   private void work(CrashDisk disk, CrashPoints.Promises<Kept> promises) throws IOException {
-    ReplicaPosition replicaPosition = open(disk);
+    ReplicaState replica = open(disk);
     for (int view = 1; view <= 3; view++) {
-      enter(replicaPosition, view, 1, promises);
+      enter(replica, view, 1, promises);
       for (int i = 0; i < 3; i++) {
-        append(replicaPosition, view, promises);
+        append(replica, view, promises);
       }
-      enter(replicaPosition, view, 2, promises);
+      enter(replica, view, 2, promises);
       if (view == 2) {
-        replicaPosition.log().discardAfter(4);
-        promises.made(kept(replicaPosition));
+        replica.log().discardAfter(4);
+        promises.made(kept(replica));
       }
     }
   }
 
   private void goOn(CrashDisk disk, CrashPoints.Promises<Kept> promises) throws IOException {
-    ReplicaPosition replicaPosition = open(disk);
-    promises.made(kept(replicaPosition));
-    enter(replicaPosition, replicaPosition.view() + 1, 1, promises);
-    append(replicaPosition, replicaPosition.view(), promises);
+    ReplicaState replica = open(disk);
+    promises.made(kept(replica));
+    enter(replica, replica.view() + 1, 1, promises);
+    append(replica, replica.view(), promises);
   }
 
   private static void enter(
-      ReplicaPosition replicaPosition, long view, long change, CrashPoints.Promises<Kept> told)
+      ReplicaState replica, long view, long change, CrashPoints.Promises<Kept> promises)
       throws IOException {
-    replicaPosition.enter(new InSyncReplicas(view, change, List.of(NodeId.of(1), NodeId.of(2))));
-    told.made(kept(replicaPosition));
+    replica.enter(new InSyncReplicas(view, change, List.of(NodeId.of(1), NodeId.of(2))));
+    promises.made(kept(replica));
   }
 
-  private static void append(
-      ReplicaPosition replicaPosition, long view, CrashPoints.Promises<Kept> told)
+  private static void append(ReplicaState replica, long view, CrashPoints.Promises<Kept> promises)
       throws IOException {
-    long index = replicaPosition.log().lastIndex() + 1;
+    long index = replica.log().lastIndex() + 1;
     Operation operation =
         Operation.newBuilder().setMakeFolder(MakeFolder.newBuilder().setPath("/" + index)).build();
-    replicaPosition
-        .log()
-        .append(List.of(new RecordLog.Entry(index, view, operation.toByteArray())));
-    told.made(kept(replicaPosition));
+    replica.log().append(List.of(new RecordLog.Entry(index, view, operation.toByteArray())));
+    promises.made(kept(replica));
   }
 
   private void check(CrashDisk disk, Kept promised, Kept underway, boolean goesOn)
       throws IOException {
-    ReplicaPosition replicaPosition = open(disk);
-    Kept found = kept(replicaPosition);
+    ReplicaState replica = open(disk);
+    Kept found = kept(replica);
     assertThat(found.inSyncReplicas).isIn(promised.inSyncReplicas, underway.inSyncReplicas);
     assertThat(found.entries).isIn(promised.entries, underway.entries);
     if (goesOn) {
-      enter(replicaPosition, replicaPosition.view() + 1, 1, told -> {});
-      append(replicaPosition, replicaPosition.view(), told -> {});
+      enter(replica, replica.view() + 1, 1, promises -> {});
+      append(replica, replica.view(), promises -> {});
     }
   }
 }

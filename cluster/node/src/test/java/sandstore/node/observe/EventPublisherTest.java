@@ -138,7 +138,7 @@ class EventPublisherTest {
 
   /** A state that could not be taken in quiet holds more than its place among the events says. */
   @Test
-  void whatAStateMayHoldAlreadyIsMarkedWhenItIsToldAgain() {
+  void whatAStateMayHoldAlreadyIsMarkedWhenItIsReportedAgain() {
     Reader reader = new Reader();
     eventPublisher.subscribe(
         FROM_NOW,
@@ -187,7 +187,7 @@ class EventPublisherTest {
   }
 
   @Test
-  void whatTheRingNoLongerHoldsIsToldAsLost() throws IOException {
+  void whatTheRingNoLongerHoldsIsReportedAsLost() throws IOException {
     EventPublisher small =
         new EventPublisher(
             NODE, 5, RingFile.open(folder.resolve("small"), 8 * 256), System::currentTimeMillis);
@@ -202,7 +202,7 @@ class EventPublisherTest {
   }
 
   @Test
-  void aSlowReaderIsNeverWaitedForAndIsToldWhatItLost() throws IOException {
+  void aSlowReaderIsNeverWaitedForAndLearnsWhatItLost() throws IOException {
     EventPublisher bounded =
         new EventPublisher(
             NODE, 5, RingFile.open(folder.resolve("b"), 1 << 20), System::currentTimeMillis, 16);
@@ -221,7 +221,7 @@ class EventPublisherTest {
         };
     bounded.subscribe(FROM_NOW, slow, this::describe);
     await().until(() -> slow.events.size() == 1);
-    commit(bounded, 1000); // returns although nobody reads
+    commit(bounded, 1000); // returns although the subscriber does not read
     go.countDown();
     commit(bounded, 1);
     await().until(() -> slow.folded == 1001 && slow.upto == 1001);

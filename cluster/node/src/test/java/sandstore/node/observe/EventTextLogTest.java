@@ -21,7 +21,7 @@ import sandstore.proto.RoleChanged;
 import sandstore.proto.RpcSent;
 import sandstore.proto.VoteCast;
 
-/** A node's log tells its story: one line an event, in order, at the level of its subject. */
+/** A node's log has one line for each event, in order, at the level of its subject. */
 final class EventTextLogTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger("sandstore.story");
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -41,7 +41,7 @@ final class EventTextLogTest {
     logger.setLevel(null);
   }
 
-  private List<String> told() {
+  private List<String> reported() {
     return lines.list.stream()
         .map(e -> e.getLoggerName().replaceFirst(".*\\.", "") + ": " + e.getFormattedMessage())
         .toList();
@@ -61,7 +61,7 @@ final class EventTextLogTest {
             .setFileCommitted(
                 FileCommitted.newBuilder().setPath("/a").setVersion(1).setLength(7).setIndex(5)));
     log.report(event().setRepairQueued(RepairQueued.newBuilder().setCopies(1).setWanted(3)));
-    assertThat(told())
+    assertThat(reported())
         .containsExactly(
             "elections: votes for node1 in term 2",
             "elections: is leader in term 2: 3 of 5",
@@ -77,8 +77,8 @@ final class EventTextLogTest {
     log.report(event().setVoteCast(VoteCast.newBuilder().setTerm(2).setCandidate("node1")));
     logger.setLevel(Level.TRACE);
     log.report(event().setRpcSent(RpcSent.newBuilder().setTo("node2").setKind("Heartbeat")));
-    assertThat(told()).hasSize(1);
-    assertThat(told().get(0)).startsWith("calls: rpc_sent").contains("Heartbeat");
+    assertThat(reported()).hasSize(1);
+    assertThat(reported().get(0)).startsWith("calls: rpc_sent").contains("Heartbeat");
   }
 
   @Test

@@ -99,7 +99,7 @@ class ObserverOverGrpcTest {
   }
 
   @Test
-  void aStalledConnectionHoldsUpNobodyAndConvergesLater() {
+  void aStalledConnectionBlocksNothingAndConvergesLater() {
     Reader reader = new Reader();
     ObserveServiceGrpc.newStub(channel).subscribe(SubscribeRequest.getDefaultInstance(), reader);
     await().until(() -> reader.events.size() == 1);

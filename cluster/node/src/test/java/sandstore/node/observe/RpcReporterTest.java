@@ -21,10 +21,10 @@ class RpcReporterTest {
   private static final NodeId ONE = NodeId.of(1);
   private static final NodeId TWO = NodeId.of(2);
 
-  private final List<Event> told = new ArrayList<>();
+  private final List<Event> reported = new ArrayList<>();
   private long now;
   private final RpcReporter rpcs =
-      new RpcReporter(event -> told.add(event.build()), new Raftish(), () -> now);
+      new RpcReporter(event -> reported.add(event.build()), new Raftish(), () -> now);
 
   private static final class Raftish implements RpcDescriber {
     @Override
@@ -52,11 +52,11 @@ class RpcReporterTest {
   }
 
   private long count(Event.KindCase kind) {
-    return told.stream().filter(e -> e.getKindCase() == kind).count();
+    return reported.stream().filter(e -> e.getKindCase() == kind).count();
   }
 
   @Test
-  void namesThatTwoServicesShareAreToldApart() {
+  void namesThatTwoServicesShareAreDistinguished() {
     assertThat(rpcs.kind("Heartbeat", HeartbeatRequest.getDefaultInstance()))
         .isEqualTo("MemberHeartbeat");
     assertThat(rpcs.kind("Heartbeat", REQUEST)).isEqualTo("Heartbeat");
@@ -65,13 +65,13 @@ class RpcReporterTest {
   }
 
   @Test
-  void oneRpcIsToldWholeWithWhatItSaid() {
+  void oneRpcIsReportedWholeWithWhatItSaid() {
     rpcs.sent(rpc(1, "RequestVote"), REQUEST, 20);
     rpcs.answered(rpc(1, "RequestVote"), REQUEST, 1500);
-    assertThat(told.get(0).getRpcSent().getDetail().getTerm()).isEqualTo(7);
-    assertThat(told.get(0).getRpcSent().getDelayMillis()).isEqualTo(20);
-    assertThat(told.get(1).getRpcAnswered().getTookMicros()).isEqualTo(1500);
-    assertThat(told.get(1).getRpcAnswered().getTo()).isEqualTo("node2");
+    assertThat(reported.get(0).getRpcSent().getDetail().getTerm()).isEqualTo(7);
+    assertThat(reported.get(0).getRpcSent().getDelayMillis()).isEqualTo(20);
+    assertThat(reported.get(1).getRpcAnswered().getTookMicros()).isEqualTo(1500);
+    assertThat(reported.get(1).getRpcAnswered().getTo()).isEqualTo("node2");
   }
 
   @Test
@@ -84,11 +84,11 @@ class RpcReporterTest {
     }
     pass(200);
     rpcs.flush();
-    assertThat(told).hasSizeLessThan(400);
+    assertThat(reported).hasSizeLessThan(400);
     long sent = 0;
     long received = 0;
     long answered = 0;
-    for (Event e : told) {
+    for (Event e : reported) {
       switch (e.getKindCase()) {
         case RPC_SENT -> sent += 1 + e.getRpcSent().getLikeIt();
         case RPC_RECEIVED -> received += 1 + e.getRpcReceived().getLikeIt();
@@ -102,7 +102,7 @@ class RpcReporterTest {
   }
 
   @Test
-  void whatWasToldWhenSentIsToldWhenItEnds() {
+  void whatWasReportedWhenSentIsReportedWhenItEnds() {
     for (int i = 1; i <= 500; i++) {
       rpcs.sent(rpc(i, "AppendEntries"), REQUEST, 0);
     }
@@ -114,7 +114,7 @@ class RpcReporterTest {
       }
     }
     List<Long> open = new ArrayList<>();
-    for (Event e : told) {
+    for (Event e : reported) {
       switch (e.getKindCase()) {
         case RPC_SENT -> open.add(e.getRpcSent().getId());
         case RPC_ANSWERED -> open.remove(e.getRpcAnswered().getId());
@@ -131,15 +131,15 @@ class RpcReporterTest {
     for (int i = 1; i <= 500; i++) {
       rpcs.sent(rpc(i, "AppendEntries"), REQUEST, 0);
     }
-    told.clear();
+    reported.clear();
     rpcs.sent(rpc(501, "PreVote"), REQUEST, 0);
     rpcs.dropped(rpc(502, "PreVote"), false, "cut node1 -> node2");
     assertThat(count(Event.KindCase.RPC_SENT)).isEqualTo(1);
-    assertThat(told.get(1).getRpcDropped().getRule()).isEqualTo("cut node1 -> node2");
+    assertThat(reported.get(1).getRpcDropped().getRule()).isEqualTo("cut node1 -> node2");
   }
 
   @Test
-  void aReplyStreamIsToldByItsFirstMessage() {
+  void aReplyStreamIsReportedByItsFirstMessage() {
     rpcs.sent(rpc(1, "ReadChunk"), REQUEST, 0);
     for (int frame = 0; frame < 8; frame++) {
       rpcs.answered(rpc(1, "ReadChunk"), REQUEST, 10);
@@ -147,12 +147,12 @@ class RpcReporterTest {
     assertThat(count(Event.KindCase.RPC_ANSWERED)).isEqualTo(1);
     pass(200);
     rpcs.flush();
-    assertThat(told.get(told.size() - 1).getRpcAnswered().getId()).isZero();
-    assertThat(told.get(told.size() - 1).getRpcAnswered().getLikeIt()).isEqualTo(6);
+    assertThat(reported.get(reported.size() - 1).getRpcAnswered().getId()).isZero();
+    assertThat(reported.get(reported.size() - 1).getRpcAnswered().getLikeIt()).isEqualTo(6);
   }
 
   @Test
-  void ofMemberHeartbeatsOneASecondIsTold() {
+  void ofMemberHeartbeatsOneASecondIsReported() {
     for (int i = 0; i < 50; i++) {
       rpcs.sent(rpc(i, "MemberHeartbeat"), REQUEST, 0);
       pass(100);

@@ -17,7 +17,7 @@ class ConfigurationOutcomeTest {
 
     assertThat(ConfigurationOutcome.notTransferred(status).code())
         .isEqualTo(Failure.Code.NOT_LEADER);
-    assertThat(ConfigurationOutcome.judge(status)).isInstanceOf(DefiniteFailure.class);
+    assertThat(ConfigurationOutcome.classify(status)).isInstanceOf(DefiniteFailure.class);
   }
 
   @Test
@@ -32,6 +32,6 @@ class ConfigurationOutcomeTest {
   void aChangeThatWasBegunIsUnknown() {
     Status status = new Status(RaftError.EPERM, "Leader steps down.");
 
-    assertThat(ConfigurationOutcome.judge(status)).isInstanceOf(UnknownOutcome.class);
+    assertThat(ConfigurationOutcome.classify(status)).isInstanceOf(UnknownOutcome.class);
   }
 }

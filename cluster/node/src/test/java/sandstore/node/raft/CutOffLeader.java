@@ -19,22 +19,22 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
-/** A leader without a majority, and what it tells a client. */
+/** A leader without a majority, and its replies to a client. */
 public final class CutOffLeader {
   private static final NodeId OLD = NodeId.of(1);
   private static final int TELLINGS = 6;
 
-  private interface Story {
-    void tell(Group group, Group.Member old, long session) throws Exception;
+  private interface Scenario {
+    void run(Group group, Group.Member old, long session) throws Exception;
   }
 
   private CutOffLeader() {}
 
-  /** On a busy machine an election may come in between; then the story is told anew. */
-  private static void told(Story story) throws Exception {
+  /** On a busy machine an election may come in between; then the scenario runs again. */
+  private static void runWithRetries(Scenario scenario) throws Exception {
     for (int left = TELLINGS - 1; ; left--) {
       try {
-        toldOnce(story);
+        runOnce(scenario);
         return;
       } catch (CompletionException | ConditionTimeoutException e) {
         if (left == 0) {
@@ -44,7 +44,7 @@ public final class CutOffLeader {
     }
   }
 
-  private static void toldOnce(Story story) throws Exception {
+  private static void runOnce(Scenario scenario) throws Exception {
     Path folder = Files.createTempDirectory("cut-off-leader");
     try (Group group = new Group(folder, 3)) {
       group.startAll();
@@ -53,7 +53,7 @@ public final class CutOffLeader {
       long session = Group.openSession(old);
       Group.make(old, session, 1);
       group.awaitAgreement();
-      story.tell(group, old, session);
+      scenario.run(group, old, session);
     } finally {
       delete(folder);
     }
@@ -69,7 +69,7 @@ public final class CutOffLeader {
 
   /** Invariant I2: no acknowledged write is lost. */
   public static void whatItAnswersIsKept() throws Exception {
-    told(
+    runWithRetries(
         (group, old, session) -> {
           group.isolate(old.id);
           CompletableFuture<Outcome> asked = old.journal.propose(Group.makeFolder(session, 2));
@@ -85,7 +85,7 @@ public final class CutOffLeader {
 
   /** Invariant I1: a read sees what was acknowledged before it. */
   public static void whatItReadsIsTheNewest() throws Exception {
-    told(
+    runWithRetries(
         (group, old, session) -> {
           group.isolate(old.id);
           Group.Member next = awaitNext(group, old);
@@ -99,7 +99,7 @@ public final class CutOffLeader {
 
   /** Three outcomes: "definitely not" is never said of what happened, or may still happen. */
   public static void whatItSaysDidNotHappenDidNotHappen() throws Exception {
-    told(
+    runWithRetries(
         (group, old, session) -> {
           // It is heard and hears nothing: its entries arrive, and it cannot know.
           group.cut(List.of(NodeId.of(2), NodeId.of(3)), old.id);
@@ -133,7 +133,10 @@ public final class CutOffLeader {
     return next;
   }
 
-  /** Like {@link #ended}, of what a leader was asked; one that led no more tells no story. */
+  /**
+   * Like {@link #ended}, of what a leader was asked; the scenario is invalid if it had already
+   * stepped down.
+   */
   private static @Nullable Throwable proposed(CompletableFuture<Outcome> asked) {
     Throwable said = ended(asked);
     if (said instanceof DefiniteFailure e

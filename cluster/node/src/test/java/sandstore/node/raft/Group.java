@@ -20,6 +20,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.journal.Journal.Outcome;
+import sandstore.node.journal.JournalContext;
 import sandstore.proto.Address;
 import sandstore.proto.Event;
 import sandstore.proto.LinkRule;
@@ -82,14 +83,15 @@ final class Group implements AutoCloseable {
       this.channels = new Channels(id, token, gate, RpcTap.SILENT);
       this.journal =
           new RaftJournal(
-              settings,
-              new SystemDisk(),
-              e -> events.add(e.setNode(id.name()).build()),
+              new JournalContext(
+                  settings,
+                  new SystemDisk(),
+                  e -> events.add(e.setNode(id.name()).build()),
+                  effect -> {},
+                  () -> fatal.set(true),
+                  incarnation),
               channels,
-              effect -> {},
-              () -> fatal.set(true),
-              policy,
-              incarnation);
+              policy);
       var builder = GrpcServers.open(id, 0, token, gate, RpcTap.SILENT, handlers);
       journal.services().forEach(builder::addService);
       this.server = builder.build().start();
@@ -266,7 +268,7 @@ final class Group implements AutoCloseable {
         .until(call, answer -> true);
   }
 
-  /** Everybody has applied the same, and has the same state. */
+  /** Every member has applied the same entries, and has the same state. */
   void awaitAgreement() {
     await()
         .until(

@@ -9,12 +9,12 @@ import sandstore.node.metadata.Namespace;
 import sandstore.proto.Event;
 
 class LogProgressReporterTest {
-  private final List<Event> told = new ArrayList<>();
-  private final LogProgressReporter logProgressReporter =
-      new LogProgressReporter(event -> told.add(event.build()));
+  private final List<Event> reported = new ArrayList<>();
+  private final LogProgressReporter progress =
+      new LogProgressReporter(event -> reported.add(event.build()));
 
   private List<Long> commits() {
-    return told.stream()
+    return reported.stream()
         .filter(Event::hasCommitAdvanced)
         .map(e -> e.getCommitAdvanced().getTo())
         .toList();
@@ -22,23 +22,23 @@ class LogProgressReporterTest {
 
   /**
    * A node that starts hears at once how far the others have committed, and applies its log from
-   * the beginning ({@code soak}, seed 41).
+   * the beginning.
    */
   @Test
   void whatAStateHasSaidIsNotTakenBackByTheFirstStepOfApplying() {
-    logProgressReporter.described(1205, 0, Namespace.EMPTY);
+    progress.update(1205, 0, Namespace.EMPTY);
 
-    logProgressReporter.at(2, 2, Namespace.EMPTY);
+    progress.advance(2, 2, Namespace.EMPTY);
 
     assertThat(commits()).containsExactly(1205L);
-    assertThat(told).filteredOn(Event::hasApplied).hasSize(1);
-    assertThat(told.get(1).getApplied().getTo()).isEqualTo(2);
+    assertThat(reported).filteredOn(Event::hasApplied).hasSize(1);
+    assertThat(reported.get(1).getApplied().getTo()).isEqualTo(2);
   }
 
   @Test
-  void aStepIsToldAndAnEarlierOneIsNot() {
-    logProgressReporter.at(5, 4, Namespace.EMPTY);
-    logProgressReporter.at(3, 3, Namespace.EMPTY);
+  void aStepIsReportedAndAnEarlierOneIsNot() {
+    progress.advance(5, 4, Namespace.EMPTY);
+    progress.advance(3, 3, Namespace.EMPTY);
 
     assertThat(commits()).containsExactly(5L);
   }

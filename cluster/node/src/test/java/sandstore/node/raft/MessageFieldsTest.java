@@ -17,7 +17,7 @@ import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import sandstore.node.journal.BackupMessages;
+import sandstore.node.journal.BackupRpcDescriber;
 import sandstore.node.observe.RpcDescriber;
 import sandstore.proto.BackupEntry;
 import sandstore.proto.ReplicateRequest;
@@ -27,7 +27,7 @@ import sandstore.wire.MessageFields;
 
 /** What a {@code where} may ask about a message is what the message is seen to say. */
 class MessageFieldsTest {
-  private static final RpcDescriber DESCRIBED = new RaftRpcKinds().or(new BackupMessages());
+  private static final RpcDescriber DESCRIBED = new RaftRpcDescriber().or(new BackupRpcDescriber());
 
   private static List<String> said(MessageLite message) {
     RpcDetail detail = DESCRIBED.detail(message);

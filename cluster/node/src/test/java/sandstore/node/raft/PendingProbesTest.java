@@ -15,7 +15,7 @@ class PendingProbesTest {
   private static final NodeId TWO = NodeId.of(2);
   private static final NodeId THREE = NodeId.of(3);
 
-  private final PendingProbes pendingProbes = new PendingProbes();
+  private final PendingProbes probes = new PendingProbes();
 
   private static AppendEntriesRequest.Builder request(long previous) {
     return AppendEntriesRequest.newBuilder()
@@ -46,16 +46,16 @@ class PendingProbesTest {
 
   @Test
   void aHeartbeatIsNone() {
-    assertThat(PendingProbes.isOne(probe(4))).isTrue();
-    assertThat(PendingProbes.isOne(request(4).build())).isFalse();
+    assertThat(PendingProbes.isProbe(probe(4))).isTrue();
+    assertThat(PendingProbes.isProbe(request(4).build())).isFalse();
   }
 
   private PendingProbes.Probe sent(NodeId peer, long previous, InvokeCallback asks) {
-    return Objects.requireNonNull(pendingProbes.ask(peer, probe(previous), asks), "it is sent");
+    return Objects.requireNonNull(probes.add(peer, probe(previous), asks), "it is sent");
   }
 
   private void notSent(NodeId peer, long previous, InvokeCallback asks) {
-    assertThat(pendingProbes.ask(peer, probe(previous), asks)).isNull();
+    assertThat(probes.add(peer, probe(previous), asks)).isNull();
   }
 
   @Test
@@ -66,13 +66,13 @@ class PendingProbesTest {
     sent(THREE, 4, asking());
     notSent(TWO, 4, second);
 
-    assertThat(pendingProbes.over(probe)).containsExactly(first, second);
+    assertThat(probes.finish(probe)).containsExactly(first, second);
 
     sent(TWO, 4, first);
   }
 
   @Test
-  void anotherQuestionIsSentAndNobodyIsForgotten() {
+  void aDifferentProbeIsSentAndNoCallbackIsLost() {
     InvokeCallback first = asking();
     InvokeCallback second = asking();
     InvokeCallback third = asking();
@@ -81,8 +81,8 @@ class PendingProbesTest {
     notSent(TWO, 4, second);
     PendingProbes.Probe at3 = sent(TWO, 3, third);
 
-    assertThat(pendingProbes.over(at4)).containsExactly(first, second);
+    assertThat(probes.finish(at4)).containsExactly(first, second);
     notSent(TWO, 3, fourth);
-    assertThat(pendingProbes.over(at3)).containsExactly(third, fourth);
+    assertThat(probes.finish(at3)).containsExactly(third, fourth);
   }
 }

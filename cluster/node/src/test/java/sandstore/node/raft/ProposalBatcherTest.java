@@ -25,7 +25,7 @@ class ProposalBatcherTest {
         }
       };
   private final List<List<Integer>> log = new ArrayList<>();
-  private final ProposalBatcher<Integer> proposalBatcher = new ProposalBatcher<>(timer, log::add);
+  private final ProposalBatcher<Integer> batcher = new ProposalBatcher<>(timer, log::add);
   private int made;
 
   @AfterEach
@@ -35,13 +35,13 @@ class ProposalBatcherTest {
 
   private void adds(int many) {
     for (int i = 0; i < many; i++) {
-      proposalBatcher.add(++made);
+      batcher.add(++made);
     }
   }
 
   private void comeBack(int many) {
     for (int i = 0; i < many; i++) {
-      proposalBatcher.settled();
+      batcher.onFinished();
     }
   }
 
@@ -77,7 +77,7 @@ class ProposalBatcherTest {
 
   /** As on a leader that is cut off. */
   @Test
-  void whateverNeverComesBackHoldsNobodyUpForLongerThanAMoment() {
+  void anUnfinishedBatchDelaysOthersOnlyBriefly() {
     adds(4);
     aMomentPasses();
     adds(1);
@@ -87,7 +87,7 @@ class ProposalBatcherTest {
   }
 
   @Test
-  void whenAllAreBackNobodyWaits() {
+  void nothingWaitsWhenAllHaveFinished() {
     adds(4);
     assertThat(log).hasSize(3);
     comeBack(3);
@@ -98,9 +98,9 @@ class ProposalBatcherTest {
   }
 
   @Test
-  void atTheEndWhoeverWaitsIsHandedOn() {
+  void closeFlushesWaitingOperations() {
     adds(4);
-    proposalBatcher.close();
+    batcher.close();
     assertThat(log).last().isEqualTo(List.of(4));
     comeBack(9);
   }

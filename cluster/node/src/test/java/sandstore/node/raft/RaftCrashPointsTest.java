@@ -74,17 +74,16 @@ public final class RaftCrashPointsTest {
         RaftFiles.open(
             disk,
             FOLDER,
-            new RaftFiles.Company(
-                SELF,
+            SELF,
+            event -> {},
+            term -> {},
+            (file, hash) -> {},
+            new FailStop(
                 event -> {},
-                term -> {},
-                (file, hash) -> {},
-                new FailStop(
-                    event -> {},
-                    () -> {
-                      throw new AssertionError("the peer ended itself");
-                    }),
-                Runnable::run));
+                () -> {
+                  throw new AssertionError("the peer ended itself");
+                }),
+            Runnable::run);
     disk.closes(files.log());
     return files;
   }

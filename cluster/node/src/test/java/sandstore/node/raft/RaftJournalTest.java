@@ -39,7 +39,7 @@ class RaftJournalTest {
   }
 
   @Test
-  void aNodeToldToStandIsElectedAndCommits() throws IOException {
+  void aNodeAskedToStandIsElectedAndCommits() throws IOException {
     start(3);
     assertThat(group.member(2).journal.elect()).isEmpty();
     Group.Member leader = group.awaitLeader();
@@ -106,7 +106,7 @@ class RaftJournalTest {
     }
   }
 
-  /** Also of issue 3: the tail that nobody got is seen being truncated. */
+  /** An event reports the truncation of the entries that no follower got. */
   @Test
   void aLeaderThatWasCutOffLosesItsTailAndNothingElse() throws IOException {
     start(3);
@@ -268,7 +268,7 @@ class RaftJournalTest {
   }
 
   private static void configure(Group.Member leader, Step step) {
-    leader.journal.group().orElseThrow().configure(step, NodeId.of(3), Peers.FIRST).join();
+    leader.journal.group().orElseThrow().configure(step, NodeId.of(3), 1).join();
   }
 
   private static List<String> kinds(Group.Member member) {

@@ -31,7 +31,7 @@ class RaftMetaTest {
   private static final PeerId OTHER = Peers.of(NodeId.of(2));
 
   @TempDir Path temp;
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
   private Path file;
   private RecordLog log;
   private RaftMeta meta;
@@ -51,19 +51,19 @@ class RaftMetaTest {
 
   private void open(long termSeen) throws IOException {
     meta =
-        RaftMeta.open(
+        new RaftMeta(
             new SystemDisk(),
             file,
             log,
             termSeen,
             SELF,
-            this::tell,
-            term -> told.add("stands in " + term),
-            new FailStop(this::tell, () -> told.add("fatal")));
+            this::record,
+            term -> reported.add("stands in " + term),
+            new FailStop(this::record, () -> reported.add("fatal")));
   }
 
-  private void tell(Event.Builder event) {
-    told.add(
+  private void record(Event.Builder event) {
+    reported.add(
         switch (event.getKindCase()) {
           case TERM_ADVANCED -> "term " + event.getTermAdvanced().getTerm();
           case VOTE_CAST ->
@@ -86,7 +86,7 @@ class RaftMetaTest {
     meta.setVotedFor(OTHER);
     meta.setTermAndVotedFor(2, SELF);
     meta.setTermAndVotedFor(3, new PeerId());
-    assertThat(told)
+    assertThat(reported)
         .containsExactly(
             "term 1",
             "vote for node2 in 1",

@@ -38,17 +38,17 @@ class ReadIndexTest {
     timer.shutdownNow();
   }
 
-  private ReadIndex reads(long patienceMillis) {
-    return reads(patienceMillis, timer);
+  private ReadIndex reads(long timeoutMillis) {
+    return reads(timeoutMillis, timer);
   }
 
-  private ReadIndex reads(long patienceMillis, ScheduledExecutorService timer) {
+  private ReadIndex reads(long timeoutMillis, ScheduledExecutorService timer) {
     return new ReadIndex(
         asked::add,
         () -> true,
         timer,
         Runnable::run,
-        patienceMillis,
+        timeoutMillis,
         index -> new Reading(Namespace.EMPTY, index, 0, false));
   }
 
@@ -122,7 +122,7 @@ class ReadIndexTest {
       answer(3, 4);
       assertThat(fewer).allSatisfy(r -> assertThat(index(r)).isEqualTo(4));
       begin(readIndex, 1);
-      assertThat(asked).as("after two, nobody waits").hasSize(5);
+      assertThat(asked).as("after two, no read waits").hasSize(5);
     } catch (Exception e) {
       throw new AssertionError(e);
     }
@@ -149,7 +149,7 @@ class ReadIndexTest {
   }
 
   @Test
-  void aRoundThatIsNeverAnsweredHoldsNobodyUpForEver() {
+  void anUnansweredRoundDoesNotBlockReadsForever() {
     ReadIndex readIndex = reads(SHORT);
     CompletableFuture<Reading> lost = readIndex.begin();
     assertThatThrownBy(lost::join)

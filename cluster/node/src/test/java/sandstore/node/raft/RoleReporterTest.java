@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.core.NodePeek;
+import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -15,17 +15,17 @@ import org.junit.jupiter.api.Test;
 import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 
-/** What is told of a node's role, as traces. */
+/** The events about a node's role, as traces. */
 class RoleReporterTest {
   private static final NodeId SELF = NodeId.of(1);
   private static final NodeId OTHER = NodeId.of(2);
   private static final NodeId THIRD = NodeId.of(3);
 
-  private final List<String> told = new ArrayList<>();
-  private final RoleReporter roleReporter = new RoleReporter(Peers.of(SELF), this::tell);
+  private final List<String> reported = new ArrayList<>();
+  private final RoleReporter roles = new RoleReporter(Peers.of(SELF), this::record);
 
-  private void tell(Event.Builder e) {
-    told.add(
+  private void record(Event.Builder e) {
+    reported.add(
         switch (e.getKindCase()) {
           case ROLE_CHANGED ->
               ("%s in %d %s"
@@ -57,24 +57,24 @@ class RoleReporterTest {
     return new LeaderChangeContext(Peers.of(leader), term, new Status());
   }
 
-  private static NodePeek.View view(State state, long term, PeerId leader) {
-    return new NodePeek.View(
+  private static NodeInternals.View view(State state, long term, PeerId leader) {
+    return new NodeInternals.View(
         state, term, PeerId.emptyPeer(), leader, Peers.initial(List.of(SELF, OTHER, THIRD)));
   }
 
   @Test
   void anElection() {
-    roleReporter.preVoteSent(OTHER, 1);
-    roleReporter.preVoteSent(THIRD, 1);
-    roleReporter.preVoteSent(OTHER, 1);
-    roleReporter.preVoteSent(THIRD, 1);
-    roleReporter.stands(1);
-    roleReporter.leads(1);
-    roleReporter.leads(1);
-    roleReporter.started(1);
-    roleReporter.stopped(new Status(RaftError.ERAFTTIMEDOUT, "Majority of the group dies: 2/3"));
-    roleReporter.following(context(OTHER, 2));
-    assertThat(told)
+    roles.preVoteSent(OTHER, 1);
+    roles.preVoteSent(THIRD, 1);
+    roles.preVoteSent(OTHER, 1);
+    roles.preVoteSent(THIRD, 1);
+    roles.onCandidate(1);
+    roles.onLeading(1);
+    roles.onLeading(1);
+    roles.onLeaderStart(1);
+    roles.onLeaderStop(new Status(RaftError.ERAFTTIMEDOUT, "Majority of the group dies: 2/3"));
+    roles.onStartFollowing(context(OTHER, 2));
+    assertThat(reported)
         .containsExactly(
             "pre-vote for 1",
             "pre-vote for 1",
@@ -88,15 +88,30 @@ class RoleReporterTest {
             "FOLLOWER in 2 node2");
   }
 
+  @Test
+  void noEventQuotesALogLineOfJRaft() {
+    for (RaftError code : RaftError.values()) {
+      List<Event> events = new ArrayList<>();
+      RoleReporter reporter = new RoleReporter(Peers.of(SELF), event -> events.add(event.build()));
+      Status status = new Status(code, "Leader receives higher term heartbeat_response from peer");
+      reporter.onLeading(1);
+      reporter.onLeaderStop(status);
+      reporter.onStartFollowing(context(OTHER, 2));
+      reporter.onStopFollowing(new LeaderChangeContext(Peers.of(OTHER), 2, status));
+      assertThat(events).anyMatch(Event::hasLeaderStepped);
+      assertThat(events.toString()).as(code.name()).doesNotContain("heartbeat_response");
+    }
+  }
+
   /** JRaft stops to lead when it hands over, and starts again in the same term. */
   @Test
-  void whoHandsOverToNobodyLeadsOn() {
-    roleReporter.leads(1);
-    roleReporter.stopped(new Status(RaftError.ETRANSFERLEADERSHIP, "handing over"));
-    roleReporter.started(1);
-    roleReporter.started(1);
-    roleReporter.stopped(new Status(RaftError.ERAFTTIMEDOUT, "Majority of the group dies: 2/3"));
-    assertThat(told)
+  void aLeaderResumesAfterAFailedTransfer() {
+    roles.onLeading(1);
+    roles.onLeaderStop(new Status(RaftError.ETRANSFERLEADERSHIP, "handing over"));
+    roles.onLeaderStart(1);
+    roles.onLeaderStart(1);
+    roles.onLeaderStop(new Status(RaftError.ERAFTTIMEDOUT, "Majority of the group dies: 2/3"));
+    assertThat(reported)
         .containsExactly(
             "elected node1 in 1",
             "LEADER in 1 node1",
@@ -109,21 +124,21 @@ class RoleReporterTest {
 
   @Test
   void onlyTheNextElectionIsForced() {
-    roleReporter.forceNext();
-    roleReporter.stands(1);
-    roleReporter.stands(2);
-    assertThat(told)
+    roles.forceNext();
+    roles.onCandidate(1);
+    roles.onCandidate(2);
+    assertThat(reported)
         .containsExactly("forced election 1", "CANDIDATE in 1", "election 2", "CANDIDATE in 2");
   }
 
-  /** The state machine's thread is behind: it tells of the lost leader after the candidacy. */
+  /** The state machine's thread is behind: it reports the lost leader after the candidacy. */
   @Test
   void whatComesLateIsLeftOut() {
-    roleReporter.following(context(OTHER, 1));
-    roleReporter.stands(2);
-    roleReporter.leaderLost(context(OTHER, 1));
-    roleReporter.following(context(OTHER, 1));
-    assertThat(told)
+    roles.onStartFollowing(context(OTHER, 1));
+    roles.onCandidate(2);
+    roles.onStopFollowing(context(OTHER, 1));
+    roles.onStartFollowing(context(OTHER, 1));
+    assertThat(reported)
         .containsExactly(
             "elected node2 in 1",
             "FOLLOWER in 1 node2",
@@ -133,26 +148,26 @@ class RoleReporterTest {
   }
 
   @Test
-  void whatNobodySawIsToldAtTheSecondLook() {
-    roleReporter.stands(3);
-    NodePeek.View stepped = view(State.STATE_FOLLOWER, 3, PeerId.emptyPeer());
-    roleReporter.compare(stepped);
-    assertThat(told).containsExactly("election 3", "CANDIDATE in 3");
-    roleReporter.compare(stepped);
-    roleReporter.compare(stepped);
-    roleReporter.compare(view(State.STATE_FOLLOWER, 2, PeerId.emptyPeer()));
-    assertThat(told).containsExactly("election 3", "CANDIDATE in 3", "FOLLOWER in 3");
+  void aChangeWithoutCallbackIsReportedAtTheSecondPoll() {
+    roles.onCandidate(3);
+    NodeInternals.View stepped = view(State.STATE_FOLLOWER, 3, PeerId.emptyPeer());
+    roles.compare(stepped);
+    assertThat(reported).containsExactly("election 3", "CANDIDATE in 3");
+    roles.compare(stepped);
+    roles.compare(stepped);
+    roles.compare(view(State.STATE_FOLLOWER, 2, PeerId.emptyPeer()));
+    assertThat(reported).containsExactly("election 3", "CANDIDATE in 3", "FOLLOWER in 3");
   }
 
   @Test
   void aLearnerIsNoFollower() {
     Configuration six =
         Peers.initial(List.of(OTHER, THIRD, NodeId.of(4), NodeId.of(5), NodeId.of(6), SELF));
-    NodePeek.View view =
-        new NodePeek.View(State.STATE_FOLLOWER, 1, PeerId.emptyPeer(), Peers.of(OTHER), six);
-    roleReporter.compare(view);
-    roleReporter.compare(view);
-    roleReporter.leaderLost(context(OTHER, 1));
-    assertThat(told).containsExactly("LEARNER in 1 node2", "LEARNER in 1");
+    NodeInternals.View view =
+        new NodeInternals.View(State.STATE_FOLLOWER, 1, PeerId.emptyPeer(), Peers.of(OTHER), six);
+    roles.compare(view);
+    roles.compare(view);
+    roles.onStopFollowing(context(OTHER, 1));
+    assertThat(reported).containsExactly("LEARNER in 1 node2", "LEARNER in 1");
   }
 }

@@ -5,7 +5,7 @@ import sandstore.node.disk.CrashDisk;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 
-/** Fencing: a leader that was deposed gives orders, and nobody obeys. */
+/** Fencing: nodes refuse the commands of a deposed leader. */
 public final class DeposedLeader {
   private DeposedLeader() {}
 

@@ -75,7 +75,7 @@ final class FencingIndexTest {
         .all("fence");
   }
 
-  /** The leader gives its orders again, from the first that the node may not have obeyed. */
+  /** The leader repeats its commands, from the first that the node may not have obeyed. */
   private static void obey(CrashDisk disk, CrashPoints.Promises<Long> obeyed) throws IOException {
     Path folder = Path.of("/node");
     disk.makeFolders(folder);

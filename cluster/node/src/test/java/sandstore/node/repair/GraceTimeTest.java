@@ -22,12 +22,12 @@ final class GraceTimeTest {
               RepairPlannerTest.nodes(2, 3, 4),
               RepairPlannerTest.nodes(1, 2, 4)));
 
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
   private final GraceTime graceTime =
       new GraceTime(
           event -> {
             RepairAwaits awaits = event.getRepairAwaits();
-            told.add(
+            reported.add(
                 String.join(" ", awaits.getNodesList())
                     + (": " + awaits.getChunks() + ", " + awaits.getMillis()));
           });
@@ -41,32 +41,32 @@ final class GraceTimeTest {
   }
 
   @Test
-  void itIsToldOnceUntilItChanges() {
+  void itIsReportedOnceUntilItChanges() {
     at(0, "1 2 3 4");
-    assertThat(told).as("everybody is here").isEmpty();
+    assertThat(reported).as("all nodes are here").isEmpty();
     at(1, "1 2 3? 4");
     at(2, "1 2 3? 4");
-    assertThat(told).containsExactly("node3: 2, 9000");
+    assertThat(reported).containsExactly("node3: 2, 9000");
     at(3, "1 2 3? 4?");
     at(4, "1 2 3 4?");
     at(5, "1 2 3 4");
     at(6, "1 2 3 4");
-    assertThat(told)
+    assertThat(reported)
         .containsExactly("node3: 2, 9000", "node3 node4: 1, 7000", "node4: 2, 6000", ": 0, 0");
   }
 
   @Test
-  void itIsToldAgainWhileItLastsAndEndsWhenTheTimeIsOver() {
+  void itIsReportedAgainWhileItLastsAndEndsWhenTheTimeIsOver() {
     at(1, "1 2 3? 4");
     at(5, "1 2 3? 4");
     at(6, "1 2 3? 4");
     at(10, "1 2 3! 4");
-    assertThat(told).containsExactly("node3: 2, 9000", "node3: 2, 4000", ": 0, 0");
+    assertThat(reported).containsExactly("node3: 2, 9000", "node3: 2, 4000", ": 0, 0");
   }
 
   /** Two nodes cannot hold three copies: when the third is gone nothing is copied. */
   @Test
-  void whereNothingWouldBeCopiedNobodyIsWaitedFor() {
+  void noNodeIsAwaitedIfNothingWouldBeCopied() {
     Namespace three = Chunks.file(Collections.nCopies(5, RepairPlannerTest.nodes(1, 2, 3)));
     ClusterSnapshot away = RepairPlannerTest.situation("1 2 3?");
     assertThat(ChunkSurvey.shortWithoutAwayNodes(three, away)).isZero();

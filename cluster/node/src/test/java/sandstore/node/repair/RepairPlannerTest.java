@@ -40,14 +40,14 @@ final class RepairPlannerTest {
         // who has it cannot be asked
         "1? 2 3 4           | 1        | wait: no node that has it is here",
         "1! 2 3 4           | 1        | wait: no node that has it is here",
-        // a bad copy is mended where it is
+        // a bad copy is repaired where it is
         "1 2 3 4            | 1 2* 3   | copy from [node1, node3] to node2",
         "1 2 3 4            | 1* 2* 3  | copy from [node3] to node1",
         "1 2 3              | 1* 2* 3* | lost",
         "1 2? 3             | 1* 2 3*  | wait: no node that has it is here",
         // or, if its node takes nothing, elsewhere, and is then not listed any more
         "1 2- 3 4 5         | 1 2* 3   | copy",
-        // a copy that nobody counted is taken
+        // an unlisted copy is taken
         "1 2 3! 4 5         | 1 2 3 +5 | copy from [node1, node2] to node5, drop [node3]",
         // too many: in the fullest zone first
         "1a 2a 3b 4c        | 1 2 3 4  | drop node1",
@@ -69,7 +69,7 @@ final class RepairPlannerTest {
     if (action instanceof RepairAction.Copy copy) {
       String drop = copy.drop().isEmpty() ? "" : ", drop " + copy.drop();
       return "copy from " + copy.from() + " to " + copy.to() + drop;
-    } else if (action instanceof RepairAction.Thin thin) {
+    } else if (action instanceof RepairAction.RemoveReplica thin) {
       return "drop " + thin.drop();
     } else if (action instanceof RepairAction.Wait wait) {
       return "wait: " + wait.reason();

@@ -19,9 +19,7 @@ final class ReplicaDifferencesTest {
     return replicaDifferences.orphans(0);
   }
 
-  /**
-   * Found by {@code soak --seed 1 --nodes 3}: it was marked anew with each collection, for ever.
-   */
+  /** Otherwise every garbage collection would mark it again. */
   @Test
   void aCopyThatNeverCameIsNoOrphanOnceItsFileIsGoneAndMarked() {
     replicaDifferences.placed(CHUNK, List.of(SELF), false);

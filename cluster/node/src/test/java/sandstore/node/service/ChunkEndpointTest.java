@@ -243,7 +243,7 @@ class ChunkEndpointTest {
   }
 
   @Test
-  @DisplayName("stat and list tell what is there")
+  @DisplayName("stat and list return what is there")
   void inventory() throws Exception {
     write(KEY, random(10), "node2");
     ChunkKey missing = new ChunkKey("0123456789abcdef", 8, 0);

@@ -43,18 +43,18 @@ final class ChunkNodes implements AutoCloseable {
     final ChunkStore store;
     final Channels channels;
     final ExecutorService executor = Executors.newCachedThreadPool();
-    final DataConnectionListener conduits;
+    final DataConnectionListener dataListener;
     final Server server;
 
     One(NodeId self, List<BindableService> more) throws IOException {
       LinkGate gate = gate();
       store = ChunkStore.open(new SystemDisk(), home.resolve(self.name()), event -> {});
       channels = new Channels(self, token, gate, RpcTap.SILENT);
-      NettyServerBuilder door = GrpcServers.open(self, 0, token, gate, RpcTap.SILENT, executor);
-      conduits = DataConnectionListener.open(self, token);
-      door.addService(new ChunkEndpoint(self, store, channels, conduits));
-      more.forEach(door::addService);
-      server = door.build().start();
+      NettyServerBuilder builder = GrpcServers.open(self, 0, token, gate, RpcTap.SILENT, executor);
+      dataListener = DataConnectionListener.open(self, token);
+      builder.addService(new ChunkEndpoint(self, store, channels, dataListener));
+      more.forEach(builder::addService);
+      server = builder.build().start();
       book.add(address(self, server));
     }
   }
@@ -130,15 +130,15 @@ final class ChunkNodes implements AutoCloseable {
     return home.resolve(NodeId.of(node).name()).resolve(key.toString());
   }
 
-  /** On every link, for everybody. */
+  /** On every link of every node. */
   void obey(LinkRule... rules) {
     gates.forEach(g -> g.obey(LinkRules.of(List.of(rules))));
   }
 
-  /** As a kill would: connections break, nobody is told. */
+  /** As a kill would: connections break without notice. */
   void stop(int node) {
     nodes.get(NodeId.of(node)).server.shutdownNow();
-    nodes.get(NodeId.of(node)).conduits.close();
+    nodes.get(NodeId.of(node)).dataListener.close();
   }
 
   @Override
@@ -148,7 +148,7 @@ final class ChunkNodes implements AutoCloseable {
     strangersWork.shutdownNow();
     for (One node : nodes.values()) {
       node.server.shutdownNow();
-      node.conduits.close();
+      node.dataListener.close();
       node.channels.close();
       node.executor.shutdownNow();
     }

@@ -1,10 +1,9 @@
 package com.alipay.sofa.jraft.rpc;
 
 /**
- * In JRaft this finds message classes by name, for its Bolt transport and its files; {@code load}
- * reads the descriptors of all its messages and looks up two methods of each, a twelfth of what a
- * node needs to start. Our transport has a table of typed methods, and our files are our own, so
- * there is nothing to look up.
+ * Replaces JRaft's registry of message classes, which only its Bolt transport and its own file
+ * formats need. The original {@code load} reads the descriptors of all messages, which takes a
+ * twelfth of a node's start time.
  */
 public final class ProtobufMsgFactory {
   private ProtobufMsgFactory() {}

@@ -1,10 +1,10 @@
 /**
- * One class of JRaft, replaced: ours comes before JRaft's own on the class path.
+ * Replaces one class of JRaft. The replacement has the same name, and comes first on the class
+ * path.
  *
- * <p>It lies in JRaft's package because only a class of that name is found there. Whoever takes a
- * newer JRaft looks whether {@code AbstractClientService} still calls nothing of it but {@code
+ * <p>When you upgrade JRaft, check that {@code AbstractClientService} still calls only {@code
  * load}.
  *
- * <p>Not {@code @NullMarked}: that would be said of JRaft's own classes in it, too.
+ * <p>The package is not {@code @NullMarked}, because that would also apply to JRaft's classes.
  */
 package com.alipay.sofa.jraft.rpc;

@@ -14,7 +14,7 @@ import sandstore.proto.Event.KindCase;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 
-class ChunkTroubleTest {
+class ChunkDiskFailureTest {
   @TempDir Path home;
   private Bench bench;
   private final byte[] bytes = Bench.bytes(100_000, 1);
@@ -69,7 +69,7 @@ class ChunkTroubleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"open ", "write ", "rename "})
-  void anyOtherFailureIsToldAndLeavesNothing(String failing) throws IOException {
+  void anyOtherFailureIsReportedAndLeavesNothing(String failing) throws IOException {
     bench.disk.failing = failing;
     fails(Failure.Code.DISK_FAILED);
     bench.disk.failing = "";

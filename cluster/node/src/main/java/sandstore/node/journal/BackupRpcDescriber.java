@@ -6,13 +6,8 @@ import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
 import sandstore.proto.RpcDetail;
 
-/** What a primary and its backup said to each other, in Raft's words: a view is a term. */
-public final class BackupMessages implements RpcDescriber {
-  @Override
-  public String kind(String method, @Nullable Object request) {
-    return method;
-  }
-
+/** Describes primary-backup RPCs with the fields of Raft. A view counts as a term. */
+public final class BackupRpcDescriber implements RpcDescriber {
   @Override
   public @Nullable RpcDetail detail(Object message) {
     if (message instanceof ReplicateRequest m) {

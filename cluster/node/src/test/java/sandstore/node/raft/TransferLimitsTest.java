@@ -7,20 +7,20 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** A copy over links of all kinds, with time that only counts. */
-final class PieceLimitsTest {
+final class TransferLimitsTest {
   private static final long SNAPSHOT_BYTES = 20 << 20;
 
   /** How long the copy takes. */
   private static Duration copy(Duration roundTrip, long bytesPerSecond, double loss) {
     Random chance = new Random(1);
-    PieceLimits limits = new PieceLimits();
+    TransferLimits limits = new TransferLimits();
     Duration total = Duration.ZERO;
     for (long at = 0; at < SNAPSHOT_BYTES; ) {
       int bytes = limits.bytes();
       Duration took = roundTrip.plusMillis(1000L * bytes / bytesPerSecond);
-      if (took.compareTo(limits.patience()) > 0 || chance.nextDouble() < loss) {
-        total = total.plus(limits.patience());
-        limits.late();
+      if (took.compareTo(limits.timeout()) > 0 || chance.nextDouble() < loss) {
+        total = total.plus(limits.timeout());
+        limits.timedOut();
       } else {
         total = total.plus(took);
         limits.arrived(took);

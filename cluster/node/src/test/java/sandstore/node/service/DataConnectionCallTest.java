@@ -41,7 +41,7 @@ import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkSender;
 
 /** Chunks whose bytes go beside their calls. */
-final class ConduitTest {
+final class DataConnectionCallTest {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
   }
@@ -64,7 +64,7 @@ final class ConduitTest {
   }
 
   @Test
-  @DisplayName("a chain stores what was sent, and the same conduit serves the next chunk")
+  @DisplayName("a chain stores what was sent, and the same data connection serves the next chunk")
   void chain() throws Exception {
     long first = id();
     for (int i = 0; i < 5; i++) {
@@ -81,7 +81,7 @@ final class ConduitTest {
   }
 
   @Test
-  @DisplayName("what is read by a conduit was announced, and is what was stored")
+  @DisplayName("what is read by a data connection was announced, and is what was stored")
   void read() throws Exception {
     byte[] bytes = random(1_300_000);
     write(KEY, bytes);
@@ -110,7 +110,7 @@ final class ConduitTest {
   }
 
   @Test
-  @DisplayName("what nobody looked at on its way out is what was announced, unless the disk is not")
+  @DisplayName("bytes sent unchecked match the announced checksum, unless the disk is damaged")
   void unread() throws Exception {
     byte[] bytes = random(10_000_000);
     write(KEY, bytes);
@@ -179,7 +179,8 @@ final class ConduitTest {
   }
 
   @Test
-  @DisplayName("bytes that were damaged on their way are refused, and their conduit is closed")
+  @DisplayName(
+      "bytes that were damaged on their way are refused, and their data connection is closed")
   void damaged() throws Exception {
     long first = id();
     byte[] bytes = random(100_000);
@@ -218,7 +219,8 @@ final class ConduitTest {
   }
 
   @Test
-  @DisplayName("a node that restarted has other conduits: the old ones are noticed before use")
+  @DisplayName(
+      "a node that restarted has other data connections: the old ones are noticed before use")
   void stale() throws Exception {
     long first = id();
     nodes.stop(1);
@@ -227,14 +229,15 @@ final class ConduitTest {
   }
 
   @Test
-  @DisplayName("only the caller that opened a conduit may name it, and only while no call has it")
+  @DisplayName(
+      "only the caller that opened a data connection may name it, and only while no call has it")
   void foreign() throws Exception {
     DataConnection mine = dataConnection();
-    assertThatThrownBy(() -> named(mine.id() + 1)).hasMessageContaining("no such conduit");
+    assertThatThrownBy(() -> named(mine.id() + 1)).hasMessageContaining("no such data connection");
     ChunkSender uses = ChunkSender.open(nodes.to(1), LIMIT);
     uses.send(frame(header(KEY, 10).toBuilder().setConduit(mine.id()).build()));
     await().until(() -> condition(1) == ChunkState.Condition.WRITING);
-    assertThatThrownBy(() -> named(mine.id())).hasMessageContaining("no such conduit");
+    assertThatThrownBy(() -> named(mine.id())).hasMessageContaining("no such data connection");
     uses.cancel("over");
   }
 
@@ -242,10 +245,10 @@ final class ConduitTest {
     return sandstore.proto.WriteFrame.newBuilder().setHeader(header).build();
   }
 
-  private WriteResult named(long conduit) throws InterruptedException {
+  private WriteResult named(long id) throws InterruptedException {
     ChunkKey other = new ChunkKey("0123456789abcdef", 8, 0);
     ChunkSender to = ChunkSender.open(nodes.to(1), LIMIT);
-    to.send(frame(header(other, 10).toBuilder().setConduit(conduit).build()));
+    to.send(frame(header(other, 10).toBuilder().setConduit(id).build()));
     return to.result(LIMIT);
   }
 
@@ -289,12 +292,12 @@ final class ConduitTest {
     }
   }
 
-  /** There is none before the other end has answered, for which nobody waits long. */
+  /** There is none before the other end has answered, and a caller does not wait long for that. */
   private DataConnection dataConnection() {
     return await().until(() -> nodes.client().conduit(ONE), Objects::nonNull);
   }
 
-  /** Of the conduit that the next call would have. */
+  /** Of the data connection that the next call would have. */
   private long id() {
     DataConnection dataConnection = dataConnection();
     dataConnection.release(true);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * can be copied while no change is under way, which is what a process killed between two system
  * calls leaves behind.
  */
-public final class TroubledDisk extends ForwardingDisk {
+public final class FailingDisk extends ForwardingDisk {
   private final ReentrantReadWriteLock gate = new ReentrantReadWriteLock(true);
 
   /** One line for each change, in order; reads are left out. */
@@ -26,10 +26,10 @@ public final class TroubledDisk extends ForwardingDisk {
   /** What the failure says. */
   public volatile String problem = "Input/output error";
 
-  /** Told instead of the truth, unless negative. */
+  /** Returned instead of the real value, unless negative. */
   public volatile long usableBytes = -1;
 
-  public TroubledDisk() {
+  public FailingDisk() {
     super(new SystemDisk());
   }
 

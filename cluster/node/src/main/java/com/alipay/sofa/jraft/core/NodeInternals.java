@@ -23,11 +23,10 @@ import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What JRaft knows and does not tell: it lives in JRaft's package because the methods that it calls
- * are visible nowhere else. Only two things here change a node: elections, whose timer is kept
- * outside, and the promotion of a learner.
+ * Gives access to the private state of a JRaft node. This class is in JRaft's package because it
+ * calls package-private methods. It changes the node only for elections and to promote a learner.
  */
-public final class NodePeek {
+public final class NodeInternals {
   private static final Field REPLICATORS = field("replicatorGroup");
   private static final Field LOG = field("logManager");
   private static final Field TERM = field("currTerm");
@@ -35,22 +34,22 @@ public final class NodePeek {
   private static final Field LEADER = field("leaderId");
   private static final Field CONFIGURATION = field("conf");
   private static final Field ELECTION_TIMER = field("electionTimer");
-  private static final Field HEARD = field("lastLeaderTimestamp");
+  private static final Field LAST_CONTACT = field("lastLeaderTimestamp");
   private static final Field CHANGE = field("confCtx");
   private static final Method CHANGE_START =
       method(CHANGE.getType(), "start", Configuration.class, Configuration.class, Closure.class);
   private static final Field LOG_LOCK = field(LogManagerImpl.class, "readLock");
   private static final Method IN_MEMORY =
       method(LogManagerImpl.class, "getEntryFromMemory", long.class);
-  private static final Method ELECT_SELF = method("electSelf");
-  private static final Method ELECTION_TIMEOUT = method("handleElectionTimeout");
+  private static final Method ELECT_SELF = method(NodeImpl.class, "electSelf");
+  private static final Method ELECTION_TIMEOUT = method(NodeImpl.class, "handleElectionTimeout");
 
-  /** Some twelve days. */
+  /** About twelve days. */
   private static final int NEVER_MILLIS = 1 << 30;
 
   private final NodeImpl node;
 
-  public NodePeek(Node node) {
+  public NodeInternals(Node node) {
     this.node = (NodeImpl) node;
   }
 
@@ -62,24 +61,20 @@ public final class NodePeek {
   public record View(
       State state, long term, PeerId voted, PeerId leader, Configuration configuration) {}
 
-  /** Waits for the node's lock, which it holds while it writes its term to the disk. */
+  /** Waits for the node's lock. JRaft holds that lock while it writes the term to disk. */
   public View view() {
     node.readLock.lock();
     try {
-      return new View(
-          node.getNodeState(),
-          TERM.getLong(node),
-          ((PeerId) VOTED.get(node)).copy(),
-          ((PeerId) LEADER.get(node)).copy(),
-          configuration().getConf().copy());
-    } catch (IllegalAccessException e) {
-      throw new LinkageError("JRaft is not as expected", e);
+      PeerId voted = ((PeerId) get(VOTED)).copy();
+      PeerId leader = ((PeerId) get(LEADER)).copy();
+      Configuration peers = configuration().getConf().copy();
+      return new View(node.getNodeState(), (long) get(TERM), voted, leader, peers);
     } finally {
       node.readLock.unlock();
     }
   }
 
-  /** How far a leader is with one peer. */
+  /** The leader's next index and replicator state for one peer. */
   public record Replication(PeerId peer, long next, String state) {}
 
   /** Empty on a node that does not lead. */
@@ -87,9 +82,7 @@ public final class NodePeek {
     ReplicatorGroupImpl group = (ReplicatorGroupImpl) get(REPLICATORS);
     List<Replication> list = new ArrayList<>();
     for (Map.Entry<PeerId, ThreadId> e : group.getReplicatorMap().entrySet()) {
-      Object data = e.getValue().getData();
-      if (data instanceof Replicator) {
-        Replicator replicator = (Replicator) data;
+      if (e.getValue().getData() instanceof Replicator replicator) {
         long next = Replicator.getNextIndexUnsafe(e.getValue());
         list.add(new Replication(e.getKey().copy(), next, replicator.getState().name()));
       }
@@ -97,36 +90,30 @@ public final class NodePeek {
     return list;
   }
 
-  /** Of the newest entry, on the disk or not. */
+  /** The index of the newest entry, durable or not. */
   public long lastLogIndex() {
     return ((LogManager) get(LOG)).getLastLogIndex();
   }
 
   /**
-   * An entry that is in memory still; null when it is on the disk only, or nowhere. {@link
-   * LogManager#getEntry} would read the disk, too, and end the node if the entry has just gone.
+   * Returns an entry, or null if it is not in memory. {@link LogManager#getEntry} would also read
+   * the disk, and halt the node if the entry was just compacted.
    */
   public @Nullable LogEntry entryInMemory(long index) {
     Object log = get(LOG);
+    Lock lock = (Lock) get(LOG_LOCK, log);
+    lock.lock();
     try {
-      Lock lock = (Lock) LOG_LOCK.get(log);
-      lock.lock();
-      try {
-        return (LogEntry) IN_MEMORY.invoke(log, index);
-      } finally {
-        lock.unlock();
-      }
-    } catch (IllegalAccessException e) {
-      throw new LinkageError("JRaft is not as expected", e);
-    } catch (InvocationTargetException e) {
-      throw new IllegalStateException("the log's memory cannot be read", e.getCause());
+      return (LogEntry) invoke(IN_MEMORY, log, index);
+    } finally {
+      lock.unlock();
     }
   }
 
   /**
-   * Makes a follower or a candidate stand for election at once, without asking first (no pre-vote).
+   * Starts an election now, without a pre-vote.
    *
-   * @return false when the node was neither
+   * @return false if the node is neither a follower nor a candidate
    */
   public boolean elect() {
     node.writeLock.lock();
@@ -135,22 +122,15 @@ public final class NodePeek {
       node.writeLock.unlock();
       return false;
     }
-    try {
-      ELECT_SELF.invoke(node); // which unlocks
-      return true;
-    } catch (IllegalAccessException e) {
-      node.writeLock.unlock();
-      throw new LinkageError("JRaft is not as expected", e);
-    } catch (InvocationTargetException e) {
-      throw new IllegalStateException("the election failed", e.getCause());
-    }
+    invoke(ELECT_SELF, node); // releases the lock
+    return true;
   }
 
   /**
-   * Makes a learner a voter by one change of the configuration, so that it is a learner until that
-   * is committed. JRaft itself refuses: it would go on with the learner's replicator, whose answers
-   * do not count for a majority, and close it after the change. So that replicator ends first, and
-   * to the change the old configuration has no such learner.
+   * Makes a learner a voter in one configuration change, so it stays a learner until the commit.
+   * JRaft's API refuses this: it would keep the learner's replicator, whose replies do not count
+   * for a majority, and close it after the change. So this method stops that replicator first, and
+   * passes an old configuration without the learner.
    */
   public void promote(PeerId learner, Closure done) {
     node.writeLock.lock();
@@ -164,27 +144,25 @@ public final class NodePeek {
       Configuration next = old.copy();
       next.addPeer(learner);
       ((ReplicatorGroup) get(REPLICATORS)).stopReplicator(learner);
-      CHANGE_START.invoke(get(CHANGE), old, next, done);
-    } catch (IllegalAccessException e) {
-      throw new LinkageError("JRaft is not as expected", e);
-    } catch (InvocationTargetException e) {
-      if (!(e.getCause() instanceof IllegalStateException)) { // busy: that was said to done
-        throw new IllegalStateException("the promotion failed", e.getCause());
+      invoke(CHANGE_START, get(CHANGE), old, next, done);
+    } catch (IllegalStateException e) {
+      if (!(e.getCause() instanceof IllegalStateException)) { // if busy, JRaft has called done
+        throw e;
       }
     } finally {
       node.writeLock.unlock();
     }
   }
 
-  /** A leader sends entries to each peer again: a promotion that failed has ended that. */
+  /** Restarts the replicators that a failed promotion has stopped. */
   public void restoreReplicators() {
-    if (!misses(configuration())) {
+    if (!lacksReplicator(configuration())) {
       return;
     }
     node.writeLock.lock();
     try {
       ConfigurationEntry now = configuration();
-      if (misses(now)) {
+      if (lacksReplicator(now)) {
         ReplicatorGroup group = (ReplicatorGroup) get(REPLICATORS);
         now.listPeers().stream().filter(this::isOther).forEach(group::addReplicator);
         now.listLearners().forEach(peer -> group.addReplicator(peer, ReplicatorType.Learner));
@@ -194,7 +172,7 @@ public final class NodePeek {
     }
   }
 
-  private boolean misses(ConfigurationEntry configuration) {
+  private boolean lacksReplicator(ConfigurationEntry configuration) {
     ReplicatorGroup group = (ReplicatorGroup) get(REPLICATORS);
     return node.getNodeState() == State.STATE_LEADER
         && !(configuration.listPeers().stream().filter(this::isOther).allMatch(group::contains)
@@ -209,42 +187,35 @@ public final class NodePeek {
     return (ConfigurationEntry) get(CONFIGURATION);
   }
 
-  /** From now on the node's own election timer does not go off: somebody else minds it. */
-  public void putOffElections() {
+  /** Disables JRaft's election timer. The caller must call {@link #electionTimeout} instead. */
+  public void disableElectionTimer() {
     ((RepeatedTimer) get(ELECTION_TIMER)).reset(NEVER_MILLIS);
   }
 
-  /** What its election timer would do: a follower without a valid leader asks for pre-votes. */
+  /** Handles an election timeout: a follower without a valid leader starts a pre-vote. */
   public void electionTimeout() {
-    try {
-      ELECTION_TIMEOUT.invoke(node);
-    } catch (IllegalAccessException e) {
-      throw new LinkageError("JRaft is not as expected", e);
-    } catch (InvocationTargetException e) {
-      throw new IllegalStateException("the election failed", e.getCause());
-    }
+    invoke(ELECTION_TIMEOUT, node);
   }
 
   /**
-   * When a leader was heard last or a vote was given, in {@link
+   * When the node last got a request from a leader or granted a vote, in {@link
    * com.alipay.sofa.jraft.util.Utils#monotonicMs}.
    */
-  public long heardMillis() {
-    try {
-      return HEARD.getLong(node);
-    } catch (IllegalAccessException e) {
-      throw new LinkageError("JRaft is not as expected", e);
-    }
+  public long lastContactMillis() {
+    return (long) get(LAST_CONTACT);
   }
 
-  /** Whether it follows, and could be asked to stand. */
-  public boolean follows() {
+  public boolean isFollower() {
     return node.getNodeState() == State.STATE_FOLLOWER;
   }
 
   private Object get(Field field) {
+    return get(field, node);
+  }
+
+  private static Object get(Field field, Object target) {
     try {
-      return field.get(node);
+      return field.get(target);
     } catch (IllegalAccessException e) {
       throw new LinkageError("JRaft is not as expected", e);
     }
@@ -264,8 +235,14 @@ public final class NodePeek {
     }
   }
 
-  private static Method method(String name) {
-    return method(NodeImpl.class, name);
+  private static @Nullable Object invoke(Method method, Object target, Object... arguments) {
+    try {
+      return method.invoke(target, arguments);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("JRaft is not as expected", e);
+    } catch (InvocationTargetException e) {
+      throw new IllegalStateException(method.getName() + " failed in JRaft", e.getCause());
+    }
   }
 
   private static Method method(Class<?> of, String name, Class<?>... parameters) {

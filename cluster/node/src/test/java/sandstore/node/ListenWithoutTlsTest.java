@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.wire.settings.NodeSettings;
 
-/** A node by itself, whoever starts it: beyond loopback it does not listen without certificates. */
-final class UnprotectedTest {
+/** Without certificates, a node listens only on loopback, even if the lab did not start it. */
+final class ListenWithoutTlsTest {
   @TempDir Path folder;
 
   @Test

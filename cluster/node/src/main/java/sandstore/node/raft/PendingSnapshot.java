@@ -9,17 +9,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Namespace;
 
-/** A snapshot while it is written. JRaft thinks in several files a snapshot; ours is one. */
-final class SnapshotToSave extends SnapshotWriter {
+/** A snapshot that is being written. JRaft allows several files; this store uses one. */
+final class PendingSnapshot extends SnapshotWriter {
   private final Snapshots snapshots;
   private @Nullable SnapshotFile written;
   private long stateHash;
 
-  SnapshotToSave(Snapshots snapshots) {
+  PendingSnapshot(Snapshots snapshots) {
     this.snapshots = snapshots;
   }
 
-  /** Forced, but not yet in the old one's place: that is {@link #close}. */
+  /** Writes and forces a temporary file. {@link #close} installs it. */
   void write(Namespace namespace) throws IOException {
     written = snapshots.write(getCurrentMeta(), namespace);
     stateHash = namespace.stateHash();

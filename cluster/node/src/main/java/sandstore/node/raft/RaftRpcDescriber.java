@@ -14,10 +14,10 @@ import sandstore.node.observe.RpcDescriber;
 import sandstore.proto.RpcDetail;
 
 /**
- * Raft's calls by the names of the papers. On the wire a pre-vote is a RequestVote and a heartbeat
- * is an AppendEntries; whoever watches wants them apart.
+ * Names Raft's RPCs as the papers do. On the wire, a pre-vote is a RequestVote and a heartbeat is
+ * an AppendEntries. Events show them as separate kinds.
  */
-public final class RaftRpcKinds implements RpcDescriber {
+public final class RaftRpcDescriber implements RpcDescriber {
   @Override
   public String kind(String method, @Nullable Object request) {
     if (request instanceof RequestVoteRequest vote) {
@@ -30,16 +30,12 @@ public final class RaftRpcKinds implements RpcDescriber {
   }
 
   static boolean isHeartbeat(AppendEntriesRequest append) {
-    return append.getEntriesCount() == 0 && !PendingProbes.isOne(append);
+    return append.getEntriesCount() == 0 && !PendingProbes.isProbe(append);
   }
 
   @Override
   public @Nullable RpcDetail detail(Object message) {
     RpcDetail.Builder detail = RpcDetail.newBuilder();
-    return request(message, detail) || reply(message, detail) ? detail.build() : null;
-  }
-
-  private static boolean request(Object message, RpcDetail.Builder detail) {
     if (message instanceof AppendEntriesRequest m) {
       detail
           .setTerm(m.getTerm())
@@ -57,14 +53,7 @@ public final class RaftRpcKinds implements RpcDescriber {
       detail.setTerm(m.getTerm()).setLastIndex(m.getMeta().getLastIncludedIndex());
     } else if (message instanceof TimeoutNowRequest m) {
       detail.setTerm(m.getTerm());
-    } else {
-      return false;
-    }
-    return true;
-  }
-
-  private static boolean reply(Object message, RpcDetail.Builder detail) {
-    if (message instanceof AppendEntriesResponse m) {
+    } else if (message instanceof AppendEntriesResponse m) {
       detail.setTerm(m.getTerm()).setSuccess(m.getSuccess()).setLastIndex(m.getLastLogIndex());
     } else if (message instanceof RequestVoteResponse m) {
       detail.setTerm(m.getTerm()).setGranted(m.getGranted());
@@ -75,8 +64,8 @@ public final class RaftRpcKinds implements RpcDescriber {
     } else if (message instanceof ReadIndexResponse m) {
       detail.setSuccess(m.getSuccess()).setCommitted(m.getIndex());
     } else {
-      return false;
+      return null;
     }
-    return true;
+    return detail.build();
   }
 }

@@ -10,9 +10,9 @@ import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
 import sandstore.proto.RpcDetail;
 
-/** What whoever watches is told of a primary's messages. */
-class BackupMessagesTest {
-  private final RpcDescriber described = RpcDescriber.PLAIN.or(new BackupMessages());
+/** The event details of a primary's RPCs. */
+class BackupRpcDescriberTest {
+  private final RpcDescriber described = RpcDescriber.PLAIN.or(new BackupRpcDescriber());
 
   @Test
   void aViewIsATermAndTheEntriesFollowThePreviousOne() {

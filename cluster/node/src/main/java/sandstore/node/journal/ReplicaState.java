@@ -1,0 +1,217 @@
+package sandstore.node.journal;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import sandstore.node.disk.Disk;
+import sandstore.node.membership.Membership;
+import sandstore.proto.Failure;
+import sandstore.proto.Health;
+import sandstore.proto.HeartbeatRequest;
+import sandstore.proto.Role;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+import sandstore.wire.settings.NodeSettings;
+
+/**
+ * The state of a node of {@code replicated} that outlives a {@link PrimaryRole} or {@link
+ * BackupRole}. The log and the {@link InSyncReplicas} are durable. The current primary, and whether
+ * this node is in sync, are only beliefs. The journal's monitor guards all calls.
+ */
+final class ReplicaState implements Closeable {
+  private final NodeSettings settings;
+  private final Membership membership;
+  private final JournalEvents events;
+  private final ViewNumberFile viewFile;
+  private final AppliedLog log;
+  private @Nullable NodeId primary;
+  private boolean inSync;
+  private long highestSeen;
+  private String waitReason = "it has just started";
+
+  /**
+   * Opens the files, and replays the log.
+   *
+   * @throws QuarantinedException if the log or the view file is damaged or out of date
+   */
+  ReplicaState(JournalContext context, Membership membership) throws IOException {
+    this.settings = context.settings();
+    this.membership = membership;
+    this.events = context.events();
+    Disk disk = context.disk();
+    Path folder = settings.folder().resolve("journal");
+    disk.makeFolders(folder);
+    disk.forceFolder(folder); // a killed process may have renamed the view file without a force
+    this.viewFile = new ViewNumberFile(disk, folder, settings.nodes());
+    RecordLog records = RecordLog.open(disk, folder.resolve("log"));
+    if (records.term(records.lastIndex()) > viewFile.current().view()) {
+      records.close();
+      throw new QuarantinedException("meta", "the view file is missing or behind the log");
+    }
+    this.log = new AppliedLog(records, events, context.effects());
+    this.highestSeen = view();
+    events.roleChanged(Role.BACKUP, view(), "", "started");
+  }
+
+  NodeId self() {
+    return settings.node();
+  }
+
+  List<NodeId> others() {
+    return settings.others();
+  }
+
+  AppliedLog log() {
+    return log;
+  }
+
+  InSyncReplicas inSyncReplicas() {
+    return viewFile.current();
+  }
+
+  long view() {
+    return inSyncReplicas().view();
+  }
+
+  /** The primary of this node's view; null if none is known. */
+  @Nullable NodeId primary() {
+    return primary;
+  }
+
+  boolean alive(NodeId peer) {
+    return membership.health(peer) == Health.ALIVE;
+  }
+
+  /**
+   * @param primary whether this node believes that it is the primary
+   */
+  HeartbeatState heartbeatState(boolean primary) {
+    return new HeartbeatState(primary, inSync, inSyncReplicas(), log.lastView(), log.lastIndex());
+  }
+
+  /** The latest heartbeat of a node that is alive. */
+  @Nullable HeartbeatRequest heartbeatOf(NodeId peer) {
+    return alive(peer) ? membership.lastOf(peer) : null;
+  }
+
+  /** The state in a peer's last heartbeat; null if the peer is down or has sent none. */
+  @Nullable HeartbeatState stateOf(NodeId peer) {
+    HeartbeatRequest heartbeat = heartbeatOf(peer);
+    if (heartbeat == null || !heartbeat.hasStanding()) {
+      return null;
+    }
+    observeView(heartbeat.getStanding().getView());
+    return HeartbeatState.of(heartbeat);
+  }
+
+  /** Records that a view exists, so that this node does not reuse its number. */
+  void observeView(long view) {
+    highestSeen = Math.max(highestSeen, view);
+  }
+
+  /** Whether this node must switch to that primary. */
+  boolean shouldFollow(NodeId claimant, long itsView) {
+    return itsView > view() || (itsView == view() && !claimant.equals(primary));
+  }
+
+  NodeId ownerOf(long view) {
+    return viewFile.owner(view, self());
+  }
+
+  /** Durable on return. */
+  void enter(InSyncReplicas inSyncReplicas) throws IOException {
+    viewFile.enter(inSyncReplicas);
+  }
+
+  /** Adopts the primary's in-sync replicas if they are newer. */
+  void learn(InSyncReplicas theirs) throws IOException {
+    if (theirs.newerThan(inSyncReplicas())) {
+      enter(theirs);
+      inSync = inSync && theirs.has(self());
+    }
+  }
+
+  /** Like {@link #learn}, from the primary of a view that may be a new one. */
+  void enterViewOf(InSyncReplicas theirs) throws IOException {
+    boolean higher = theirs.view() > view();
+    if (theirs.newerThan(inSyncReplicas())) {
+      enter(theirs);
+    }
+    if (higher) {
+      events.termAdvanced(view());
+    }
+    observeView(view());
+  }
+
+  /** Follows a new primary. This node is not in sync until that primary confirms it. */
+  void follow(NodeId newPrimary, String reason) {
+    primary = newPrimary;
+    inSync = false;
+    events.roleChanged(Role.BACKUP, view(), newPrimary.name(), reason);
+    events.leaderElected(view(), newPrimary.name());
+  }
+
+  /** Records whether the primary's last request has brought this backup up to date. */
+  void inSync(boolean upToDate) {
+    inSync = upToDate;
+  }
+
+  /** Forgets the primary if it is believed down. */
+  void checkPrimary() {
+    NodeId lost = primary;
+    if (lost != null && !alive(lost)) {
+      primary = null;
+      events.roleChanged(Role.BACKUP, view(), "", "it gets no heartbeat from " + lost);
+    }
+  }
+
+  /** Decides whether this backup becomes the primary. */
+  FailoverPolicy.Decision decideFailover() {
+    Map<NodeId, HeartbeatState> answers = new TreeMap<>();
+    for (NodeId peer : others()) {
+      HeartbeatRequest answer = membership.answerOf(peer);
+      if (answer != null && answer.hasStanding()) {
+        answers.put(peer, HeartbeatState.of(answer));
+      }
+    }
+    var alive = new HashSet<>(membership.alive());
+    var decision =
+        FailoverPolicy.decide(self(), heartbeatState(false), ownerOf(view()), alive, answers);
+    waitReason = decision.reason();
+    return decision;
+  }
+
+  /** Starts a new view with this node as its primary. */
+  void lead(FailoverPolicy.Decision decision) throws IOException {
+    long newView = viewFile.nextFor(self(), highestSeen);
+    enter(new InSyncReplicas(newView, 1, decision.inSync()));
+    highestSeen = newView;
+    primary = self();
+    inSync = true;
+    events.termAdvanced(newView);
+    events.roleChanged(Role.PRIMARY, newView, self().name(), decision.reason());
+    events.leaderElected(newView, self().name());
+  }
+
+  /** The error of a backup for a client. It names the primary, if one is known. */
+  DefiniteFailure refusal() {
+    NodeId known = primary;
+    if (known == null || known.equals(self())) {
+      return new DefiniteFailure(
+          Failure.Code.NO_LEADER, self() + " knows of no primary (" + waitReason + ")");
+    }
+    var failure = Failure.newBuilder().setCode(Failure.Code.NOT_LEADER).setLeader(known.name());
+    failure.setMessage(self() + " is a backup; the primary is " + known);
+    return new DefiniteFailure(failure.build());
+  }
+
+  @Override
+  public void close() throws IOException {
+    log.close();
+  }
+}

@@ -1,0 +1,97 @@
+package sandstore.node.raft;
+
+import java.time.Duration;
+import java.util.function.DoubleSupplier;
+
+/**
+ * A follower's election timer. It expires at a random time between one and two election timeouts
+ * after the last contact with the leader (Raft, section 5.2).
+ *
+ * <p>JRaft has its own timer, but heartbeats do not reset it. It checks for a silent leader only
+ * when it fires, which is unpredictable and takes a third of a second longer on average. This timer
+ * replaces it, and adds three rules:
+ *
+ * <ul>
+ *   <li>After the start, the timeout is three times as long. The other nodes may still be starting
+ *       on the same few processors, and an early campaign disturbs the candidate that the lab
+ *       chose. The normal timeout applies once a leader is known, or after two long timeouts.
+ *   <li>The first retry comes after a quarter of the timeout. The first pre-vote can be too early
+ *       for a peer that got one more heartbeat. A pre-vote disrupts no node (Ongaro's thesis,
+ *       section 9.6).
+ *   <li>A node that has granted a pre-vote waits a quarter of the timeout. Otherwise both nodes
+ *       become candidates and vote for themselves, and with one of three nodes down neither wins.
+ * </ul>
+ *
+ * <p>Pure: all times are arguments, in milliseconds of one clock. Not thread-safe.
+ */
+final class ElectionTimer {
+  private static final int STARTUP_FACTOR = 3;
+  private static final int SHORT_WAIT_DIVISOR = 4;
+
+  private final long timeoutMillis;
+  private final DoubleSupplier random;
+  private final long startupEnd;
+  private boolean starting = true;
+  private long lastContact;
+  private long due;
+  private long granted;
+  private boolean retried;
+
+  /**
+   * @param random uniform in [0, 1)
+   */
+  ElectionTimer(Duration timeout, DoubleSupplier random, long nowMillis) {
+    this.timeoutMillis = timeout.toMillis();
+    this.random = random;
+    this.startupEnd = nowMillis + 2 * STARTUP_FACTOR * timeoutMillis;
+    reset(nowMillis);
+  }
+
+  /**
+   * Checks the timer. A follower calls this at {@link #dueMillis} or earlier.
+   *
+   * @param lastContactMillis when the node last got a message from the leader, or granted a vote
+   * @return true once for each election that the node must start
+   */
+  boolean hasExpired(long nowMillis, long lastContactMillis, boolean leaderKnown) {
+    if (starting && (leaderKnown || nowMillis > startupEnd)) {
+      starting = false;
+      reset(lastContactMillis);
+    } else if (lastContactMillis > lastContact) {
+      reset(lastContactMillis);
+    }
+    if (nowMillis < due) {
+      return false;
+    }
+    due = nowMillis + randomized(retried ? timeout() : timeout() / SHORT_WAIT_DIVISOR);
+    retried = true;
+    return true;
+  }
+
+  /** Delays the timer, because this node granted a pre-vote at that time. */
+  void onPreVoteGranted(long grantedMillis) {
+    if (grantedMillis > granted) {
+      granted = grantedMillis;
+      due = Math.max(due, granted + randomized(timeoutMillis / SHORT_WAIT_DIVISOR));
+    }
+  }
+
+  /** When the timer expires if the leader stays silent. */
+  long dueMillis() {
+    return due;
+  }
+
+  private void reset(long millis) {
+    lastContact = millis;
+    due = millis + randomized(timeout());
+    retried = false;
+  }
+
+  private long timeout() {
+    return starting ? STARTUP_FACTOR * timeoutMillis : timeoutMillis;
+  }
+
+  private long randomized(long least) {
+    return (long) (least * (1 + random.getAsDouble()));
+  }
+}
