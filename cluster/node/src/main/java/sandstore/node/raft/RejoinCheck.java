@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Claim;
@@ -37,7 +38,8 @@ final class RejoinCheck {
         asked.add(peer.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).vouch(request));
       }
     }
-    for (VouchResponse answer : Futures.getUnchecked(Futures.successfulAsList(asked))) {
+    var answers = Futures.getUnchecked(Futures.successfulAsList(asked)); // a silent peer adds null
+    for (VouchResponse answer : Objects.requireNonNull(answers)) {
       if (answer != null && !answer.getObjection().isEmpty()) {
         return answer.getObjection();
       }
