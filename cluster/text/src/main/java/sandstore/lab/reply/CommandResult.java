@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a line ended.
+ * The final result of a command line.
  *
- * @param status 0 succeeded, 1 definite failure or unmet expectation, 2 the person's mistake, 3
- *     unknown outcome, 70 a mistake of the lab itself
- * @param message one line for a person; empty when it succeeded
+ * @param status 0 success, 1 definite failure or failed expectation, 2 usage error, 3 unknown
+ *     outcome, 70 internal error
+ * @param message one line for the user; empty on success
  * @param hint what to do; may be empty
  */
 public record CommandResult(int status, String message, String hint) {
@@ -26,7 +26,7 @@ public record CommandResult(int status, String message, String hint) {
     };
   }
 
-  /** For programs: what went wrong, as a result of kind {@code failure}. */
+  /** The failure for {@code --json}, as a result of kind {@code failure}. */
   public Reply.Result result() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("status", status);

@@ -3,10 +3,10 @@ package sandstore.lab.reply;
 import java.util.List;
 import java.util.Map;
 
-/** What a command says while it runs. Faces decide how it looks. */
+/** Output of a running command. The user interface decides how to show it. */
 public sealed interface Reply {
   /**
-   * A result, for people and for programs at once.
+   * A result, both as text and as fields.
    *
    * @param kind what it is, e.g. {@code status}; becomes {@code "kind"} in JSON
    * @param fields for programs: strings, numbers, booleans, lists and maps of these
@@ -20,11 +20,11 @@ public sealed interface Reply {
     }
   }
 
-  /** A remark on the way, not a result. */
+  /** A remark that is not part of a result. */
   record Note(String text) implements Reply {}
 
   /**
-   * How far a long task is.
+   * The progress of a long task.
    *
    * @param task e.g. {@code put /big}; one task's replies follow each other
    * @param done of {@code total}, in {@code unit}; {@code total} 0 = not known

@@ -1,8 +1,7 @@
 package sandstore.lab.reply;
 
 /**
- * A few meanings that a face may paint: ANSI escapes, which a face without colours strips ({@link
- * #strip}).
+ * Text styles as ANSI escapes. A user interface without colours removes them with {@link #strip}.
  */
 public enum Style {
   GOOD("32"),
@@ -27,7 +26,7 @@ public enum Style {
     return text.replaceAll("\u001b\\[[0-9;]*m", "");
   }
 
-  /** Text from outside (file names, a node's output) without control characters. */
+  /** Replaces control characters in untrusted text, such as file names and the output of a node. */
   public static String harmless(String text) {
     return text.replaceAll("\\p{Cntrl}", "\u00b7");
   }

@@ -1,5 +1,9 @@
 package sandstore.lab.syntax;
 
+import static sandstore.lab.text.TypographicCharacters.isBlank;
+import static sandstore.lab.text.TypographicCharacters.isInvisible;
+import static sandstore.lab.text.TypographicCharacters.isLineEnd;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -7,7 +11,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.text.TypographicCharacters;
 
 /**
- * The grammar of a typed line, above the words of any one command.
+ * Splits typed text into statements and words.
  *
  * <ul>
  *   <li>{@code ;} and a new line separate commands; {@code &} after the last word sends one to the
@@ -16,35 +20,35 @@ import sandstore.lab.text.TypographicCharacters;
  *       everything but {@code \"} and {@code \\}; outside of quotes a backslash takes the next
  *       character as it is.
  *   <li>{@code #} at the beginning of a word starts a comment, up to the end of the line.
- *   <li>{@code |} is a word of its own, and {@code ||} is not, nor is {@code &&}: conditions have
+ *   <li>{@code |} is a separate word. {@code ||} and {@code &&} are not, because conditions use
  *       them.
- *   <li>Lines are copied from slides and web pages. So any space of Unicode is a blank, invisible
- *       characters around a word are none of its own, and a word or an option's value may stand in
- *       typographic quotes: {@code “...”}, {@code „...“}, {@code «...»}, {@code ‘...’}. What stands
- *       inside quotes or a word is never changed.
+ *   <li>Users copy lines from slides and web pages. So any Unicode space is a blank, and invisible
+ *       characters around a word are ignored. A word or an option's value may have typographic
+ *       quotes: {@code “...”}, {@code „...“}, {@code «...»}, {@code ‘...’}. Text inside quotes or
+ *       inside a word never changes.
  * </ul>
  *
- * <p>There are no variables, no expansion and no redirection: a line can do nothing but what the
- * lab's commands do. Each word is kept twice, meant and typed: see {@link Word}.
+ * <p>There are no variables, no expansion and no redirection, so a line can only run the lab's
+ * commands. A {@link Word} keeps both its value and its typed form.
  */
 public final class CommandLineParser {
-  private static final int LONGEST_OPTION = 40;
+  private static final int MAX_OPTION_LENGTH = 40;
 
   private final String text;
   private int at;
 
-  /** The line in which {@link #counted} stands. */
+  /** The line number at the offset {@link #counted}. */
   private int line = 1;
 
   private int counted;
 
-  /** Where the command begins whose words are gathered. */
+  /** The offset of the current statement. */
   private int begin;
 
   /** Where the first quote opens that is closed on a later line; -1 if there is none. */
   private int longQuote = -1;
 
-  private String doubt = "";
+  private String ambiguity = "";
   private final List<Statement> statements = new ArrayList<>();
   private final List<Word> words = new ArrayList<>();
 
@@ -61,23 +65,15 @@ public final class CommandLineParser {
     return new CommandLineParser(text).parse();
   }
 
-  /**
-   * The word so that {@link #parse} reads exactly this text from it: in quotes if it needs them.
-   */
+  /** Quotes the word if necessary, so that {@link #parse} reads it back unchanged. */
   public static String quoted(String word) {
     return isPlain(word) ? word : TypographicCharacters.quoted(word);
   }
 
   private static boolean isPlain(String word) {
-    for (int i = 0; i < word.length(); i++) {
-      char c = word.charAt(i);
-      if (";&|#'\"\\".indexOf(c) >= 0
-          || TypographicCharacters.isBlank(c)
-          || TypographicCharacters.isInvisible(c)) {
-        return false;
-      }
-    }
     return !word.isEmpty()
+        && word.chars().noneMatch(c -> ";&|#'\"\\".indexOf(c) >= 0)
+        && word.chars().noneMatch(c -> isBlank((char) c) || isInvisible((char) c))
         && TypographicCharacters.closing(word.charAt(0)).isEmpty()
         && !TypographicCharacters.isDash(word.charAt(0));
   }
@@ -85,22 +81,22 @@ public final class CommandLineParser {
   private List<Statement> parse() {
     while (at < text.length()) {
       char c = text.charAt(at);
-      if (c == ';' || TypographicCharacters.isLineEnd(c)) {
+      if (c == ';' || isLineEnd(c)) {
         end(false);
         at++;
-      } else if (TypographicCharacters.isBlank(c) || TypographicCharacters.isInvisible(c)) {
-        doubtBlank(c);
+      } else if (isBlank(c) || isInvisible(c)) {
+        noteUnusualBlank(c);
         at++;
       } else if (c == '#') {
-        while (at < text.length() && !TypographicCharacters.isLineEnd(text.charAt(at))) {
+        while (at < text.length() && !isLineEnd(text.charAt(at))) {
           at++;
         }
-      } else if (isSingle('&') && endsStatement(at + 1)) {
+      } else if (isSingle('&', at) && endsStatement(at + 1)) {
         end(true);
         at++;
       } else {
         begin = words.isEmpty() ? at : begin;
-        if (isSingle('|')) {
+        if (isSingle('|', at)) {
           words.add(new Word("|", "|"));
           at++;
         } else {
@@ -114,13 +110,13 @@ public final class CommandLineParser {
 
   private void end(boolean background) {
     if (!words.isEmpty()) {
-      statements.add(new Statement(words, background, lineOf(begin), doubt));
+      statements.add(new Statement(words, background, lineOf(begin), ambiguity));
       words.clear();
     }
-    doubt = "";
+    ambiguity = "";
   }
 
-  /** Asked for growing places only. */
+  /** The offsets of successive calls must not decrease. */
   private int lineOf(int place) {
     for (; counted < place; counted++) {
       char c = text.charAt(counted);
@@ -133,7 +129,7 @@ public final class CommandLineParser {
 
   private Word word() {
     int start = at;
-    StringBuilder meant = new StringBuilder();
+    StringBuilder unquoted = new StringBuilder();
     StringBuilder typed = new StringBuilder();
     while (at < text.length() && !endsWord(at)) {
       int from = at;
@@ -142,35 +138,35 @@ public final class CommandLineParser {
         int end = typographicEnd(c);
         if (end > 0) {
           String inside = text.substring(at, end);
-          meant.append(inside);
+          unquoted.append(inside);
           typed.append(TypographicCharacters.quoted(inside));
-          doubt = "in ASCII quotes, the quotes " + c + text.charAt(end) + " belong to the text";
+          ambiguity = "in ASCII quotes, the quotes " + c + text.charAt(end) + " belong to the text";
           at = end + 1;
           continue;
         }
       }
       switch (c) {
-        case '\'', '"' -> quoted(c, meant);
+        case '\'', '"' -> quoted(c, unquoted);
         case '\\' -> {
           if (at < text.length()) {
-            meant.append(text.charAt(at++));
+            unquoted.append(text.charAt(at++));
           }
         }
-        default -> meant.append(c);
+        default -> unquoted.append(c);
       }
       typed.append(text, from, at);
     }
-    return new Word(meant.toString(), typed.toString());
+    return new Word(unquoted.toString(), typed.toString());
   }
 
   private boolean isOption(int from, int to) {
-    return to - from <= LONGEST_OPTION
+    return to - from <= MAX_OPTION_LENGTH
         && TypographicCharacters.isDash(text.charAt(from))
         && TypographicCharacters.plain(text.substring(from, to))
             .matches("[^\\w]{1,3}[A-Za-z][A-Za-z0-9-]*");
   }
 
-  private void quoted(char quote, StringBuilder meant) {
+  private void quoted(char quote, StringBuilder unquoted) {
     int start = at - 1;
     while (at < text.length()) {
       char c = text.charAt(at++);
@@ -183,17 +179,17 @@ public final class CommandLineParser {
       if (escapes && (text.charAt(at) == '"' || text.charAt(at) == '\\')) {
         c = text.charAt(at++);
       }
-      meant.append(c);
+      unquoted.append(c);
     }
     throw notClosed(start);
   }
 
   /**
-   * Where the typographic quote before {@link #at} is closed, on its line: before the end of a word
-   * if it can be, so that an apostrophe does not close it.
+   * Finds the end of the typographic quote before {@link #at}, on the same line. It prefers the end
+   * of a word, so that an apostrophe does not close the quote.
    *
-   * @return 0 if it opens nothing
-   * @throws UsageException if it opens something, and is not closed
+   * @return 0 if the character does not open a quote
+   * @throws UsageException if the quote is not closed
    */
   private int typographicEnd(char quote) {
     String closing = TypographicCharacters.closing(quote);
@@ -201,7 +197,7 @@ public final class CommandLineParser {
       return 0;
     }
     int first = 0;
-    for (int i = at; i < text.length() && !TypographicCharacters.isLineEnd(text.charAt(i)); i++) {
+    for (int i = at; i < text.length() && !isLineEnd(text.charAt(i)); i++) {
       if (closing.indexOf(text.charAt(i)) >= 0) {
         if (i + 1 == text.length() || endsWord(i + 1)) {
           return i;
@@ -215,7 +211,9 @@ public final class CommandLineParser {
     return TypographicCharacters.isApostrophe(quote) ? 0 : first;
   }
 
-  /** A quote that is left open ends at the next one, and only the last one is open at the end. */
+  /**
+   * An unclosed quote pairs with the next one, so the first quote that spans lines is the error.
+   */
   private UsageException notClosed(int last) {
     int place = longQuote < 0 ? last : longQuote;
     counted = 0;
@@ -230,7 +228,7 @@ public final class CommandLineParser {
 
   private boolean endsWord(int from) {
     int place = from;
-    while (place < text.length() && TypographicCharacters.isInvisible(text.charAt(place))) {
+    while (place < text.length() && isInvisible(text.charAt(place))) {
       place++;
     }
     if (place == text.length()) {
@@ -238,27 +236,20 @@ public final class CommandLineParser {
     }
     char c = text.charAt(place);
     return c == ';'
-        || TypographicCharacters.isBlank(c)
+        || isBlank(c)
         || isSingle('|', place)
         || (isSingle('&', place) && endsStatement(place + 1));
   }
 
-  private void doubtBlank(char c) {
+  private void noteUnusualBlank(char c) {
     if (TypographicCharacters.isUnusualBlank(c) && !words.isEmpty()) {
-      doubt =
-          String.format(
-              Locale.ROOT,
-              "after %s stands an unusual space (U+%04X); if it is part of a name, quote the name",
-              Style.harmless(words.get(words.size() - 1).text()),
-              (int) c);
+      String word = Style.harmless(words.get(words.size() - 1).text());
+      String space = String.format(Locale.ROOT, "an unusual space (U+%04X)", (int) c);
+      ambiguity = word + " is followed by " + space + "; if it is part of a name, quote the name";
     }
   }
 
-  private boolean isSingle(char c) {
-    return isSingle(c, at);
-  }
-
-  /** Exactly one of this character stands there. */
+  /** Whether this character is at the offset, and is not doubled. */
   private boolean isSingle(char c, int place) {
     return text.charAt(place) == c
         && (place == 0 || text.charAt(place - 1) != c)
@@ -269,10 +260,10 @@ public final class CommandLineParser {
   private boolean endsStatement(int from) {
     for (int i = from; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (c == ';' || c == '#' || TypographicCharacters.isLineEnd(c)) {
+      if (c == ';' || c == '#' || isLineEnd(c)) {
         return true;
       }
-      if (!TypographicCharacters.isBlank(c)) {
+      if (!isBlank(c)) {
         return false;
       }
     }

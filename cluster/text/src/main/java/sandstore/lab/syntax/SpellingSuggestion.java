@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** Guesses what a mistyped word was meant to be. */
+/** Suggests corrections for a mistyped word. */
 public final class SpellingSuggestion {
   private SpellingSuggestion() {}
 
-  /** The known words at most a third of their letters (and two at the least) away, best first. */
+  /** Up to three known words, best first. Each needs at most max(2, length / 3) edits. */
   public static List<String> to(String typed, Collection<String> known) {
     record Guess(String word, int distance) {}
     return known.stream()

@@ -8,9 +8,9 @@ import sandstore.lab.reply.CommandResult;
  *
  * @param words at least one; the first names the command
  * @param background it ended with {@code &}
- * @param line in which it begins, from 1
- * @param doubt what was read in one of two possible ways, for the hint if the command is refused;
- *     empty if nothing was
+ * @param line its first line, from 1
+ * @param doubt describes input that has two possible meanings, for the hint of a usage error; empty
+ *     if there is none
  */
 public record Statement(List<Word> words, boolean background, int line, String doubt) {
   public Statement {
@@ -22,18 +22,18 @@ public record Statement(List<Word> words, boolean background, int line, String d
     return new Statement(others, background, line, doubt);
   }
 
-  /** The same command, to be waited for. */
+  /** The same command without {@code &}. */
   public Statement inForeground() {
     return new Statement(words, false, line, doubt);
   }
 
-  /** How it ended; if it was refused, the hint names what may have been read wrongly. */
-  public CommandResult explained(CommandResult ending) {
-    if (ending.status() != 2 || doubt.isEmpty()) {
-      return ending;
+  /** Adds the note about ambiguous input to the hint of a usage error. */
+  public CommandResult explained(CommandResult result) {
+    if (result.status() != 2 || doubt.isEmpty()) {
+      return result;
     }
-    String hint = ending.hint().isEmpty() ? doubt : ending.hint() + "; " + doubt;
-    return new CommandResult(ending.status(), ending.message(), hint);
+    String hint = result.hint().isEmpty() ? doubt : result.hint() + "; " + doubt;
+    return new CommandResult(result.status(), result.message(), hint);
   }
 
   public String name() {
@@ -48,7 +48,7 @@ public record Statement(List<Word> words, boolean background, int line, String d
     return arguments().stream().anyMatch(Word::asksForJson);
   }
 
-  /** A line that means the same; this is what a job shows, and what {@code -k} loops over. */
+  /** An equivalent line. Jobs show it, and {@code -k} runs it. */
   public String source() {
     return String.join(" ", words.stream().map(Word::typed).toList()) + (background ? " &" : "");
   }

@@ -1,6 +1,6 @@
 package sandstore.lab.syntax;
 
-/** A mistake in what was typed, or a moment at which it makes no sense. Nothing was changed. */
+/** The input is invalid, or the command is not possible now. Nothing was changed. */
 public final class UsageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -9,17 +9,13 @@ public final class UsageException extends RuntimeException {
   private final String typed;
 
   /**
-   * @param message what is wrong, one line without a full stop's worth of blame
+   * @param message one line that says what is wrong, without a full stop
    * @param hint what to do, or empty
    */
   public UsageException(String message, String hint) {
     this(message, hint, 0, "");
   }
 
-  /**
-   * @param line of the text in which the mistake stands, from 1; 0 if it stands in no text
-   * @param typed what stands there
-   */
   UsageException(String message, String hint, int line, String typed) {
     super(message);
     this.hint = hint;
@@ -35,12 +31,12 @@ public final class UsageException extends RuntimeException {
     return hint;
   }
 
-  /** The line of the text in which the mistake stands, from 1; 0 if it stands in no text. */
+  /** The line number of the error, from 1; 0 if it is not known. */
   public int line() {
     return line;
   }
 
-  /** What stands where the mistake is; empty if that is not known. */
+  /** The text of that line; empty if it is not known. */
   public String typed() {
     return typed;
   }

@@ -22,12 +22,12 @@ public final class BadTextException extends RuntimeException {
     this.hint = hint;
   }
 
-  /** For a file that is wrong as a whole: the problem goes on after its name, {@code is ..}. */
+  /** For an error without a position. The problem follows the name: {@code is a PDF}. */
   BadTextException(String file, String problem, String hint) {
     this(file, 0, 0, problem, hint);
   }
 
-  /** The same in another line of the same file. */
+  /** The same error with another line number. */
   BadTextException inLine(int other) {
     return new BadTextException(file, other, column, problem, hint);
   }

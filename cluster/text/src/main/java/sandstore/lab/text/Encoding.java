@@ -6,10 +6,12 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 
 /**
- * How a file's bytes are to be decoded.
+ * The encoding of a file.
  *
  * @param mark length of the byte-order mark, in bytes
  */
@@ -18,23 +20,17 @@ record Encoding(Charset charset, int mark) {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
 
   /**
-   * By the byte-order mark, or else by where the first bytes are zero; UTF-8 if nothing says so.
+   * Detects the encoding by the byte-order mark, or by a zero in the first two bytes. The default
+   * is UTF-8.
    */
   static Encoding of(byte[] bytes) {
-    if (begins(bytes, 0xEF, 0xBB, 0xBF)) {
-      return new Encoding(StandardCharsets.UTF_8, 3);
-    }
-    if (begins(bytes, 0xFF, 0xFE, 0, 0)) {
-      return new Encoding(Charset.forName("UTF-32LE"), 4);
-    }
-    if (begins(bytes, 0, 0, 0xFE, 0xFF)) {
-      return new Encoding(Charset.forName("UTF-32BE"), 4);
-    }
-    if (begins(bytes, 0xFF, 0xFE)) {
-      return new Encoding(StandardCharsets.UTF_16LE, 2);
-    }
-    if (begins(bytes, 0xFE, 0xFF)) {
-      return new Encoding(StandardCharsets.UTF_16BE, 2);
+    // The mark of UTF-32LE begins with the mark of UTF-16LE, so it comes first.
+    for (String name : List.of("UTF-8", "UTF-32LE", "UTF-32BE", "UTF-16LE", "UTF-16BE")) {
+      Charset charset = Charset.forName(name);
+      byte[] mark = "\uFEFF".getBytes(charset);
+      if (Arrays.equals(mark, 0, mark.length, bytes, 0, Math.min(mark.length, bytes.length))) {
+        return new Encoding(charset, mark.length);
+      }
     }
     boolean pairs = bytes.length >= 2 && bytes.length % 2 == 0;
     if (pairs && bytes[0] > 0 && bytes[1] == 0) {
@@ -46,37 +42,22 @@ record Encoding(Charset charset, int mark) {
     return new Encoding(StandardCharsets.UTF_8, 0);
   }
 
-  private static boolean begins(byte[] bytes, int... mark) {
-    if (bytes.length < mark.length) {
-      return false;
-    }
-    for (int i = 0; i < mark.length; i++) {
-      if ((bytes[i] & 0xFF) != mark[i]) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   /**
    * The text after the mark.
    *
-   * @throws BadTextException at the first bytes that this encoding does not have, or that no text
-   *     has
+   * @throws BadTextException at the first malformed sequence or zero byte
    */
   String decode(String name, byte[] bytes) {
     String text = new String(bytes, mark, bytes.length - mark, charset);
-    if (text.indexOf(REPLACEMENT) >= 0) { // either it stands in the file, or bytes were replaced
+    if (text.indexOf(REPLACEMENT) >= 0) { // from the file, or from the decoder
       refuseMalformed(name, bytes);
     }
     int zero = text.indexOf('\0');
     if (zero >= 0) {
-      Place place = new Place();
-      place.pass(CharBuffer.wrap(text, 0, zero));
-      throw place.wrong(
-          name,
-          "a zero byte: this is not a text file, or it is damaged",
-          "take another copy of it");
+      Position position = new Position();
+      position.advance(CharBuffer.wrap(text, 0, zero));
+      String problem = "a zero byte: this is not a text file, or it is damaged";
+      throw position.error(name, problem, "take another copy of it");
     }
     return text;
   }
@@ -85,43 +66,39 @@ record Encoding(Charset charset, int mark) {
     CharsetDecoder decoder = charset.newDecoder();
     ByteBuffer in = ByteBuffer.wrap(bytes, mark, bytes.length - mark);
     CharBuffer out = CharBuffer.allocate(1 << 13);
-    Place place = new Place();
+    Position position = new Position();
     CoderResult result;
     do {
       result = decoder.decode(in, out, true);
-      place.pass(out.flip());
+      position.advance(out.flip());
       out.clear();
     } while (result.isOverflow());
     if (result.isError()) {
-      throw place.wrong(name, problem(bytes[in.position()]), hint(name));
+      throw malformed(name, position, bytes[in.position()]);
     }
   }
 
-  private String problem(byte bad) {
-    String byteShown = String.format(Locale.ROOT, "the byte 0x%02X", bad);
+  private BadTextException malformed(String name, Position position, byte bad) {
+    String problem = String.format(Locale.ROOT, "the byte 0x%02X is not %s", bad, charset.name());
     if (!charset.equals(StandardCharsets.UTF_8)) {
-      return byteShown + " is no character of " + charset.name() + ": the file is damaged";
+      return position.error(name, problem + ": the file is damaged", "take another copy of it");
     }
-    String meant = new String(new byte[] {bad}, WINDOWS);
-    boolean letter = !meant.isBlank() && meant.charAt(0) != REPLACEMENT;
-    return byteShown + " is not UTF-8" + (letter ? " (in Windows-1252 it is " + meant + ")" : "");
-  }
-
-  private String hint(String name) {
-    return charset.equals(StandardCharsets.UTF_8)
-        ? "save the file as UTF-8; if it is in Windows-1252: iconv -f WINDOWS-1252 -t UTF-8 "
-            + FileKind.quoted(name)
-            + " > NEW-FILE"
-        : "take another copy of it";
+    String guess = new String(new byte[] {bad}, WINDOWS);
+    if (!guess.isBlank() && guess.charAt(0) != REPLACEMENT) {
+      problem += " (in Windows-1252 it is " + guess + ")";
+    }
+    String command = "iconv -f WINDOWS-1252 -t UTF-8 " + FileKind.quoted(name) + " > NEW-FILE";
+    return position.error(
+        name, problem, "save the file as UTF-8; if it is in Windows-1252: " + command);
   }
 
   /** Counts lines and columns. */
-  private static final class Place {
+  private static final class Position {
     private int line = 1;
     private int column = 1;
     private char last;
 
-    void pass(CharBuffer text) {
+    void advance(CharBuffer text) {
       while (text.hasRemaining()) {
         char c = text.get();
         if (c == '\r' || (c == '\n' && last != '\r')) {
@@ -134,7 +111,7 @@ record Encoding(Charset charset, int mark) {
       }
     }
 
-    BadTextException wrong(String name, String problem, String hint) {
+    BadTextException error(String name, String problem, String hint) {
       return new BadTextException(name, line, column, problem, hint);
     }
   }

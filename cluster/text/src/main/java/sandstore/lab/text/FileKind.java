@@ -1,42 +1,33 @@
 package sandstore.lab.text;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
+import java.util.regex.Pattern;
 
-/** Files that are often given where a text file is expected, told by their first bytes. */
+/** File types that users often pass instead of a text file. A pattern matches their first bytes. */
 enum FileKind {
   GZIP("\u001f\u008b", "is compressed with gzip", "unpack it first: gzip -dc %1$s > NEW-FILE"),
-  ZSTD("(\u00b5/\u00fd", "is compressed with zstd", "unpack it first: zstd -dc %1$s > NEW-FILE"),
+  ZSTD("\\(\u00b5/\u00fd", "is compressed with zstd", "unpack it first: zstd -dc %1$s > NEW-FILE"),
   XZ("\u00fd7zXZ", "is compressed with xz", "unpack it first: xz -dc %1$s > NEW-FILE"),
-  BZIP2("BZh", "1AY&", "is compressed with bzip2", "unpack it first: bzip2 -dc %1$s > NEW-FILE"),
+  BZIP2("BZh.1AY&", "is compressed with bzip2", "unpack it first: bzip2 -dc %1$s > NEW-FILE"),
   ZIP(
       "PK\u0003\u0004",
       "is a zip archive or an office document",
       "unpack it, or save the document as plain text"),
   PDF("%PDF-", "is a PDF", "copy its text into a plain text file"),
-  RTF("{\\rtf", "is rich text (RTF), not plain text", "save it again as plain text"),
+  RTF("\\{\\\\rtf", "is rich text (RTF), not plain text", "save it again as plain text"),
   WEB_PAGE(
       "<!doctype html",
       "is a web page, not the file that the page shows",
       "download the raw file instead");
 
-  private static final int LONGEST = 16;
+  private static final int MAGIC_BYTES = 16;
 
-  private final String begin;
-
-  /** What stands one byte after the beginning; for bzip2, whose beginning could be a word. */
-  private final String then;
-
+  private final Pattern magic;
   private final String problem;
   private final String hint;
 
-  FileKind(String begin, String problem, String hint) {
-    this(begin, "", problem, hint);
-  }
-
-  FileKind(String begin, String then, String problem, String hint) {
-    this.begin = begin;
-    this.then = then;
+  FileKind(String magic, String problem, String hint) {
+    this.magic = Pattern.compile(magic, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
     this.problem = problem;
     this.hint = hint;
   }
@@ -44,24 +35,17 @@ enum FileKind {
   /**
    * @throws BadTextException if it is one of these
    */
-  static void refuseOthersThanText(String name, byte[] bytes) {
-    int length = Math.min(LONGEST, bytes.length);
-    String first =
-        new String(bytes, 0, length, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+  static void requireText(String name, byte[] bytes) {
+    int length = Math.min(MAGIC_BYTES, bytes.length);
+    String first = new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
     for (FileKind kind : values()) {
-      if (kind.begins(first)) {
-        throw new BadTextException(
-            name, kind.problem, String.format(Locale.ROOT, kind.hint, quoted(name)));
+      if (kind.magic.matcher(first).lookingAt()) {
+        throw new BadTextException(name, kind.problem, kind.hint.formatted(quoted(name)));
       }
     }
   }
 
-  private boolean begins(String first) {
-    return first.startsWith(begin.toLowerCase(Locale.ROOT))
-        && (then.isEmpty() || first.startsWith(then.toLowerCase(Locale.ROOT), begin.length() + 1));
-  }
-
-  /** As a shell takes it. */
+  /** Quotes a file name for a shell. */
   static String quoted(String name) {
     return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
   }

@@ -13,7 +13,7 @@ import java.util.List;
  *   <li>UTF-8 with or without a byte-order mark, and UTF-16 and UTF-32 with one, are read; so is
  *       UTF-16 without a mark when the first character is ASCII.
  *   <li>Lines may end with LF, CRLF or CR. In {@link #text} they all end with LF.
- *   <li>Everything else stands in the text as it stood in the file.
+ *   <li>All other characters stay unchanged.
  * </ul>
  *
  * @param name the file's name for messages, without control characters
@@ -26,30 +26,30 @@ public record TextFile(String name, String text) {
   /**
    * Reads a file. One that is too large is refused before it is read.
    *
-   * @param mostBytes the largest size that is read
+   * @param maxBytes the largest size that is read
    * @throws IOException if the file is missing or cannot be read
    * @throws BadTextException if it is too large, not text, or of an unknown encoding
    */
-  public static TextFile read(Path file, int mostBytes) throws IOException {
+  public static TextFile read(Path file, int maxBytes) throws IOException {
     String name = String.valueOf(file.getFileName());
-    if (Files.size(file) > mostBytes) {
-      throw tooLarge(harmless(name), mostBytes);
+    if (Files.size(file) > maxBytes) {
+      throw tooLarge(sanitize(name), maxBytes);
     }
     try (InputStream in = Files.newInputStream(file)) {
-      return read(name, in, mostBytes);
+      return read(name, in, maxBytes);
     }
   }
 
   /**
-   * Reads a stream to its end; at most one byte more than {@code mostBytes}.
+   * Reads a stream to its end, but at most {@code maxBytes + 1} bytes.
    *
-   * @param name what messages call it
+   * @param name the name for messages
    * @throws BadTextException if it is too large, not text, or of an unknown encoding
    */
-  public static TextFile read(String name, InputStream in, int mostBytes) throws IOException {
-    byte[] bytes = in.readNBytes(mostBytes + 1);
-    if (bytes.length > mostBytes) {
-      throw tooLarge(harmless(name), mostBytes);
+  public static TextFile read(String name, InputStream in, int maxBytes) throws IOException {
+    byte[] bytes = in.readNBytes(maxBytes + 1);
+    if (bytes.length > maxBytes) {
+      throw tooLarge(sanitize(name), maxBytes);
     }
     return of(name, bytes);
   }
@@ -60,8 +60,8 @@ public record TextFile(String name, String text) {
    * @throws BadTextException if it is not text, or of an unknown encoding
    */
   public static TextFile of(String name, byte[] bytes) {
-    String shown = harmless(name);
-    FileKind.refuseOthersThanText(shown, bytes);
+    String shown = sanitize(name);
+    FileKind.requireText(shown, bytes);
     return new TextFile(shown, withUnixLines(Encoding.of(bytes).decode(shown, bytes)));
   }
 
@@ -72,7 +72,7 @@ public record TextFile(String name, String text) {
    * @throws BadTextException if the file is one of these
    */
   public static void refuseOtherKinds(String name, byte[] first) {
-    FileKind.refuseOthersThanText(harmless(name), first);
+    FileKind.requireText(sanitize(name), first);
   }
 
   /** The lines in order, without their ends; line 1 is the first of the list. */
@@ -81,10 +81,7 @@ public record TextFile(String name, String text) {
   }
 
   private static String withUnixLines(String text) {
-    String unix = text;
-    if (unix.indexOf('\r') >= 0) {
-      unix = unix.replace("\r\n", "\n").replace('\r', '\n');
-    }
+    String unix = text.replace("\r\n", "\n").replace('\r', '\n');
     // Files that were joined have a mark at the beginning of each part.
     while (unix.startsWith("\uFEFF") || unix.contains("\n\uFEFF")) {
       unix = (unix.startsWith("\uFEFF") ? unix.substring(1) : unix).replace("\n\uFEFF", "\n");
@@ -92,13 +89,13 @@ public record TextFile(String name, String text) {
     return unix;
   }
 
-  private static BadTextException tooLarge(String name, int mostBytes) {
-    String most = mostBytes >= MIB ? mostBytes / MIB + " MiB" : mostBytes / KIB + " KiB";
+  private static BadTextException tooLarge(String name, int maxBytes) {
+    String most = maxBytes >= MIB ? maxBytes / MIB + " MiB" : maxBytes / KIB + " KiB";
     return new BadTextException(
         name, "is larger than " + most + ", the most that is read", "split it into smaller files");
   }
 
-  private static String harmless(String name) {
+  private static String sanitize(String name) {
     return name.replaceAll("\\p{Cntrl}", "\u00b7");
   }
 }

@@ -7,28 +7,26 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.util.Iterator;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines of a stream, each as soon as it has come: for commands that a person or a program types
- * into a pipe. They are decoded as those of a {@link TextFile}; text that is not UTF-8 is read to
- * its end first. For use by one thread.
+ * Reads lines from a stream as they arrive, for commands from a pipe. It decodes them like a {@link
+ * TextFile}. If the stream is not UTF-8, it reads the whole stream first. Not thread-safe.
  */
 public final class TextLines {
-  private static final int LONGEST = 16 << 20;
+  private static final int MAX_BYTES = 16 << 20;
 
   private final String name;
   private final BufferedInputStream in;
 
-  /** All lines, where the text had to be read to its end. */
+  /** The remaining lines, if the whole stream was read. */
   private @Nullable Iterator<String> all;
 
   private boolean afterReturn;
   private int number;
 
   /**
-   * @param name what messages call the stream
+   * @param name the name of the stream for messages
    */
   public TextLines(String name, InputStream in) {
     this.name = name;
@@ -47,12 +45,10 @@ public final class TextLines {
         return line == null ? null : decoded(line);
       }
       InputStream whole = new SequenceInputStream(new ByteArrayInputStream(line), in);
-      List<String> lines = TextFile.read(name, whole, LONGEST).lines();
-      all = lines.iterator();
+      all = TextFile.read(name, whole, MAX_BYTES).lines().iterator();
     }
-    Iterator<String> rest = all;
     number++;
-    return rest != null && rest.hasNext() ? rest.next() : null;
+    return all.hasNext() ? all.next() : null;
   }
 
   /** The line that {@link #next} returned last, from 1. */
@@ -64,7 +60,7 @@ public final class TextLines {
     return name;
   }
 
-  /** Up to the end of the line, with it; null at the end of the stream. */
+  /** The next line with its line end; null at the end of the stream. */
   private byte @Nullable [] bytes() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     int b = in.read();
@@ -72,7 +68,7 @@ public final class TextLines {
       b = in.read();
     }
     afterReturn = false;
-    for (; b >= 0 && line.size() < LONGEST; b = in.read()) {
+    for (; b >= 0 && line.size() < MAX_BYTES; b = in.read()) {
       line.write(b);
       if (b == '\n' || b == '\r') {
         afterReturn = b == '\r';
@@ -95,7 +91,7 @@ public final class TextLines {
 
   private String decoded(byte[] line) {
     number++;
-    if (line.length >= LONGEST) {
+    if (line.length >= MAX_BYTES) {
       throw new BadTextException(
           name, number, 1, "a line has at most 16 MiB", "put a long text into a file");
     }

@@ -1,5 +1,6 @@
 package sandstore.lab.text;
 
+import com.google.common.base.CharMatcher;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The characters that editors, slides and web pages put in place of those that a command line
- * knows: no-break spaces, dashes, curly quotes, arrows. Pure.
+ * Recognizes the characters that editors, slides and web pages substitute for ASCII: no-break
+ * spaces, dashes, curly quotes and arrows.
  *
  * <p>These functions are for the syntax of a line only. Callers leave names and contents as they
  * are.
@@ -22,7 +23,7 @@ public final class TypographicCharacters {
   private static final String INVISIBLE =
       "\u200B\u2060\uFEFF\u00AD\u200E\u200F\u202A\u202B\u202C\u202D\u202E\u2066\u2067\u2068\u2069";
 
-  /** Which characters close what one opens, in the languages that write it so. */
+  /** For each opening quote, the quotes that close it in any language. */
   private static final Map<Character, String> CLOSING =
       Map.ofEntries(
           Map.entry('\u201C', "\u201D"),
@@ -37,7 +38,7 @@ public final class TypographicCharacters {
           Map.entry('\u203A', "\u2039\u203A"),
           Map.entry('\uFF02', "\uFF02"));
 
-  /** Those that can be an apostrophe, too. */
+  /** The quotes that can also be an apostrophe. */
   private static final String SINGLE = "\u2018\u2019\u201A\u2039\u203A";
 
   private static final Pattern ARROW =
@@ -47,31 +48,27 @@ public final class TypographicCharacters {
 
   private TypographicCharacters() {}
 
-  /** Separates words: any space of Unicode, also those at which a line must not break. */
+  /** Whether this is any Unicode space, including no-break spaces. */
   public static boolean isBlank(char c) {
     return Character.isWhitespace(c) || Character.isSpaceChar(c);
   }
 
-  /** A blank that a person cannot tell from the one of the space bar. */
+  /** Whether this looks like an ASCII space but is not one. */
   public static boolean isUnusualBlank(char c) {
     return Character.isSpaceChar(c) && c != ' ';
   }
 
   /** Ends a command: the line ends of files, and those of slides and word processors. */
   public static boolean isLineEnd(char c) {
-    return c == '\n' || (c >= '\u000B' && c <= '\r') || c == '\u0085' || isSeparator(c);
+    return (c >= '\n' && c <= '\r') || c == '\u0085' || c == '\u2028' || c == '\u2029';
   }
 
-  private static boolean isSeparator(char c) {
-    return c == '\u2028' || c == '\u2029';
-  }
-
-  /** Any of the characters that an editor puts in place of a hyphen, and the hyphen. */
+  /** Whether this is a hyphen, or a character that editors substitute for it. */
   public static boolean isDash(char c) {
     return DASHES.indexOf(c) >= 0;
   }
 
-  /** Has no width and no meaning of its own. Joiners are not among these: emoji have them. */
+  /** Whether the character has no width and no meaning. Joiners are excluded: emoji need them. */
   public static boolean isInvisible(char c) {
     return INVISIBLE.indexOf(c) >= 0;
   }
@@ -87,26 +84,22 @@ public final class TypographicCharacters {
   }
 
   /**
-   * The word as a name of a command or an option is typed: without invisible characters, ligatures
-   * and fullwidth letters.
+   * Normalizes the name of a command or option. It removes invisible characters, and replaces
+   * ligatures and fullwidth letters.
    */
   public static String plain(String word) {
     if (word.chars().allMatch(c -> c < 0x80)) {
       return word;
     }
-    StringBuilder plain = new StringBuilder();
-    Normalizer.normalize(word, Normalizer.Form.NFKC)
-        .chars()
-        .filter(c -> !isInvisible((char) c))
-        .forEach(c -> plain.append((char) c));
-    return plain.toString();
+    return CharMatcher.anyOf(INVISIBLE)
+        .removeFrom(Normalizer.normalize(word, Normalizer.Form.NFKC));
   }
 
   /**
-   * What {@code –nodes} and {@code —nodes} stand for: {@code --nodes}. An editor may have made one
-   * dash of two, so that a name of one letter has one dash, and a longer one has two.
+   * Converts {@code –nodes} and {@code —nodes} to {@code --nodes}. An editor may merge two dashes,
+   * so the name decides: one letter gets one dash, and a longer name gets two.
    *
-   * @return the word itself if it begins with an ASCII hyphen only, or is no option
+   * @return the unchanged word if its name is ASCII, or if it is not an option
    */
   public static String option(String word) {
     int equals = word.indexOf('=');
@@ -154,19 +147,13 @@ public final class TypographicCharacters {
       Matcher matcher = sign.matcher(word);
       int from = 0;
       while (matcher.find()) {
-        addIfAny(all, word.substring(from, matcher.start()));
+        all.add(word.substring(from, matcher.start()));
         all.add(sign == BAR ? "|" : ascii(matcher.group()));
         from = matcher.end();
       }
-      addIfAny(all, word.substring(from));
+      all.add(word.substring(from));
     }
-    return List.copyOf(all);
-  }
-
-  private static void addIfAny(List<String> words, String word) {
-    if (!word.isEmpty()) {
-      words.add(word);
-    }
+    return all.stream().filter(word -> !word.isEmpty()).toList();
   }
 
   private static String ascii(String arrow) {
@@ -191,7 +178,7 @@ public final class TypographicCharacters {
         quote = c == quote ? 0 : quote;
         continue;
       }
-      int end = closing(c).isEmpty() ? -1 : end(text, i + 1, closing(c));
+      int end = closing(c).isEmpty() ? -1 : CharMatcher.anyOf(closing(c)).indexIn(text, i + 1);
       if (end > 0) {
         plain.append(quoted(text.substring(i + 1, end)));
         i = end;
@@ -212,16 +199,7 @@ public final class TypographicCharacters {
     };
   }
 
-  private static int end(String text, int from, String closing) {
-    for (int i = from; i < text.length(); i++) {
-      if (closing.indexOf(text.charAt(i)) >= 0) {
-        return i;
-      }
-    }
-    return -1;
-  }
-
-  /** In ASCII quotes, as the command language reads them back. */
+  /** Puts the text in ASCII quotes, so that the parser reads it back unchanged. */
   public static String quoted(String text) {
     return text.indexOf('\'') < 0
         ? "'" + text + "'"

@@ -1,14 +1,13 @@
 /**
- * Text files as people save them, read into text as they meant it.
+ * Reads text files in the forms in which editors save them.
  *
- * <p>An editor, a spreadsheet or another operating system may save the same lines in other bytes: a
- * byte-order mark in front, UTF-16, other ends of lines. {@link sandstore.lab.text.TextFile} takes
- * all of these as they are meant, so that no reader behind it has to know them. What cannot be read
- * for certain is refused, with the line and with what to do: bytes that are not UTF-8, since a
- * guessed code page would store wrong names; and files that are no text at all, such as archives.
+ * <p>The same lines can have different bytes: a byte-order mark, UTF-16, other line ends. {@link
+ * sandstore.lab.text.TextFile} decodes all of these, so that no parser has to. It refuses files
+ * that are not text, such as archives. It also refuses invalid UTF-8, because a guessed code page
+ * would store wrong names. The error gives the line and a remedy.
  *
- * <p>Every file that a person may have written is read through this package: scripts, lessons,
- * schedules, histories. What the lab writes for itself only is not.
+ * <p>The lab reads each file that a user may have written through this package: scripts, lessons,
+ * schedules and histories. It reads its internal files directly.
  */
 @NullMarked
 package sandstore.lab.text;
