@@ -1,142 +1,107 @@
 package sandstore.lab.history;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import sandstore.lab.history.Operation.Outcome;
 
 /**
- * What clients did, as they tell it themselves: when they asked, and when and what they were told.
- * Moments are {@link System#nanoTime}, taken before a request can have left and after its answer
- * has come. Safe for use by several threads.
+ * The operations that workload clients record themselves. Moments come from {@link
+ * System#nanoTime}, taken before the request leaves and after the answer arrives. Thread-safe.
  */
 public final class ClientLog {
-  /** Operations that are kept; later ones are counted. */
-  static final int MOST = 1_000_000;
+  /** The log only counts later operations. */
+  static final int MAX_OPERATIONS = 1_000_000;
 
-  private final List<Note> notes = new ArrayList<>();
+  private final List<Note> calls = new ArrayList<>();
   private long leftOut;
 
-  /** One client's lane. It does one thing at a time, and is for one thread. */
+  /** The recorder for one client, which runs one operation at a time. Not thread-safe. */
   public final class Lane {
     private final String name;
-    private int life = 1;
+    private int generation = 1;
 
     private Lane(String name) {
       this.name = name;
     }
 
-    /** The name, and from the second life on which that is. */
+    /** The name of the client. It gets a new suffix after each unknown outcome. */
     public String client() {
-      return life == 1 ? name : name + "." + life;
+      return generation == 1 ? name : name + "." + generation;
     }
 
     /**
-     * It asks for something, now; the answer is told to what this returns.
+     * Records an invocation now. Report the outcome to the returned object.
      *
-     * @param arguments as {@link Operation} has them
+     * @param arguments see {@link Operation#arguments}
      */
-    public Note asks(OperationType operationType, String key, HistoryValue... arguments) {
-      return note(this, operationType, key, List.of(arguments));
+    public Note asks(OperationType type, String key, HistoryValue... arguments) {
+      return add(this, type, key, List.of(arguments));
     }
   }
 
-  /** An operation under way. Whatever is never answered has an unknown outcome. */
+  /** A pending operation. Its outcome is unknown until it is completed. */
   public final class Note {
     private final Lane lane;
-    private final String client;
-    private OperationType operationType;
-    private final String key;
-    private List<HistoryValue> arguments;
-    private final long invoked = System.nanoTime();
-    private Outcome outcome = Outcome.UNKNOWN;
-    private List<HistoryValue> answer = List.of();
-    private long returned = Operation.NEVER;
+    private Operation operation;
 
-    private Note(Lane lane, OperationType operationType, String key, List<HistoryValue> arguments) {
+    private Note(Lane lane, Operation operation) {
       this.lane = lane;
-      this.client = lane.client();
-      this.operationType = operationType;
-      this.key = key;
-      this.arguments = arguments;
+      this.operation = operation;
     }
 
-    /** It took effect; a read saw this. */
+    /** The operation took effect. For a read, pass the values that it saw. */
     public void ok(HistoryValue... saw) {
-      answered(Outcome.OK, List.of(saw));
+      complete(Outcome.OK, List.of(saw));
     }
 
     /** A compare-and-set found another value. */
     public void mismatch() {
-      answered(Outcome.MISMATCH, List.of());
+      complete(Outcome.MISMATCH, List.of());
     }
 
-    /** It changed nothing, but its answer tells what the key held: it was a read, after all. */
+    /** The operation changed nothing, but its answer shows the value. Records it as a read. */
     public void found(HistoryValue saw) {
       synchronized (ClientLog.this) {
-        operationType = OperationType.READ;
-        arguments = List.of();
-        answered(Outcome.OK, List.of(saw));
+        operation = operation.asRead(saw);
+        complete(Outcome.OK, List.of(saw));
       }
     }
 
-    /** It did not take effect, and never will. */
+    /** The operation did not happen, and never will. */
     public void not() {
-      answered(Outcome.NOT, List.of());
+      complete(Outcome.NOT, List.of());
     }
 
-    /** Nobody knows: its client does nothing more, another takes its place. */
+    /**
+     * The outcome is unknown. The operation stays open, so the client continues under a new name.
+     */
     public void unknown() {
-      lane.life++;
+      lane.generation++;
     }
 
-    /** How long it took, or has taken until now. */
-    public long nanos() {
+    private void complete(Outcome how, List<HistoryValue> saw) {
       synchronized (ClientLog.this) {
-        return (returned == Operation.NEVER ? System.nanoTime() : returned) - invoked;
+        long now = System.nanoTime();
+        operation = operation.complete(how, saw, now, now);
       }
-    }
-
-    private void answered(Outcome how, List<HistoryValue> saw) {
-      synchronized (ClientLog.this) {
-        outcome = how;
-        answer = saw;
-        returned = System.nanoTime();
-      }
-    }
-
-    private Operation operation() {
-      boolean open = outcome == Outcome.UNKNOWN;
-      return new Operation(
-          1,
-          client,
-          operationType,
-          key,
-          arguments,
-          outcome,
-          answer,
-          invoked,
-          returned,
-          invoked,
-          open ? -1 : returned);
     }
   }
 
-  /** A client of this name; no other lane may have it. */
+  /** A recorder for a client. The name must be unique. */
   public Lane lane(String name) {
     return new Lane(name);
   }
 
-  private synchronized Note note(
-      Lane lane, OperationType operationType, String key, List<HistoryValue> arguments) {
-    Note note = new Note(lane, operationType, key, arguments);
-    if (notes.size() < MOST) {
-      notes.add(note);
+  private synchronized Note add(
+      Lane lane, OperationType type, String key, List<HistoryValue> arguments) {
+    long now = System.nanoTime();
+    Note call = new Note(lane, Operation.invoke(lane.client(), type, key, arguments, now, now));
+    if (calls.size() < MAX_OPERATIONS) {
+      calls.add(call);
     } else {
       leftOut++;
     }
-    return note;
+    return call;
   }
 
   synchronized long leftOut() {
@@ -144,19 +109,6 @@ public final class ClientLog {
   }
 
   synchronized List<Operation> operations() {
-    return notes.stream().map(Note::operation).toList();
-  }
-
-  /** All of them by invocation, numbered. */
-  static List<Operation> inOrder(List<Operation> some, List<Operation> others) {
-    List<Operation> sorted =
-        Stream.concat(some.stream(), others.stream())
-            .sorted(Comparator.comparingLong(Operation::invoked))
-            .toList();
-    List<Operation> numbered = new ArrayList<>(sorted.size());
-    for (Operation o : sorted) {
-      numbered.add(o.numbered(numbered.size() + 1));
-    }
-    return numbered;
+    return calls.stream().map(call -> call.operation).toList();
   }
 }

@@ -1,5 +1,7 @@
 package sandstore.lab.history;
 
+import static sandstore.lab.history.HistoryException.excerpt;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,14 +11,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As much of EDN, Clojure's data notation, as histories are written in: maps, vectors, lists, sets,
- * text, numbers, characters, keywords, symbols, comments, and tags, which are passed over. A map
- * becomes a {@link Map} by the names of its keys, a sequence a {@link List}, nil null, all else a
- * {@link HistoryValue}.
+ * Reads the subset of EDN (Clojure's data notation) that histories use: maps, vectors, lists, sets,
+ * strings, numbers, characters, keywords and symbols. It skips comments and tags. A map becomes a
+ * {@link Map} with string keys, a sequence a {@link List}, nil null, and any other value a {@link
+ * HistoryValue}.
  */
 final class EdnReader {
-  private static final int DEEPEST = 32;
-  private static final Pattern WHOLE = Pattern.compile("[+-]?[0-9]{1,300}");
+  private static final int MAX_DEPTH = 32;
+  private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,300}");
   private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9][0-9.eEM+/-]{0,300}");
   private static final Pattern SYMBOL =
       Pattern.compile("[\\p{L}\\p{N}._*+!?$%&=<>/'|:#@^~`-]{1,300}");
@@ -36,55 +38,39 @@ final class EdnReader {
     this.line = firstLine;
   }
 
-  /**
-   * Hands over each map, with the line on which it begins: of one sequence, or on the top level.
-   */
-  void maps(BiConsumer<Integer, Map<String, @Nullable Object>> taker) {
-    boolean sequence = false;
-    char close = 0;
-    if (more() && (peek() == '[' || peek() == '(')) {
-      close = peek() == '[' ? ']' : ')';
-      sequence = true;
-      at++;
-    }
+  /** Passes each map and its first line to the consumer. The maps may be inside one sequence. */
+  void maps(BiConsumer<Integer, Map<?, ?>> consumer) {
+    char close = skip('[') ? ']' : skip('(') ? ')' : 0;
+    boolean sequence = close != 0;
     while (more()) {
-      if (sequence && peek() == close) {
-        at++;
+      if (sequence && skip(close)) {
         if (more()) {
-          throw bad("there is more after the end of the history");
+          throw invalid("there is more after the end of the history");
         }
         return;
       }
       int begins = line;
-      Object form = form();
-      if (!(form instanceof Map<?, ?>)) {
+      if (!(next() instanceof Map<?, ?> map)) {
         throw new HistoryException(
             file, begins, "a history consists of maps: {:process 0, :type ..}");
       }
-      @SuppressWarnings("unchecked") // form() makes no other maps
-      Map<String, @Nullable Object> map = (Map<String, @Nullable Object>) form;
-      taker.accept(begins, map);
+      consumer.accept(begins, map);
     }
     if (sequence) {
-      throw bad("the file ends before the history does: " + close + " is missing");
+      throw invalid("the file ends before the history does: " + close + " is missing");
     }
   }
 
-  /** The next value. */
-  @Nullable Object next() {
-    return form();
-  }
-
-  /** What has not been read yet, without blanks around it. */
+  /** The unread text, without surrounding blanks. */
   String rest() {
     return text.substring(at).strip();
   }
 
-  private HistoryException bad(String problem) {
+  private HistoryException invalid(String problem) {
     return new HistoryException(file, line, problem);
   }
 
-  /** Passes over what means nothing; whether anything is left. */
+  /** Skips blanks, commas and comments. Returns whether any text is left. */
   private boolean more() {
     while (at < text.length()) {
       char c = text.charAt(at);
@@ -96,9 +82,9 @@ final class EdnReader {
       } else if (c == ';') {
         int end = text.indexOf('\n', at);
         at = end < 0 ? text.length() : end;
-      } else if (c == '#' && at + 1 < text.length() && text.charAt(at + 1) == '_') {
+      } else if (c == '#' && text.startsWith("#_", at)) {
         at += 2;
-        form(); // left out by who wrote it
+        next(); // #_ discards the next value
       } else {
         return true;
       }
@@ -110,53 +96,44 @@ final class EdnReader {
     return text.charAt(at);
   }
 
-  private @Nullable Object form() {
-    if (++depth > DEEPEST) {
-      throw bad("brackets within brackets, more than " + DEEPEST + " deep");
-    }
-    if (!more()) {
-      throw bad("the file ends in the middle of a value");
-    }
-    Object form = formHere();
-    depth--;
-    return form;
+  /** Skips the character if it comes next. */
+  private boolean skip(char c) {
+    boolean found = more() && peek() == c;
+    at += found ? 1 : 0;
+    return found;
   }
 
-  private @Nullable Object formHere() {
-    char c = peek();
-    switch (c) {
-      case '{':
-        at++;
-        return map();
-      case '[':
-        at++;
-        return sequence(']');
-      case '(':
-        at++;
-        return sequence(')');
-      case '"':
-        return HistoryValue.text(string());
-      case '#':
-        return tagged();
-      case '\\':
-        return character();
-      case '}', ']', ')':
-        throw bad("a " + c + " that closes nothing");
-      default:
-        return atom(token());
+  /** Reads the next value. */
+  @Nullable Object next() {
+    if (++depth > MAX_DEPTH) {
+      throw invalid("brackets within brackets, more than " + MAX_DEPTH + " deep");
     }
+    if (!more()) {
+      throw invalid("the file ends in the middle of a value");
+    }
+    Object value =
+        switch (peek()) {
+          case '{' -> map();
+          case '[' -> sequence(']');
+          case '(' -> sequence(')');
+          case '"' -> HistoryValue.text(string());
+          case '#' -> tagged();
+          case '\\' -> character();
+          case '}', ']', ')' -> throw invalid("a " + peek() + " that closes nothing");
+          default -> atom(token());
+        };
+    depth--;
+    return value;
   }
 
   private @Nullable Object tagged() {
     at++;
     if (at < text.length() && peek() == '{') {
-      at++;
       return sequence('}');
     }
     String tag = token();
-    return tag.startsWith("#")
-        ? HistoryValue.word(tag.substring(1))
-        : form(); // ##Inf stands for itself
+    // ##Inf and ##NaN are values, not tags.
+    return tag.startsWith("#") ? HistoryValue.word(tag.substring(1)) : next();
   }
 
   private HistoryValue character() {
@@ -171,39 +148,35 @@ final class EdnReader {
   private Map<String, @Nullable Object> map() {
     Map<String, @Nullable Object> map = new LinkedHashMap<>();
     int begins = line;
-    while (true) {
+    at++;
+    while (!skip('}')) {
       if (!more()) {
         throw new HistoryException(file, begins, "a map that is never closed: } is missing");
       }
-      if (peek() == '}') {
-        at++;
-        return map;
-      }
-      String key = KeyTuples.name(form());
-      if (more() && peek() == '}') {
-        throw bad("a map with a key and no value");
+      String key = KeyTuples.name(next());
+      if (skip('}')) {
+        throw invalid("a map with a key and no value");
       }
       if (map.containsKey(key)) {
-        throw bad("a map with two values for " + OperationPairing.cut(key));
+        throw invalid("a map with two values for " + excerpt(key));
       }
-      map.put(key, form());
+      map.put(key, next());
     }
+    return map;
   }
 
   private List<@Nullable Object> sequence(char close) {
     List<@Nullable Object> list = new ArrayList<>(4);
     int begins = line;
-    while (true) {
+    at++;
+    while (!skip(close)) {
       if (!more()) {
         throw new HistoryException(
             file, begins, "a sequence that is never closed: " + close + " is missing");
       }
-      if (peek() == close) {
-        at++;
-        return list;
-      }
-      list.add(form());
+      list.add(next());
     }
+    return list;
   }
 
   private String string() {
@@ -218,25 +191,20 @@ final class EdnReader {
       if (c == '\n') {
         line++;
       }
-      if (c == '\\' && at + 1 < text.length()) {
-        at++;
-        out.append(escaped());
-      } else {
-        out.append(c);
-      }
+      out.append(c == '\\' && at + 1 < text.length() ? escaped() : c);
     }
     throw new HistoryException(file, begins, "text that is never closed: \" is missing");
   }
 
   private char escaped() {
-    char c = peek();
+    char c = text.charAt(++at);
     if (c == 'u') {
       try {
         char made = (char) Integer.parseInt(text.substring(at + 1, at + 5), 16);
         at += 4;
         return made;
       } catch (IndexOutOfBoundsException | NumberFormatException e) {
-        throw bad("after \\u come four hexadecimal digits");
+        throw invalid("after \\u come four hexadecimal digits");
       }
     }
     return switch (c) {
@@ -246,7 +214,7 @@ final class EdnReader {
       case 'b' -> '\b';
       case 'f' -> '\f';
       case '"', '\\' -> c;
-      default -> throw bad("text cannot hold \\" + OperationPairing.cut(String.valueOf(c)));
+      default -> throw invalid("text cannot hold \\" + excerpt(String.valueOf(c)));
     };
   }
 
@@ -256,9 +224,8 @@ final class EdnReader {
       at++;
     }
     if (at == start) {
-      throw bad(
-          "a value is missing before "
-              + OperationPairing.cut(text.substring(at, Math.min(at + 1, text.length()))));
+      String found = text.substring(at, Math.min(at + 1, text.length()));
+      throw invalid("a value is missing before " + excerpt(found));
     }
     return text.substring(start, at);
   }
@@ -280,7 +247,7 @@ final class EdnReader {
     }
     if (first >= '0' && first <= '9' || first == '-' || first == '+') {
       String digits = token.endsWith("N") ? token.substring(0, token.length() - 1) : token;
-      if (WHOLE.matcher(digits).matches()) {
+      if (INTEGER.matcher(digits).matches()) {
         return HistoryValue.number(HistoryValue.plain(digits));
       }
       if (NUMBER.matcher(token).matches()) {
@@ -290,6 +257,6 @@ final class EdnReader {
     if (SYMBOL.matcher(token).matches()) {
       return HistoryValue.word(token);
     }
-    throw bad("this is no EDN: " + OperationPairing.cut(token));
+    throw invalid("this is no EDN: " + excerpt(token));
   }
 }

@@ -1,5 +1,6 @@
 package sandstore.lab.history;
 
+import com.google.common.collect.Comparators;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,26 +12,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The order in which the entries of a file happened.
  *
  * <ul>
- *   <li>Where each entry has an index of its own, the indexes decide.
- *   <li>Else, where each has a time, the times decide. So the logs of two clients can be joined.
- *   <li>Else the lines decide.
+ *   <li>If each entry has a unique index, the indexes decide.
+ *   <li>Otherwise, if each entry has a time, the times decide. So a user can concatenate the logs
+ *       of two clients.
+ *   <li>Otherwise, the order of the lines decides.
  * </ul>
  *
- * <p>Entries of several clients that have the same time get the same moment, which makes their
- * operations concurrent: nothing tells which came first.
+ * <p>Entries of different clients with the same time get the same moment, so their operations are
+ * concurrent.
  */
 final class EntryOrder {
-  /** Takes an entry and its moment. */
-  interface Taker {
-    void take(HistoryEntry historyEntry, long moment);
-  }
-
   private final List<HistoryEntry> entries;
   private final boolean byTime;
   private final Set<String> busy = new HashSet<>();
@@ -43,91 +41,56 @@ final class EntryOrder {
   }
 
   /**
-   * The order of these entries, which come as the lines of their file.
+   * Determines the order of entries that are given in file order.
    *
-   * @throws HistoryException if some have a time, others have none, and the lines are in another
-   *     order
+   * @throws HistoryException if the order is ambiguous: a time is missing, and an index repeats or
+   *     the other times are out of order
    */
   static EntryOrder of(String file, List<HistoryEntry> lines) {
     List<HistoryEntry> clients = lines.stream().filter(e -> !e.nemesis()).toList();
+    HistoryEntry untimed = clients.stream().filter(e -> e.time() == null).findFirst().orElse(null);
     if (clients.stream().allMatch(e -> e.index() >= 0)) {
       Set<Long> indexes = new HashSet<>();
       HistoryEntry twice =
           clients.stream().filter(e -> !indexes.add(e.index())).findFirst().orElse(null);
       if (twice == null) {
-        return new EntryOrder(sorted(lines, HistoryEntry::index, e -> e.index() >= 0), false);
+        return new EntryOrder(sorted(lines, false), false);
       }
-      if (clients.stream().anyMatch(e -> e.time() == null)) {
-        throw new HistoryException(
-            file,
-            twice.line(),
-            "index " + twice.index() + " stands on another line, too: which one came first?");
-      }
-    }
-    return inOrder(clients) ? new EntryOrder(lines, false) : byTime(file, lines, clients);
-  }
-
-  private static EntryOrder byTime(
-      String file, List<HistoryEntry> lines, List<HistoryEntry> clients) {
-    for (HistoryEntry e : clients) {
-      if (e.time() == null) {
-        throw new HistoryException(
-            file,
-            e.line(),
-            "no time stands here, and the other lines are not in the order of their times");
+      if (untimed != null) {
+        String problem =
+            "index " + twice.index() + " stands on another line, too: which one came first?";
+        throw new HistoryException(file, twice.line(), problem);
       }
     }
     List<BigDecimal> times =
-        lines.stream()
-            .map(HistoryEntry::time)
-            .filter(Objects::nonNull)
-            .distinct()
-            .sorted()
-            .toList();
-    Map<BigDecimal, Integer> rank = new java.util.HashMap<>();
-    times.forEach(t -> rank.put(t, rank.size()));
-    return new EntryOrder(
-        sorted(lines, e -> rank.getOrDefault(e.time(), 0), e -> e.time() != null), true);
-  }
-
-  /** Whether no time is smaller than one before it. */
-  private static boolean inOrder(List<HistoryEntry> clients) {
-    BigDecimal latest = null;
-    for (HistoryEntry e : clients) {
-      BigDecimal time = e.time();
-      if (time != null && latest != null && time.compareTo(latest) < 0) {
-        return false;
-      }
-      latest = time == null ? latest : time;
+        clients.stream().map(HistoryEntry::time).filter(Objects::nonNull).toList();
+    if (Comparators.isInOrder(times, Comparator.naturalOrder())) {
+      return new EntryOrder(lines, false);
     }
-    return true;
+    if (untimed != null) {
+      String problem =
+          "no time stands here, and the other lines are not in the order of their times";
+      throw new HistoryException(file, untimed.line(), problem);
+    }
+    return new EntryOrder(sorted(lines, true), true);
   }
 
-  private record Placed(long place, HistoryEntry historyEntry) {}
-
-  /** By place; what has none stays behind the line before it. */
-  private static List<HistoryEntry> sorted(
-      List<HistoryEntry> lines,
-      ToLongFunction<HistoryEntry> place,
-      java.util.function.Predicate<HistoryEntry> hasPlace) {
-    List<Placed> placed = new ArrayList<>(lines.size());
-    long last = Long.MIN_VALUE;
-    boolean inOrder = true;
+  /** Sorts by time or by index. An entry without one stays behind the line before it. */
+  private static List<HistoryEntry> sorted(List<HistoryEntry> lines, boolean byTime) {
+    record Keyed(@Nullable BigDecimal key, HistoryEntry entry) {}
+    List<Keyed> keyed = new ArrayList<>(lines.size());
+    BigDecimal last = null;
     for (HistoryEntry e : lines) {
-      long here = hasPlace.test(e) ? place.applyAsLong(e) : last;
-      inOrder &= here >= last;
-      placed.add(new Placed(here, e));
-      last = here;
+      BigDecimal key = byTime ? e.time() : e.index() < 0 ? null : BigDecimal.valueOf(e.index());
+      last = key == null ? last : key;
+      keyed.add(new Keyed(last, e));
     }
-    if (inOrder) {
-      return lines;
-    }
-    placed.sort(Comparator.comparingLong(Placed::place));
-    return placed.stream().map(Placed::historyEntry).toList();
+    keyed.sort(Comparator.comparing(Keyed::key, Comparator.nullsFirst(Comparator.naturalOrder())));
+    return keyed.stream().map(Keyed::entry).toList();
   }
 
-  /** Hands over all entries, the earliest first. */
-  void each(Taker taker) {
+  /** Passes each entry and its moment to the consumer, earliest first. */
+  void forEach(ObjLongConsumer<HistoryEntry> consumer) {
     int from = 0;
     while (from < entries.size()) {
       int to = from + 1;
@@ -135,9 +98,9 @@ final class EntryOrder {
         to++;
       }
       if (to - from == 1) {
-        hand(entries.get(from), ++moment, taker);
+        emit(entries.get(from), ++moment, consumer);
       } else {
-        atOnce(entries.subList(from, to), taker);
+        emitSimultaneous(entries.subList(from, to), consumer);
       }
       from = to;
     }
@@ -149,48 +112,41 @@ final class EntryOrder {
     return time != null && other != null && time.compareTo(other) == 0;
   }
 
-  /** What one client did at the same time has an order: it waits for an answer before it asks. */
-  private void atOnce(List<HistoryEntry> group, Taker taker) {
-    Map<String, Deque<HistoryEntry>> invocations = new LinkedHashMap<>();
-    Map<String, Deque<HistoryEntry>> answers = new LinkedHashMap<>();
-    for (HistoryEntry e : group) {
-      invocations.computeIfAbsent(e.process(), p -> new ArrayDeque<>());
-      answers.computeIfAbsent(e.process(), p -> new ArrayDeque<>());
-      boolean invokes = e.type() == HistoryEntry.Type.INVOKE;
-      Objects.requireNonNull((invokes ? invocations : answers).get(e.process())).add(e);
-    }
-    boolean alone = invocations.size() == 1;
-    boolean matters =
-        group.stream().anyMatch(e -> e.type() == HistoryEntry.Type.INVOKE)
-            && group.stream().anyMatch(e -> e.type() != HistoryEntry.Type.INVOKE);
-    tied += !alone && matters ? group.size() : 0;
+  /** The entries of one client still have an order: it waits for an answer before the next call. */
+  private void emitSimultaneous(List<HistoryEntry> group, ObjLongConsumer<HistoryEntry> consumer) {
+    Map<String, List<HistoryEntry>> byProcess = new LinkedHashMap<>();
+    group.forEach(e -> byProcess.computeIfAbsent(e.process(), p -> new ArrayList<>()).add(e));
+    boolean alone = byProcess.size() == 1;
+    boolean mixed = group.stream().map(HistoryEntry::invokes).distinct().count() > 1;
+    tied += !alone && mixed ? group.size() : 0;
     moment++;
-    invocations.forEach(
-        (process, asked) -> {
-          Deque<HistoryEntry> answered = Objects.requireNonNull(answers.get(process));
-          while (!asked.isEmpty() || !answered.isEmpty()) {
-            boolean answerNext = asked.isEmpty() || (busy.contains(process) && !answered.isEmpty());
-            hand((answerNext ? answered : asked).remove(), alone ? moment++ : moment, taker);
-          }
-        });
-  }
-
-  private void hand(HistoryEntry historyEntry, long at, Taker taker) {
-    if (historyEntry.type() == HistoryEntry.Type.INVOKE) {
-      busy.add(historyEntry.process());
-    } else {
-      busy.remove(historyEntry.process());
+    for (List<HistoryEntry> own : byProcess.values()) {
+      Deque<HistoryEntry> calls = new ArrayDeque<>();
+      Deque<HistoryEntry> answers = new ArrayDeque<>();
+      own.forEach(e -> (e.invokes() ? calls : answers).add(e));
+      while (!calls.isEmpty() || !answers.isEmpty()) {
+        boolean waiting = !answers.isEmpty() && busy.contains(answers.element().process());
+        emit(
+            (calls.isEmpty() || waiting ? answers : calls).remove(),
+            alone ? moment++ : moment,
+            consumer);
+      }
     }
-    taker.take(historyEntry, at);
   }
 
-  /** What a reader must know about the order. */
+  private void emit(HistoryEntry entry, long at, ObjLongConsumer<HistoryEntry> consumer) {
+    if (entry.invokes()) {
+      busy.add(entry.process());
+    } else {
+      busy.remove(entry.process());
+    }
+    consumer.accept(entry, at);
+  }
+
+  /** Remarks about the order for the user. */
   List<String> remarks() {
-    return tied == 0
-        ? List.of()
-        : List.of(
-            tied
-                + " entries have the same time as those of other clients: their operations count as"
-                + " concurrent");
+    String remark =
+        " entries have the same time as those of other clients: their operations count as concurrent";
+    return tied == 0 ? List.of() : List.of(tied + remark);
   }
 }

@@ -1,33 +1,28 @@
 package sandstore.lab.history;
 
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a history means by a compare-and-set that failed. */
+/** The meaning of a failed compare-and-set in a file. */
 public enum FailedCas {
-  /** It was carried out, and the key held another value: that is an observation. */
-  COMPARED("compared"),
-  /** It did not take place, whatever the reason: that says nothing about the key. */
-  NOT_DONE("not-done");
+  /** The store compared and found another value. This is an observation of the key. */
+  COMPARED,
+  /** The operation did not happen, for any reason. This says nothing about the key. */
+  NOT_DONE;
 
-  private final String word;
-
-  FailedCas(String word) {
-    this.word = word;
-  }
-
-  /** As it is typed. */
+  /** The value of {@code --failed-cas}. */
   public String word() {
-    return word;
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The reading of this name. */
+  /** The constant for an option value. */
   public static Optional<FailedCas> named(String word) {
-    return Arrays.stream(values()).filter(f -> f.word.equals(word)).findFirst();
+    return Arrays.stream(values()).filter(f -> f.word().equals(word)).findFirst();
   }
 
-  /** All names, for people. */
+  /** All option values, separated by commas. */
   public static String names() {
     return Arrays.stream(values()).map(FailedCas::word).collect(Collectors.joining(", "));
   }

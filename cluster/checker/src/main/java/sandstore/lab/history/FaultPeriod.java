@@ -1,10 +1,10 @@
 package sandstore.lab.history;
 
 /**
- * A time in which something was wrong.
+ * The period in which one fault was active.
  *
- * @param words what, e.g. {@code node1 paused}
+ * @param words a description, such as {@code node1 is paused}
  * @param from a moment on the clock of the operations
- * @param to {@link Operation#NEVER} if it was never put right
+ * @param to {@link Operation#NEVER} if the fault never ended
  */
 public record FaultPeriod(String words, long from, long to) {}

@@ -9,43 +9,34 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import sandstore.proto.Event;
 import sandstore.proto.HoldRule;
 import sandstore.proto.LinkRule;
 
-/** What was wrong, and from when to when. */
+/** Collects fault periods from events. */
 final class FaultPeriods {
-  private record Begun(String words, long from) {}
-
-  private final List<FaultPeriod> over = new ArrayList<>();
-  private final Map<String, Begun> begun = new LinkedHashMap<>();
+  private final List<FaultPeriod> ended = new ArrayList<>();
+  private final Map<String, FaultPeriod> active = new LinkedHashMap<>();
   private final Map<String, LinkRule> links = new TreeMap<>();
 
-  void take(Event e, long moment) {
+  void accept(Event e) {
+    long moment = e.getNanos();
     switch (e.getKindCase()) {
-      case NODE_EXITED ->
-          begin(
-              e.getNodeExited().getNode() + " is down",
-              e.getNodeExited().getNode() + " is down",
-              moment);
+      case NODE_EXITED -> begin(e.getNodeExited().getNode() + " is down", moment);
       case NODE_SPAWNED -> end(e.getNodeSpawned().getNode() + " is down", moment);
-      case NODE_PAUSED ->
-          begin(
-              e.getNodePaused().getNode() + " is paused",
-              e.getNodePaused().getNode() + " is paused",
-              moment);
+      case NODE_PAUSED -> begin(e.getNodePaused().getNode() + " is paused", moment);
       case NODE_RESUMED -> end(e.getNodeResumed().getNode() + " is paused", moment);
       case FAULT_SET -> {
         if (e.getFaultSet().hasRule()) {
           LinkRule rule = e.getFaultSet().getRule();
           links.put(link(rule), rule);
-          long from = begun.containsKey("links") ? begun.get("links").from : moment;
-          begun.put("links", new Begun(words(links.values()), from));
+          long from = active.containsKey("links") ? active.get("links").from() : moment;
+          active.put("links", new FaultPeriod(describe(links.values()), from, Operation.NEVER));
         } else if (e.getFaultSet().hasHoldRule()) {
-          String held = held(e.getFaultSet().getHoldRule());
-          begin(held, held, moment);
+          begin(held(e.getFaultSet().getHoldRule()), moment);
         } else {
-          begin(node(e), node(e), moment);
+          begin(e.getFaultSet().getNodeRule().getNode() + " is ailing", moment);
         }
       }
       case FAULT_CLEARED -> {
@@ -64,10 +55,6 @@ final class FaultPeriods {
     }
   }
 
-  private static String node(Event e) {
-    return e.getFaultSet().getNodeRule().getNode() + " is ailing";
-  }
-
   private static String held(HoldRule rule) {
     String way = rule.getFrom().isEmpty() ? "" : " " + rule.getFrom() + " -> " + rule.getTo();
     return (rule.getReply() ? "answers to " : "") + rule.getKind() + way + " held";
@@ -77,19 +64,19 @@ final class FaultPeriods {
     return rule.getFrom() + ">" + rule.getTo();
   }
 
-  private void begin(String key, String words, long moment) {
-    begun.putIfAbsent(key, new Begun(words, moment));
+  private void begin(String description, long moment) {
+    active.putIfAbsent(description, new FaultPeriod(description, moment, Operation.NEVER));
   }
 
   private void end(String key, long moment) {
-    Begun ended = begun.remove(key);
-    if (ended != null) {
-      over.add(new FaultPeriod(ended.words, ended.from, moment));
+    FaultPeriod period = active.remove(key);
+    if (period != null) {
+      ended.add(new FaultPeriod(period.words(), period.from(), moment));
     }
   }
 
-  /** {@code node1 | node2,node3} if the cut links part them, else the links. */
-  static String words(Collection<LinkRule> rules) {
+  /** A partition as {@code node1 | node2,node3}; other faults as a list of links. */
+  private static String describe(Collection<LinkRule> rules) {
     Set<String> cut = new TreeSet<>();
     Set<String> ends = new TreeSet<>();
     for (LinkRule rule : rules) {
@@ -103,10 +90,7 @@ final class FaultPeriods {
     for (String end : ends) {
       Set<String> joined = new TreeSet<>(Set.of(end));
       for (Set<String> side : List.copyOf(sides)) {
-        boolean reaches =
-            side.stream()
-                .anyMatch(s -> !cut.contains(s + ">" + end) || !cut.contains(end + ">" + s));
-        if (reaches) {
+        if (!side.stream().allMatch(s -> cut.containsAll(List.of(s + ">" + end, end + ">" + s)))) {
           joined.addAll(side);
           sides.remove(side);
         }
@@ -121,9 +105,7 @@ final class FaultPeriods {
     return "faulty: " + String.join(", ", some.stream().limit(3).toList());
   }
 
-  List<FaultPeriod> bands() {
-    List<FaultPeriod> bands = new ArrayList<>(over);
-    begun.values().forEach(b -> bands.add(new FaultPeriod(b.words, b.from, Operation.NEVER)));
-    return bands;
+  List<FaultPeriod> periods() {
+    return Stream.concat(ended.stream(), active.values().stream()).toList();
   }
 }

@@ -3,10 +3,12 @@ package sandstore.lab.history;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import sandstore.lab.history.HistoryRecorder.EventPair;
 import sandstore.lab.history.Operation.Outcome;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
@@ -15,14 +17,13 @@ import sandstore.proto.OperationOk;
 import sandstore.proto.OperationUnknown;
 
 /**
- * What was done to files, as operations on registers: a path holds a content, or nothing. A put is
- * a write, a remove a write of nothing, a get or stat a read; what was not there is a read of
- * nothing; a compare-and-set that failed is a read of what it found. A content is known by its
- * SHA-256.
+ * Converts file operations to register operations. A path holds a content, identified by its
+ * SHA-256, or nil. A put is a write, and a remove writes nil. A get or stat is a read, and "not
+ * found" reads nil. A failed compare-and-set reads the content that it found.
  *
- * <p>Taken apart: what befalls a folder befalls each path below it that is spoken of anywhere. Left
- * out: folders themselves, parts of files, answers that were asked to be old, and whatever failed
- * in a way that says nothing about one path.
+ * <p>An operation on a folder becomes one operation for each known path below it. The conversion
+ * skips the folders themselves, range reads, stale reads, and failures that say nothing about a
+ * path.
  */
 final class FileOperations {
   private final List<Operation> all = new ArrayList<>();
@@ -33,9 +34,9 @@ final class FileOperations {
   private final List<Long> lanes = new ArrayList<>();
   private int leftOut;
 
-  FileOperations(List<HistoryRecorder.Told> told) {
-    told.forEach(this::learn);
-    told.forEach(this::add);
+  FileOperations(List<EventPair> pairs) {
+    pairs.forEach(this::index);
+    pairs.forEach(this::add);
   }
 
   List<Operation> all() {
@@ -43,29 +44,24 @@ final class FileOperations {
   }
 
   List<String> remarks() {
-    return leftOut == 0
-        ? List.of()
-        : List.of(
-            leftOut
-                + (leftOut == 1 ? " operation" : " operations")
-                + " left out: folders, parts of files, or failures that say nothing about a file");
+    String count = leftOut + (leftOut == 1 ? " operation" : " operations");
+    String reason = "folders, parts of files, or failures that say nothing about a file";
+    return leftOut == 0 ? List.of() : List.of(count + " left out: " + reason);
   }
 
-  private void learn(HistoryRecorder.Told t) {
-    Event e = t.answered;
-    paths.add(t.asked.getOperationInvoked().getPath());
+  private void index(EventPair pair) {
+    Event e = pair.answer();
+    paths.add(pair.call().getOperationInvoked().getPath());
     if (e.hasOperationOk()) {
       OperationOk ok = e.getOperationOk();
       if (ok.getKind().equals("rename")) {
         paths.add(ok.getValue());
         return;
       }
-      String before =
-          ok.getEtag() == 0 || ok.getValue().isEmpty()
-              ? null
-              : contents.put(ok.getEtag(), ok.getValue());
+      boolean known = ok.getEtag() != 0 && !ok.getValue().isEmpty();
+      String before = known ? contents.put(ok.getEtag(), ok.getValue()) : null;
       if (before != null && !before.equals(ok.getValue())) {
-        ambiguous.add(ok.getEtag()); // two sides of a split cluster gave it to two contents
+        ambiguous.add(ok.getEtag()); // in a split brain, two contents can get the same etag
       }
       label(ok.getValue(), ok.getShown());
     } else if (e.hasOperationUnknown()) {
@@ -85,132 +81,92 @@ final class FileOperations {
   }
 
   private HistoryValue content(String sha256) {
-    String label = labels.get(sha256);
-    return label == null
-        ? HistoryValue.content(sha256)
-        : HistoryValue.content(sha256).shownAs(label);
+    HistoryValue content = HistoryValue.content(sha256);
+    return content.shownAs(labels.getOrDefault(sha256, content.label()));
   }
 
-  private void add(HistoryRecorder.Told t) {
-    Event e = t.answered;
+  private void add(EventPair pair) {
+    Event e = pair.answer();
     int before = all.size();
     if (e.hasOperationOk()) {
-      ok(t, e.getOperationOk());
+      ok(pair, e.getOperationOk());
     } else if (e.hasOperationFailed()) {
-      failed(t, e.getOperationFailed());
+      failed(pair, e.getOperationFailed());
     } else {
-      unknown(t, e.getOperationUnknown());
+      unknown(pair, e.getOperationUnknown());
     }
     leftOut += all.size() == before ? 1 : 0;
   }
 
-  private void ok(HistoryRecorder.Told t, OperationOk ok) {
-    String path = ok.getPath();
+  private void ok(EventPair pair, OperationOk ok) {
+    String sha = ok.getValue().isEmpty() ? sha256Of(ok.getEtag()) : ok.getValue();
+    // If no client saw the whole content, as after an append, the etag identifies it.
+    HistoryValue value = sha.isEmpty() ? HistoryValue.word("etag " + ok.getEtag()) : content(sha);
     switch (ok.getKind()) {
-      case "put", "append" -> {
-        String sha = known(ok);
-        // An append whose whole nobody saw wrote something; what, its etag tells whoever reads it.
-        HistoryValue written =
-            sha.isEmpty() ? HistoryValue.word("etag " + ok.getEtag()) : content(sha);
-        one(t, OperationType.WRITE, path, List.of(written), Outcome.OK, List.of());
-      }
+      case "put", "append" -> emit(pair, OperationType.WRITE, ok.getPath(), value);
       case "get", "stat", "manifest" -> {
-        String sha = known(ok);
         if (!ok.getStale() && ok.getEtag() != 0) {
-          HistoryValue seen =
-              sha.isEmpty() ? HistoryValue.word("etag " + ok.getEtag()) : content(sha);
-          one(t, OperationType.READ, path, List.of(), Outcome.OK, List.of(seen));
+          emit(pair, OperationType.READ, ok.getPath(), value);
         }
       }
-      case "remove" -> removed(t, path, Outcome.OK);
-      case "rename" -> renamed(t, path, ok.getValue(), Outcome.OK);
+      case "remove" -> remove(pair, ok.getPath());
+      case "rename" -> rename(pair, ok.getPath(), ok.getValue());
       default -> {}
     }
   }
 
-  /** The content, by what this answer or another about the same version says; may be empty. */
-  private String known(OperationOk ok) {
-    if (!ok.getValue().isEmpty() || ambiguous.contains(ok.getEtag())) {
-      return ok.getValue();
-    }
-    return contents.getOrDefault(ok.getEtag(), "");
+  /** The hash that any answer gave for this version; empty if it is not known. */
+  private String sha256Of(long etag) {
+    return ambiguous.contains(etag) ? "" : contents.getOrDefault(etag, "");
   }
 
-  private void failed(HistoryRecorder.Told t, OperationFailed failed) {
+  private void failed(EventPair pair, OperationFailed failed) {
     Failure failure = failed.getFailure();
     if (failed.getStale()) {
       return;
     }
     boolean readsOrRemoves = Set.of("get", "getRange", "stat", "remove").contains(failed.getKind());
     if (failure.getCode() == Failure.Code.NOT_FOUND && readsOrRemoves) {
-      one(
-          t,
-          OperationType.READ,
-          failed.getPath(),
-          List.of(),
-          Outcome.OK,
-          List.of(HistoryValue.NIL));
+      emit(pair, OperationType.READ, failed.getPath(), HistoryValue.NIL);
     } else if (failure.getCode() == Failure.Code.ETAG_MISMATCH) {
       long etag = failure.getEtag();
-      String sha = ambiguous.contains(etag) ? "" : contents.getOrDefault(etag, "");
+      String sha = sha256Of(etag);
       if (etag == 0 || !sha.isEmpty()) {
-        HistoryValue found = etag == 0 ? HistoryValue.NIL : content(sha);
-        one(t, OperationType.READ, failed.getPath(), List.of(), Outcome.OK, List.of(found));
+        emit(
+            pair,
+            OperationType.READ,
+            failed.getPath(),
+            etag == 0 ? HistoryValue.NIL : content(sha));
       }
     }
   }
 
-  /** Also of what has no answer yet: nobody knows what becomes of it. */
-  private void unknown(HistoryRecorder.Told t, OperationUnknown unknown) {
-    String kind = t.asked.getOperationInvoked().getKind();
-    String path = t.asked.getOperationInvoked().getPath();
-    switch (kind) {
-      case "put", "append" -> {
-        if (!unknown.getValue().isEmpty()) {
-          one(
-              t,
-              OperationType.WRITE,
-              path,
-              List.of(content(unknown.getValue())),
-              Outcome.UNKNOWN,
-              List.of());
-        }
+  /** Also handles an operation that has no answer yet. */
+  private void unknown(EventPair pair, OperationUnknown unknown) {
+    String kind = pair.call().getOperationInvoked().getKind();
+    String path = pair.call().getOperationInvoked().getPath();
+    if (kind.equals("remove")) {
+      remove(pair, path);
+    } else if (!unknown.getValue().isEmpty()) {
+      switch (kind) {
+        case "put", "append" -> emit(pair, OperationType.WRITE, path, content(unknown.getValue()));
+        case "rename" -> rename(pair, path, unknown.getValue());
+        default -> {}
       }
-      case "remove" -> removed(t, path, Outcome.UNKNOWN);
-      case "rename" -> {
-        if (!unknown.getValue().isEmpty()) {
-          renamed(t, path, unknown.getValue(), Outcome.UNKNOWN);
-        }
-      }
-      default -> {}
     }
   }
 
-  private void removed(HistoryRecorder.Told t, String path, Outcome outcome) {
-    one(t, OperationType.WRITE, path, List.of(HistoryValue.NIL), outcome, List.of());
-    for (String inner : below(path)) {
-      one(t, OperationType.WRITE, inner, List.of(HistoryValue.NIL), outcome, List.of());
-    }
+  private void remove(EventPair pair, String path) {
+    emit(pair, OperationType.WRITE, path, HistoryValue.NIL);
+    below(path).forEach(inner -> emit(pair, OperationType.WRITE, inner, HistoryValue.NIL));
   }
 
-  private void renamed(HistoryRecorder.Told t, String from, String to, Outcome outcome) {
-    List<String> inner = new ArrayList<>();
-    below(from).forEach(p -> inner.add(p.substring(from.length())));
-    below(to).stream()
-        .map(p -> p.substring(to.length()))
-        .filter(p -> !inner.contains(p))
-        .forEach(inner::add);
-    if (inner.isEmpty()) {
-      one(t, OperationType.RENAME, from, List.of(HistoryValue.text(to)), outcome, List.of());
-    }
-    for (String rest : inner) {
-      one(
-          t,
-          OperationType.RENAME,
-          from + rest,
-          List.of(HistoryValue.text(to + rest)),
-          outcome,
-          List.of());
+  private void rename(EventPair pair, String from, String to) {
+    Set<String> suffixes = new LinkedHashSet<>();
+    below(from).forEach(path -> suffixes.add(path.substring(from.length())));
+    below(to).forEach(path -> suffixes.add(path.substring(to.length())));
+    for (String suffix : suffixes.isEmpty() ? Set.of("") : suffixes) {
+      emit(pair, OperationType.RENAME, from + suffix, HistoryValue.text(to + suffix));
     }
   }
 
@@ -218,30 +174,19 @@ final class FileOperations {
     return folder.equals("/") ? Set.of() : paths.subSet(folder + "/", folder + "0");
   }
 
-  private void one(
-      HistoryRecorder.Told t,
-      OperationType operationType,
-      String path,
-      List<HistoryValue> arguments,
-      Outcome outcome,
-      List<HistoryValue> answer) {
-    boolean open = outcome == Outcome.UNKNOWN;
-    all.add(
-        new Operation(
-            all.size() + 1,
-            Integer.toString(lane(t.invoked, open ? Operation.NEVER : t.returned)),
-            operationType,
-            path,
-            arguments,
-            outcome,
-            answer,
-            t.invoked,
-            open ? Operation.NEVER : t.returned,
-            t.asked.getNanos(),
-            open ? -1 : t.answered.getNanos()));
+  /** The value is the answer of a read, or the argument of another operation. */
+  private void emit(EventPair pair, OperationType type, String path, HistoryValue value) {
+    boolean answered = pair.answer().hasOperationOk() || pair.answer().hasOperationFailed();
+    long invoked = pair.call().getNanos();
+    long returned = answered ? pair.answer().getNanos() : Operation.NEVER;
+    String client = Integer.toString(lane(invoked, returned));
+    List<HistoryValue> arguments = type.reads() ? List.of() : List.of(value);
+    List<HistoryValue> answer = type.reads() ? List.of(value) : List.of();
+    Operation open = Operation.invoke(client, type, path, arguments, invoked, invoked);
+    all.add(answered ? open.complete(Outcome.OK, answer, returned, returned) : open);
   }
 
-  /** One client did it all, but several things at a time: each in the first lane that is free. */
+  /** The lab's client runs operations concurrently. Each gets the first free client number. */
   private int lane(long invoked, long returned) {
     for (int i = 0; i < lanes.size(); i++) {
       if (lanes.get(i) < invoked) {

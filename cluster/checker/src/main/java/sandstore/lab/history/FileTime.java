@@ -2,23 +2,21 @@ package sandstore.lab.history;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.TemporalAccessor;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Times that a history has as text. */
+/** Parses the timestamps in a history file. */
 final class FileTime {
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,30}(\\.[0-9]{1,30})?");
 
   private FileTime() {}
 
   /**
-   * A number as it stands, or a date as nanoseconds since 1970 (without a zone: in UTC); null if it
-   * is neither.
+   * Returns a number unchanged, and a date as nanoseconds since 1970. A date without a zone is in
+   * UTC. Returns null for other text.
    */
   static @Nullable BigDecimal of(String text) {
     String time = text.strip();
@@ -27,16 +25,10 @@ final class FileTime {
     }
     try {
       String iso = time.replaceFirst("^(\\S{10}) ", "$1T").replace(',', '.');
-      TemporalAccessor parsed =
-          DateTimeFormatter.ISO_DATE_TIME.parseBest(iso, OffsetDateTime::from, LocalDateTime::from);
-      OffsetDateTime moment =
-          parsed instanceof OffsetDateTime with
-              ? with
-              : ((LocalDateTime) parsed).atOffset(ZoneOffset.UTC);
-      return BigDecimal.valueOf(moment.toEpochSecond())
-          .movePointRight(9)
-          .add(BigDecimal.valueOf(moment.getNano()))
-          .setScale(0);
+      Instant instant =
+          DateTimeFormatter.ISO_DATE_TIME.withZone(ZoneOffset.UTC).parse(iso, Instant::from);
+      BigDecimal seconds = BigDecimal.valueOf(instant.getEpochSecond());
+      return seconds.movePointRight(9).add(BigDecimal.valueOf(instant.getNano()));
     } catch (DateTimeException e) {
       return null;
     }

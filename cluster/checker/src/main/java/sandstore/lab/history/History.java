@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What clients asked for and were told, and what was wrong meanwhile.
+ * The operations of all clients, and the faults during them.
  *
- * @param operations in the order of their invocations
- * @param faults in the order of their beginnings
- * @param remarks what was left out, or taken for granted, a sentence each
+ * @param operations sorted by invocation
+ * @param faults the periods in which faults were active
+ * @param remarks one sentence for each omission or assumption
  */
 public record History(List<Operation> operations, List<FaultPeriod> faults, List<String> remarks) {
   public History {
@@ -23,7 +23,7 @@ public record History(List<Operation> operations, List<FaultPeriod> faults, List
     return new History(operations, List.of(), List.of());
   }
 
-  /** The same, with more remarks. */
+  /** A copy with more remarks. */
   History with(List<String> more) {
     return new History(operations, faults, Stream.concat(remarks.stream(), more.stream()).toList());
   }
@@ -33,14 +33,14 @@ public record History(List<Operation> operations, List<FaultPeriod> faults, List
     Set<String> keys = new LinkedHashSet<>();
     for (Operation o : operations) {
       keys.add(o.key());
-      if (o.operationType() == OperationType.RENAME) {
+      if (o.is(OperationType.RENAME)) {
         keys.add(o.argument().text());
       }
     }
     return List.copyOf(keys);
   }
 
-  /** What was done to one key. */
+  /** The operations on one key. */
   public History of(String key) {
     return new History(
         operations.stream().filter(o -> o.key().equals(key)).toList(), faults, remarks);

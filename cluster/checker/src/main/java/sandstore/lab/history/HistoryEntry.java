@@ -9,14 +9,12 @@ import org.jspecify.annotations.Nullable;
  * One entry of a saved history: a client invoked an operation, or got its answer.
  *
  * @param line in the file, from 1
- * @param verb as the file calls it, e.g. {@code put}
- * @param key empty if there is only one
- * @param value as the file has it: null = nil, a {@link HistoryValue}, a {@link List} of such, or a
- *     map
- * @param matched false: the file says that a compare-and-set found another value
- * @param error whether the file names an error
- * @param index the place that the file gives it among all entries; -1 = none
- * @param time as the file has it, in the file's unit; null = none
+ * @param verb the name of the operation in the file, such as {@code put}
+ * @param key empty if the history has only one object
+ * @param value null for nil, a {@link HistoryValue}, a {@link List} of these, or a map
+ * @param matched false if the file says that a compare-and-set found another value
+ * @param index the index in the file; -1 if there is none
+ * @param time in the unit of the file; null if there is none
  */
 record HistoryEntry(
     long line,
@@ -26,7 +24,6 @@ record HistoryEntry(
     String key,
     @Nullable Object value,
     boolean matched,
-    boolean error,
     long index,
     @Nullable BigDecimal time) {
   enum Type {
@@ -47,17 +44,20 @@ record HistoryEntry(
     };
   }
 
-  /** Whether a fault injector wrote it, not a client. */
+  boolean invokes() {
+    return type == Type.INVOKE;
+  }
+
+  /** Whether the entry comes from the fault injector. */
   boolean nemesis() {
     return process.equals("nemesis");
   }
 
-  HistoryEntry about(String otherKey, @Nullable Object otherValue) {
-    return new HistoryEntry(
-        line, process, type, verb, otherKey, otherValue, matched, error, index, time);
+  HistoryEntry with(String otherKey, @Nullable Object otherValue) {
+    return new HistoryEntry(line, process, type, verb, otherKey, otherValue, matched, index, time);
   }
 
-  /** The time as nanoseconds; -1 if there is none, or if it is no whole number. */
+  /** The time in nanoseconds; -1 if it is missing or is not an integer. */
   long nanos() {
     BigDecimal t = time;
     return t == null || t.scale() > 0 || t.signum() < 0 || t.precision() - t.scale() > 18
@@ -65,7 +65,7 @@ record HistoryEntry(
         : t.longValue();
   }
 
-  /** The one value; nil if there is none, null if there is more than one or a map. */
+  /** The value; nil if it is missing, null if it is a list or a map. */
   @Nullable HistoryValue single() {
     return value == null ? HistoryValue.NIL : value instanceof HistoryValue v ? v : null;
   }

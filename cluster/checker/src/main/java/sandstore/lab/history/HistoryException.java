@@ -1,12 +1,22 @@
 package sandstore.lab.history;
 
 /**
- * A file that is no history. The message begins with the file and its line: {@code h.edn:12: ..}.
+ * A file is not a valid history. The message begins with the file and the line: {@code h.edn:12:}.
  */
 public final class HistoryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   HistoryException(String file, long line, String problem) {
     super(file + ":" + line + ": " + problem);
+  }
+
+  static String excerpt(String text) {
+    return excerpt(text, 40);
+  }
+
+  /** Text from a file, shortened to one line for a message. */
+  static String excerpt(String text, int maxLength) {
+    String clean = text.replaceAll("[\\p{Cntrl}\\p{Zl}\\p{Zp}]", "\u00b7");
+    return clean.length() <= maxLength ? clean : clean.substring(0, maxLength) + "..";
   }
 }

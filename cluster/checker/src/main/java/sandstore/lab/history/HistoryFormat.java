@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** How a history is written in a file. */
+/** The file formats of histories. */
 public enum HistoryFormat {
   /** Lines of Jepsen's log. */
   JEPSEN_LOG("jepsen-log"),
-  /** One EDN map a line, of get, put and append on keys: Porcupine's. */
+  /** Porcupine's format: one EDN map on each line, with get, put and append. */
   KV_LINE("kv-line"),
-  /** A vector of EDN maps: Knossos's. */
+  /** EDN maps, as Jepsen and Knossos write them. */
   EDN("edn"),
-  /** One JSON object a line: ours. */
+  /** The lab's own format: one JSON object on each line. */
   JSON_LINES("jsonl");
 
   private final String word;
@@ -31,7 +31,7 @@ public enum HistoryFormat {
     return Arrays.stream(values()).filter(f -> f.word.equals(word)).findFirst();
   }
 
-  /** All names, for people. */
+  /** All names, separated by commas. */
   public static String names() {
     return Arrays.stream(values()).map(HistoryFormat::word).collect(Collectors.joining(", "));
   }
@@ -41,7 +41,7 @@ public enum HistoryFormat {
   private static final Pattern KEYED =
       Pattern.compile("\\{[^}]*:f\\s+:(get|put|append)\\b.*", Pattern.DOTALL);
 
-  /** What text looks like after blank lines and comments; empty: like none of them. */
+  /** Guesses the format from the text after blanks and comments; empty if none matches. */
   static Optional<HistoryFormat> of(String text) {
     int from = 0;
     while (from < text.length() && (blank(text.charAt(from)) || text.charAt(from) == ';')) {
@@ -58,9 +58,8 @@ public enum HistoryFormat {
     if (first.matches("(?s)([\\[({]|#[{_]|#[\\w.]+\\s*\\{).*")) {
       return Optional.of(EDN);
     }
-    return text.lines().limit(200).anyMatch(JepsenLog::looksLike)
-        ? Optional.of(JEPSEN_LOG)
-        : Optional.empty();
+    boolean log = text.lines().limit(200).anyMatch(JepsenLog::isLogLine);
+    return log ? Optional.of(JEPSEN_LOG) : Optional.empty();
   }
 
   private static boolean blank(char c) {

@@ -1,84 +1,76 @@
 package sandstore.lab.history;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import sandstore.proto.Event;
 
 /**
- * Keeps what was done to files since {@code up}, and what was wrong meanwhile. The lab's own client
- * and the faults are heard of in the one stream of events; workloads write on the {@link #tape}. A
- * moment is a nanosecond of this process's monotonic clock, which both have. Safe for use by
- * several threads.
+ * Records file operations and faults since {@code up}. The operations of the lab's client and the
+ * faults arrive as events. Workloads write to the {@link #clientLog}. Both use the monotonic clock
+ * of this process, in nanoseconds. Thread-safe.
  */
 public final class HistoryRecorder {
-  /** Operations that are kept. Later ones are left out, and the history says so. */
-  static final int MOST = 200_000;
+  /** The recorder drops later operations, and adds a remark to the history. */
+  static final int MAX_OPERATIONS = 200_000;
 
-  private final List<Told> told = new ArrayList<>();
-  private final Map<Long, Told> pending = new HashMap<>();
+  private final List<EventPair> pairs = new ArrayList<>();
+  private final Map<Long, Integer> pendingIndexById = new HashMap<>();
   private final FaultPeriods faultPeriods = new FaultPeriods();
   private final ClientLog clientLog = new ClientLog();
   private long leftOut;
 
-  /** An operation as its events tell it. */
-  static final class Told {
-    final Event asked;
-    final long invoked;
-    Event answered = Event.getDefaultInstance();
-    long returned = Operation.NEVER;
+  /** The events of one operation. The answer is empty while the operation is pending. */
+  record EventPair(Event call, Event answer) {}
 
-    Told(Event asked, long invoked) {
-      this.asked = asked;
-      this.invoked = invoked;
-    }
-  }
-
-  /** For whoever tells of its operations itself, since they are too many to be events. */
+  /** The log for workloads, whose operations are too many to be events. */
   public ClientLog clientLog() {
     return clientLog;
   }
 
-  /** Takes the next event. */
+  /** Records the next event. */
   public synchronized void take(Event e) {
-    long moment = e.getNanos();
     switch (e.getKindCase()) {
       case OPERATION_INVOKED -> {
-        if (told.size() < MOST) {
-          Told one = new Told(e, moment);
-          told.add(one);
-          pending.put(e.getOperationInvoked().getId(), one);
+        if (pairs.size() < MAX_OPERATIONS) {
+          pendingIndexById.put(e.getOperationInvoked().getId(), pairs.size());
+          pairs.add(new EventPair(e, Event.getDefaultInstance()));
         } else {
           leftOut++;
         }
       }
-      case OPERATION_OK -> answered(e.getOperationOk().getId(), e);
-      case OPERATION_FAILED -> answered(e.getOperationFailed().getId(), e);
-      case OPERATION_UNKNOWN -> answered(e.getOperationUnknown().getId(), e);
-      default -> faultPeriods.take(e, moment);
+      case OPERATION_OK -> complete(e.getOperationOk().getId(), e);
+      case OPERATION_FAILED -> complete(e.getOperationFailed().getId(), e);
+      case OPERATION_UNKNOWN -> complete(e.getOperationUnknown().getId(), e);
+      default -> faultPeriods.accept(e);
     }
   }
 
-  private void answered(long id, Event e) {
-    Told one = pending.remove(id);
-    if (one != null) {
-      one.answered = e;
-      one.returned = e.getNanos();
+  private void complete(long id, Event e) {
+    Integer index = pendingIndexById.remove(id);
+    if (index != null) {
+      pairs.set(index, new EventPair(pairs.get(index).call(), e));
     }
   }
 
-  /** All so far, as operations on paths. */
+  /** The history so far, with one register for each path. */
   public synchronized History history() {
-    FileOperations operations = new FileOperations(told);
+    FileOperations operations = new FileOperations(pairs);
     List<String> remarks = new ArrayList<>(operations.remarks());
-    List<Operation> all = ClientLog.inOrder(operations.all(), clientLog.operations());
+    List<Operation> all = new ArrayList<>(operations.all());
+    all.addAll(clientLog.operations());
+    all.sort(Comparator.comparingLong(Operation::invoked));
+    for (int i = 0; i < all.size(); i++) {
+      all.set(i, all.get(i).numbered(i + 1));
+    }
     if (leftOut > 0) {
-      remarks.add("the first " + MOST + " operations only; " + leftOut + " came later");
+      remarks.add("the first " + MAX_OPERATIONS + " operations only; " + leftOut + " came later");
     }
     if (clientLog.leftOut() > 0) {
       remarks.add("workloads did " + clientLog.leftOut() + " more operations, which were not kept");
     }
-    return new History(all, faultPeriods.bands(), remarks);
+    return new History(all, faultPeriods.periods(), remarks);
   }
 }

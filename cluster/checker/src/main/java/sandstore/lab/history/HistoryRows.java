@@ -7,23 +7,24 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.Operation.Outcome;
 
-/** A history as the entries of a file to be: invocations, answers and faults, in their order. */
+/** Converts a history to the entries of a file: invocations, answers and faults in time order. */
 final class HistoryRows {
   /**
-   * The process whose write says what a key holds in the beginning. A reader of ours takes it as
-   * that; others see an ordinary write before all else, which comes to the same.
+   * The process that writes the initial value of each key. Other checkers see an ordinary first
+   * write, which has the same effect.
    */
   static final String INITIAL = "initial";
 
   /**
    * One entry.
    *
-   * @param process a number, as others want it; -1: the nemesis
-   * @param values one, or several if {@code list}
+   * @param process the client as a number, which other checkers need; -1 for the nemesis
+   * @param values at most one, unless {@code list} is true
    * @param mismatch whether a compare-and-set found another value
-   * @param nanos -1 = not known
+   * @param nanos -1 if not known
    */
   record Row(
       long moment,
@@ -31,7 +32,6 @@ final class HistoryRows {
       int process,
       String client,
       String type,
-      OperationType operationType,
       String word,
       String key,
       List<HistoryValue> values,
@@ -48,7 +48,7 @@ final class HistoryRows {
     Set<String> names = new LinkedHashSet<>();
     for (Operation o : history.operations()) {
       names.add(o.client());
-      if (o.operationType() == OperationType.ADD) {
+      if (o.is(OperationType.ADD)) {
         sets.add(o.key());
       }
     }
@@ -67,66 +67,17 @@ final class HistoryRows {
     processes.put(INITIAL, next);
   }
 
-  /** Writes of what each register holds in the beginning. */
-  List<Row> initial(HistoryValue start) {
-    Set<String> keys = new LinkedHashSet<>();
-    for (Operation o : history.operations()) {
-      switch (o.operationType()) {
-        case READ, WRITE, CAS, APPEND -> keys.add(o.key());
-        case RENAME -> {
-          keys.add(o.key());
-          keys.add(o.argument().text());
-        }
-        default -> {}
-      }
-    }
-    List<Row> rows = new ArrayList<>();
-    for (String key : keys) {
-      for (String type : List.of("invoke", "ok")) {
-        rows.add(
-            row(
-                -1,
-                type.equals("ok"),
-                INITIAL,
-                type,
-                OperationType.WRITE,
-                key,
-                List.of(start),
-                -1));
-      }
-    }
-    return rows;
-  }
-
-  /** All entries. In one moment invocations come first: intervals that touch are concurrent. */
-  List<Row> all() {
+  /**
+   * Returns all entries.
+   *
+   * @param start the value of the initial writes; null for no such writes
+   */
+  List<Row> all(@Nullable HistoryValue start) {
     List<Row> rows = new ArrayList<>();
     for (Operation o : history.operations()) {
-      List<HistoryValue> asked = o.arguments();
-      String client = o.client();
-      rows.add(
-          row(
-              o.invoked(),
-              false,
-              client,
-              "invoke",
-              o.operationType(),
-              o.key(),
-              asked,
-              o.startNanos()));
+      rows.add(row(o, false));
       if (!o.open()) {
-        boolean saw = o.operationType().reads() && o.outcome() == Outcome.OK;
-        Row answer =
-            row(
-                o.returned(),
-                true,
-                client,
-                o.outcome() == Outcome.OK ? "ok" : o.outcome() == Outcome.UNKNOWN ? "info" : "fail",
-                o.operationType(),
-                o.key(),
-                saw ? o.answer() : asked,
-                o.endNanos());
-        rows.add(o.outcome() == Outcome.MISMATCH ? mismatch(answer) : answer);
+        rows.add(row(o, true));
       }
     }
     for (FaultPeriod f : history.faults()) {
@@ -135,64 +86,42 @@ final class HistoryRows {
         rows.add(fault(f.to(), true, "stop"));
       }
     }
+    // Intervals are closed, so invocations come before the answers of the same moment.
     rows.sort(Comparator.comparingLong(Row::moment).thenComparing(Row::answers));
+    rows.addAll(0, start == null ? List.of() : initialWrites(start));
     return rows;
   }
 
-  private Row row(
-      long moment,
-      boolean answers,
-      String client,
-      String type,
-      OperationType operationType,
-      String key,
-      List<HistoryValue> values,
-      long nanos) {
-    boolean elements = operationType == OperationType.MEMBERS;
-    return new Row(
-        moment,
-        answers,
-        processes.getOrDefault(client, 0),
-        client,
-        type,
-        operationType,
-        elements && sets.contains(key) ? "read" : operationType.word(),
-        key,
-        values,
-        operationType == OperationType.CAS || (elements && type.equals("ok")),
-        false,
-        nanos);
+  private List<Row> initialWrites(HistoryValue start) {
+    List<Operation> onRegisters =
+        history.operations().stream().filter(o -> o.operationType().onRegister()).toList();
+    List<Row> rows = new ArrayList<>();
+    for (String key : History.of(onRegisters).keys()) {
+      Operation write = Operation.invoke(INITIAL, OperationType.WRITE, key, List.of(start), -1, -1);
+      rows.add(row(write, false));
+      rows.add(row(write.complete(Outcome.OK, List.of(), -1, -1), true));
+    }
+    return rows;
   }
 
-  private static Row mismatch(Row r) {
+  private Row row(Operation o, boolean answers) {
+    boolean ok = answers && o.outcome() == Outcome.OK;
+    String ending = ok ? "ok" : o.outcome() == Outcome.UNKNOWN ? "info" : "fail";
     return new Row(
-        r.moment,
-        r.answers,
-        r.process,
-        r.client,
-        r.type,
-        r.operationType,
-        r.word,
-        r.key,
-        r.values,
-        r.list,
-        true,
-        r.nanos);
+        answers ? o.returned() : o.invoked(),
+        answers,
+        processes.getOrDefault(o.client(), 0),
+        o.client(),
+        answers ? ending : "invoke",
+        o.is(OperationType.MEMBERS) && sets.contains(o.key()) ? "read" : o.operationType().word(),
+        o.key(),
+        ok && o.operationType().reads() ? o.answer() : o.arguments(),
+        o.is(OperationType.CAS) || (ok && o.is(OperationType.MEMBERS)),
+        answers && o.mismatch(),
+        answers ? o.endNanos() : o.startNanos());
   }
 
   private static Row fault(long moment, boolean ends, String word) {
-    return new Row(
-        moment,
-        ends,
-        -1,
-        "nemesis",
-        "info",
-        OperationType.READ,
-        word,
-        "",
-        List.of(),
-        false,
-        false,
-        -1);
+    return new Row(moment, ends, -1, "nemesis", "info", word, "", List.of(), false, false, -1);
   }
 }

@@ -8,10 +8,10 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import sandstore.lab.text.TextFile;
 
-/** The text of a history's file, unpacked if it is compressed by gzip, whatever its name. */
+/** Reads the text of a history file. It recognizes gzip by the content, not by the name. */
 final class HistoryText {
-  /** Larger histories are refused, packed or not: what is read is held in memory. */
-  static final int LARGEST_BYTES = 256 << 20;
+  /** The limit before and after decompression. The reader holds the whole text in memory. */
+  static final int MAX_BYTES = 256 << 20;
 
   private static final int TRAILER = 8;
 
@@ -21,7 +21,7 @@ final class HistoryText {
    * Reads a stream to its end.
    *
    * @throws HistoryException if it is too large, damaged, or empty
-   * @throws sandstore.lab.text.BadTextException if it is no text, or of an unknown encoding
+   * @throws sandstore.lab.text.BadTextException if it is not text, or has an unknown encoding
    */
   static String of(String file, InputStream in) throws IOException {
     byte[] bytes = bounded(file, in);
@@ -34,46 +34,41 @@ final class HistoryText {
   }
 
   private static byte[] bounded(String file, InputStream in) throws IOException {
-    byte[] bytes = in.readNBytes(LARGEST_BYTES + 1);
-    if (bytes.length > LARGEST_BYTES) {
-      throw new HistoryException(
-          file,
-          1,
-          "the history is larger than " + (LARGEST_BYTES >> 20) + " MiB; check it in parts");
+    byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+    if (bytes.length > MAX_BYTES) {
+      String problem =
+          "the history is larger than " + (MAX_BYTES >> 20) + " MiB; check it in parts";
+      throw new HistoryException(file, 1, problem);
     }
     return bytes;
   }
 
   private static byte[] unpacked(String file, byte[] packed) throws IOException {
-    try (Unpacking in = new Unpacking(packed)) {
+    try (StrictGzipStream in = new StrictGzipStream(packed)) {
       byte[] bytes = bounded(file, in);
-      if (in.somethingFollows()) {
-        throw damaged(file);
+      if (in.hasTrailingData()) {
+        throw new ZipException("data after the last member");
       }
       return bytes;
     } catch (ZipException | EOFException e) {
-      throw damaged(file);
+      throw new HistoryException(
+          file, 1, "this is compressed by gzip, and damaged or cut off; take another copy of it");
     }
   }
 
-  private static HistoryException damaged(String file) {
-    return new HistoryException(
-        file, 1, "this is compressed by gzip, and damaged or cut off; take another copy of it");
-  }
-
   /**
-   * Takes all at once, so that what it leaves is known: the JDK's class passes over damage there.
+   * Buffers all input, to find damage after the last member. The JDK's class ignores such damage.
    */
-  private static final class Unpacking extends GZIPInputStream {
+  private static final class StrictGzipStream extends GZIPInputStream {
     private final byte[] packed;
 
-    Unpacking(byte[] packed) throws IOException {
+    StrictGzipStream(byte[] packed) throws IOException {
       super(new ByteArrayInputStream(packed), packed.length);
       this.packed = packed;
     }
 
-    /** Whether there is more than zeros after the last part. */
-    boolean somethingFollows() {
+    /** Whether bytes other than zero follow the last member. */
+    boolean hasTrailingData() {
       for (int i = packed.length - inf.getRemaining() + TRAILER; i < packed.length; i++) {
         if (packed[i] != 0) {
           return true;

@@ -4,27 +4,25 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A value as a client wrote or saw it. Two are the same value if kind and text are.
+ * A value that a client wrote or saw. Two values are equal if kind and text are equal.
  *
- * @param text of a number its digits, of a word its name, of text itself; of {@code NIL} nothing
- * @param label what a person is shown instead, e.g. the beginning of a long content; no part of the
- *     value
+ * @param text the digits of a number, the name of a word, or the text itself; empty for nil
+ * @param label replaces the text in pictures, unless it is empty
  */
 public record HistoryValue(Kind kind, String text, String label) {
-  /** What sort of value it is: the number 1 and the text "1" differ. */
+  /** The type of a value: the number 1 differs from the text "1". */
   public enum Kind {
-    /** Nothing is there. */
     NIL,
     NUMBER,
     TEXT,
-    /** A name that stands for itself, as {@code :held}. */
+    /** A keyword or symbol, such as {@code :held}. */
     WORD
   }
 
-  /** No value: a register nobody has written, a file that does not exist. */
+  /** The value of a register that was never written, or of a file that does not exist. */
   public static final HistoryValue NIL = new HistoryValue(Kind.NIL, "", "");
 
-  private static final int SHOWN = 28;
+  private static final int MAX_SHOWN_LENGTH = 28;
 
   public static HistoryValue number(String digits) {
     return new HistoryValue(Kind.NUMBER, digits, "");
@@ -38,19 +36,18 @@ public record HistoryValue(Kind kind, String text, String label) {
     return new HistoryValue(Kind.WORD, name, "");
   }
 
-  /** What a file holds, known by the SHA-256 of all of it, in hexadecimal. */
+  /** The content of a file, identified by its SHA-256 in hexadecimal. */
   public static HistoryValue content(String sha256) {
     return text(sha256).shownAs("content " + sha256.substring(0, Math.min(8, sha256.length())));
   }
 
-  /** The same value, shown as this. */
+  /** The same value with a label. */
   public HistoryValue shownAs(String words) {
     return new HistoryValue(kind, text, words);
   }
 
   /**
-   * A value as a person types it: {@code nil}, {@code 3}, {@code "x"}, {@code x}; quotes make text
-   * of anything.
+   * Parses a typed value: {@code nil}, {@code 3}, {@code "x"} or {@code x}. A quoted value is text.
    */
   public static HistoryValue typed(String word) {
     if (word.equals("nil") || word.equals("null")) {
@@ -62,7 +59,7 @@ public record HistoryValue(Kind kind, String text, String label) {
     return word.matches("[+-]?[0-9]{1,300}") ? number(plain(word)) : text(word);
   }
 
-  /** Digits without what does not count, so that 03 and +3 are 3. */
+  /** Normalizes an integer: 03 and +3 become 3. */
   static String plain(String digits) {
     char first = digits.charAt(0);
     if (first >= '1' && first <= '9' || digits.equals("0")) {
@@ -75,7 +72,7 @@ public record HistoryValue(Kind kind, String text, String label) {
     return kind == Kind.NIL;
   }
 
-  /** As a picture shows it: short, on one line. */
+  /** A short form on one line, for pictures. */
   public String shown() {
     if (!label.isEmpty()) {
       return label;
@@ -88,12 +85,14 @@ public record HistoryValue(Kind kind, String text, String label) {
     };
   }
 
-  /** The end is kept, since that is where two long values that grew differ. */
+  /** Keeps the end, because values differ there after appends. */
   private static String shortened(String text) {
-    return text.length() <= SHOWN ? text : ".." + text.substring(text.length() - SHOWN + 2);
+    return text.length() <= MAX_SHOWN_LENGTH
+        ? text
+        : ".." + text.substring(text.length() - MAX_SHOWN_LENGTH + 2);
   }
 
-  /** Several values as a picture shows them, at most six. */
+  /** A short form of a list, with at most six values. */
   public static String shown(List<HistoryValue> values) {
     String first =
         values.stream().limit(6).map(HistoryValue::shown).collect(Collectors.joining(" "));

@@ -1,19 +1,17 @@
 package sandstore.lab.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import sandstore.lab.history.HistoryRows.Row;
 
 /**
- * Writes a history as files that others read, with the same verdict: Jepsen and Knossos ({@code
+ * Writes a history for other checkers, which then give the same verdict: Jepsen and Knossos ({@code
  * edn}), Porcupine ({@code kv-line}, {@code jepsen-log}), and any program ({@code jsonl}).
  */
 public final class HistoryWriter {
@@ -24,8 +22,8 @@ public final class HistoryWriter {
   /**
    * Writes a history in a format.
    *
-   * @param start what each key holds in the beginning
-   * @throws IllegalArgumentException if the format cannot say what is in the history
+   * @param start the initial value of each key
+   * @throws IllegalArgumentException if the format cannot express the history
    */
   public static void write(
       HistoryFormat format, History history, HistoryValue start, Appendable out)
@@ -38,19 +36,15 @@ public final class HistoryWriter {
     }
   }
 
-  /** One JSON object a line, of a history in which keys hold nothing in the beginning. */
+  /** Writes JSON lines, with nil as the initial value. */
   public static void jsonLines(History history, Appendable out) throws IOException {
     jsonLines(history, HistoryValue.NIL, out);
   }
 
   private static void jsonLines(History history, HistoryValue start, Appendable out)
       throws IOException {
-    HistoryRows rows = new HistoryRows(history);
     int index = 0;
-    for (Row row : start.isNil() ? List.<Row>of() : rows.initial(start)) {
-      out.append(json(row, index++)).append('\n');
-    }
-    for (Row row : rows.all()) {
+    for (Row row : new HistoryRows(history).all(start.isNil() ? null : start)) {
       out.append(json(row, index++)).append('\n');
     }
   }
@@ -62,8 +56,7 @@ public final class HistoryWriter {
       node.put("key", row.key());
     }
     if (row.list()) {
-      ArrayNode array = node.putArray("value");
-      row.values().forEach(v -> array.add(json(v)));
+      node.putArray("value").addAll(row.values().stream().map(HistoryWriter::json).toList());
     } else if (!row.values().isEmpty()) {
       node.set("value", json(row.values().get(0)));
     }
@@ -73,12 +66,12 @@ public final class HistoryWriter {
     if (row.nanos() >= 0) {
       node.put("time", row.nanos());
     }
-    return plain(node.put("index", index).toString());
+    return escapeSurrogates(node.put("index", index).toString());
   }
 
-  private static JsonNode json(HistoryValue historyValue) {
-    String text = historyValue.text();
-    return switch (historyValue.kind()) {
+  private static JsonNode json(HistoryValue value) {
+    String text = value.text();
+    return switch (value.kind()) {
       case NIL -> JSON.nullNode();
       case NUMBER ->
           text.matches("-?[0-9]+")
@@ -94,24 +87,15 @@ public final class HistoryWriter {
     };
   }
 
-  /** EDN of a history in which keys hold nothing in the beginning. */
-  public static void edn(History history, Appendable out) throws IOException {
-    edn(history, HistoryValue.NIL, out);
-  }
-
   /**
-   * One map a line, as Jepsen has them. A single key's values stand alone, as Knossos wants them;
-   * of several keys each value is a pair, as Jepsen's independent keys are. Where nothing was there
-   * it says {@code :absent}, since a read of nil says nothing to Knossos.
+   * Writes one map on each line. With one key, values are plain, as Knossos expects. With several
+   * keys, each value is a pair of key and value, as in Jepsen's independent keys. Nil becomes
+   * {@code :absent}, because Knossos ignores a read of nil.
    */
   private static void edn(History history, HistoryValue start, Appendable out) throws IOException {
-    HistoryRows rows = new HistoryRows(history);
     boolean pairs = history.keys().size() > 1;
     int index = 0;
-    for (Row row : rows.initial(start)) {
-      out.append(edn(row, pairs, index++)).append('\n');
-    }
-    for (Row row : rows.all()) {
+    for (Row row : new HistoryRows(history).all(start)) {
       out.append(edn(row, pairs, index++)).append('\n');
     }
   }
@@ -140,20 +124,16 @@ public final class HistoryWriter {
   }
 
   private static String ednValue(Row row) {
-    if (row.list()) {
-      return row.values().stream()
-          .map(HistoryWriter::edn)
-          .collect(Collectors.joining(" ", "[", "]"));
-    }
-    return row.values().isEmpty() ? "nil" : edn(row.values().get(0));
+    String values = row.values().stream().map(HistoryWriter::edn).collect(Collectors.joining(" "));
+    return row.list() ? "[" + values + "]" : values.isEmpty() ? "nil" : values;
   }
 
-  private static String edn(HistoryValue historyValue) {
-    return switch (historyValue.kind()) {
+  private static String edn(HistoryValue value) {
+    return switch (value.kind()) {
       case NIL -> ":" + EdnFormat.ABSENT;
-      case NUMBER -> historyValue.text();
-      case WORD -> ":" + historyValue.text();
-      case TEXT -> quoted(historyValue.text());
+      case NUMBER -> value.text();
+      case WORD -> ":" + value.text();
+      case TEXT -> quoted(value.text());
     };
   }
 
@@ -163,20 +143,14 @@ public final class HistoryWriter {
       switch (c) {
         case '"', '\\' -> out.append('\\').append(c);
         case '\n' -> out.append("\\n");
-        default -> {
-          if (c < ' ' || c == '\ufeff') {
-            out.append(escape(c));
-          } else {
-            out.append(c);
-          }
-        }
+        default -> out.append(c < ' ' || c == '\ufeff' ? escape(c) : String.valueOf(c));
       }
     }
-    return plain(out.append('"').toString());
+    return escapeSurrogates(out.append('"').toString());
   }
 
-  /** Half a character cannot be written in UTF-8; in text of either format it can be named. */
-  private static String plain(String written) {
+  /** UTF-8 cannot encode an unpaired surrogate, but both formats can escape it. */
+  private static String escapeSurrogates(String written) {
     StringBuilder out = new StringBuilder(written.length());
     for (char c : written.toCharArray()) {
       out.append(Character.isSurrogate(c) ? escape(c) : String.valueOf(c));

@@ -1,15 +1,18 @@
 package sandstore.lab.history;
 
+import static sandstore.lab.history.HistoryException.excerpt;
+
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Jepsen's log and its {@code history.txt}: process, type, verb, value, and an error where there
- * was one. In a log each line has a date, a level, a thread and the name of a logger before that,
- * in one of four orders. Lines of other loggers are passed over, and so are stack traces.
+ * Reads Jepsen's log and its {@code history.txt}. A line has a process, a type, a verb, a value and
+ * an optional error. In a log, a date, a level, a thread and a logger name come first, in one of
+ * four layouts. The reader skips other loggers and stack traces.
  */
 final class JepsenLog {
   private static final Pattern ENTRY =
@@ -27,7 +30,7 @@ final class JepsenLog {
       Pattern.compile(
           "(?:.{0,80}?\\s-\\s+)?:?([A-Za-z0-9_-]{1,40})\\s+:(invoke|ok|fail|info)\\s+:(\\S{1,40})(?:\\s+(.*?))?\\s*");
 
-  /** An operation of which a part is missing, or before which something else stands. */
+  /** An incomplete operation, or one with other text before it. */
   private static final Pattern PART =
       Pattern.compile(
           ":?[A-Za-z0-9_-]{0,40}(?:\\s+:\\S*(?:\\s.*)?)?|.*\\s:(?:invoke|ok|fail|info)(?:\\s.*)?");
@@ -36,35 +39,35 @@ final class JepsenLog {
   private static final Pattern SECOND =
       Pattern.compile("(?:^|\\s):(?:invoke|ok|fail|info)\\s+:\\S");
 
-  /** The beginning of a line of a log whose end is missing. */
+  /** The start of a truncated log line. */
   private static final Pattern CUT_ENTRY = Pattern.compile("\\d{1,4}(?:-.*)?|[A-Z]{1,5}(?:\\s.*)?");
 
   private final String file;
-  private final Consumer<HistoryEntry> taker;
+  private final Consumer<HistoryEntry> consumer;
   private boolean log;
   private boolean afterError;
   private boolean porcupine = true;
   private boolean errorsOfCas;
 
-  private JepsenLog(String file, Consumer<HistoryEntry> taker) {
+  private JepsenLog(String file, Consumer<HistoryEntry> consumer) {
     this.file = file;
-    this.taker = taker;
+    this.consumer = consumer;
   }
 
-  /** Whether a file that begins so is such a log. */
-  static boolean looksLike(String line) {
+  /** Whether the line belongs to such a file. */
+  static boolean isLogLine(String line) {
     Matcher entry = ENTRY.matcher(line);
     return entry.matches() && entry.group(1).contains("jepsen")
         || !line.startsWith("{") && OPERATION.matcher(line).matches();
   }
 
   /**
-   * Hands over all entries.
+   * Passes each entry to the consumer.
    *
-   * @return what the file means by a compare-and-set that failed
+   * @return the meaning of a failed compare-and-set in this file
    */
-  static FailedCas entries(String file, String text, Consumer<HistoryEntry> taker) {
-    JepsenLog log = new JepsenLog(file, taker);
+  static FailedCas entries(String file, String text, Consumer<HistoryEntry> consumer) {
+    JepsenLog log = new JepsenLog(file, consumer);
     int from = 0;
     for (long number = 1; from < text.length(); number++) {
       int end = text.indexOf('\n', from);
@@ -77,7 +80,7 @@ final class JepsenLog {
     return log.porcupine && !log.errorsOfCas ? FailedCas.COMPARED : FailedCas.NOT_DONE;
   }
 
-  private void line(long number, String line, boolean cut) {
+  private void line(long number, String line, boolean truncated) {
     Matcher entry = ENTRY.matcher(line);
     if (!entry.matches()) {
       Matcher operation = OPERATION.matcher(line);
@@ -87,7 +90,7 @@ final class JepsenLog {
       } else if (operation.matches()
           || !(log || afterError)
           || (!log && PART.matcher(line).matches())
-          || (cut && CUT_ENTRY.matcher(line).matches())) {
+          || (truncated && CUT_ENTRY.matcher(line).matches())) {
         throw noOperation(number);
       }
       return;
@@ -95,7 +98,7 @@ final class JepsenLog {
     log = true;
     Matcher logged = OPERATIONS_LOGGER.matcher(entry.group(1));
     if (!logged.matches()) {
-      if (cut && !OTHER_LOGGER.matcher(entry.group(1)).matches()) {
+      if (truncated && !OTHER_LOGGER.matcher(entry.group(1)).matches()) {
         throw noOperation(number);
       }
       return;
@@ -110,42 +113,35 @@ final class JepsenLog {
   }
 
   private HistoryException noOperation(long number) {
-    return new HistoryException(
-        file,
-        number,
-        "this is no line of a Jepsen log: process :invoke|:ok|:fail|:info :verb value");
+    String expected = "process :invoke|:ok|:fail|:info :verb value";
+    return new HistoryException(file, number, "this is no line of a Jepsen log: " + expected);
   }
 
   private void operation(long number, Matcher m) {
-    HistoryEntry.Type type = HistoryEntry.type(m.group(2));
-    if (type == null) {
-      throw new IllegalStateException("the pattern lets no other through: " + m.group(2));
-    }
+    HistoryEntry.Type type = Objects.requireNonNull(HistoryEntry.type(m.group(2)));
     String verb = m.group(3);
     boolean nemesis = m.group(1).equals("nemesis");
     if (m.group(4) == null && type == HistoryEntry.Type.OK && verb.equals("read")) {
       throw new HistoryException(file, number, "this read was answered, but no value stands here");
     }
-    String said = m.group(4) == null ? "nil" : m.group(4);
+    String valueText = m.group(4) == null ? "nil" : m.group(4);
     Object value = null;
     boolean error = false;
     if (!nemesis) {
-      EdnReader ednReader = new EdnReader(said, file, (int) number);
-      value = typed(ednReader.next());
-      String rest = ednReader.rest();
+      EdnReader reader = new EdnReader(valueText, file, (int) number);
+      value = typed(reader.next());
+      String rest = reader.rest();
       if (!rest.isEmpty() && (type == HistoryEntry.Type.INVOKE || SECOND.matcher(rest).find())) {
-        throw new HistoryException(
-            file, number, "after the value stands " + OperationPairing.cut(rest));
+        throw new HistoryException(file, number, "after the value stands " + excerpt(rest));
       }
-      error = !rest.isEmpty() || (type != HistoryEntry.Type.INVOKE && said.startsWith(":"));
+      error = !rest.isEmpty() || (type != HistoryEntry.Type.INVOKE && valueText.startsWith(":"));
     }
     afterError = error;
     errorsOfCas |= error && type == HistoryEntry.Type.FAIL && verb.equals("cas");
-    taker.accept(
-        new HistoryEntry(number, m.group(1), type, verb, "", value, true, error, -1, null));
+    consumer.accept(new HistoryEntry(number, m.group(1), type, verb, "", value, true, -1, null));
   }
 
-  /** A bare word is text, as if it were typed. */
+  /** Parses a bare word like a typed value. */
   private static @Nullable Object typed(@Nullable Object value) {
     if (value instanceof List<?> list) {
       return list.stream().map(JepsenLog::typed).toList();

@@ -1,5 +1,7 @@
 package sandstore.lab.history;
 
+import static sandstore.lab.history.HistoryException.excerpt;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -14,25 +16,24 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON objects with the names that Jepsen uses: process, type, f, key, value, time, index. They
- * stand in one array, or one after another, whatever their lines.
+ * Reads JSON objects with Jepsen's field names: process, type, f, key, value, time, index. The
+ * objects may be in an array or follow each other. Line breaks do not matter.
  */
 final class JsonLinesFormat {
-  private static final int DEEPEST = 32;
+  private static final int MAX_DEPTH = 32;
 
   private static final JsonMapper JSON =
       JsonMapper.builder(
               JsonFactory.builder()
                   .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                   .streamReadConstraints(
-                      StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
+                      StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
                   .build())
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .build();
@@ -44,50 +45,52 @@ final class JsonLinesFormat {
     this.file = file;
   }
 
-  static void entries(String file, String text, Consumer<HistoryEntry> taker) {
-    new JsonLinesFormat(file).read(text, taker);
+  static void entries(String file, String text, Consumer<HistoryEntry> consumer) {
+    new JsonLinesFormat(file).read(text, consumer);
   }
 
-  private void read(String text, Consumer<HistoryEntry> taker) {
+  private void read(String text, Consumer<HistoryEntry> consumer) {
     boolean array = false;
     try (JsonParser parser = JSON.createParser(text)) {
       for (JsonToken t = parser.nextToken(); t != null; t = parser.nextToken()) {
         line = parser.currentTokenLocation().getLineNr();
         if (t == JsonToken.START_OBJECT) {
-          taker.accept(entry(parser.readValueAsTree()));
+          consumer.accept(entry(parser.readValueAsTree()));
         } else if (t == JsonToken.START_ARRAY && !array) {
           array = true;
         } else if (t == JsonToken.END_ARRAY) {
           array = false;
         } else {
-          throw bad("a history consists of objects: {\"process\": 0, \"type\": ..}");
+          throw invalid("a history consists of objects: {\"process\": 0, \"type\": ..}");
         }
       }
     } catch (JsonEOFException e) {
-      throw bad("the file ends in the middle of what begins here");
+      throw invalid("the file ends in the middle of what begins here");
     } catch (StreamConstraintsException e) {
-      throw bad("brackets within brackets, more than " + DEEPEST + " deep; or a number too long");
+      throw invalid(
+          "brackets within brackets, more than " + MAX_DEPTH + " deep; or a number too long");
     } catch (JsonProcessingException e) {
       long where = e.getLocation() == null ? line : e.getLocation().getLineNr();
       throw new HistoryException(
-          file, where, "this is no JSON: " + OperationPairing.cut(e.getOriginalMessage(), 120));
+          file, where, "this is no JSON: " + excerpt(e.getOriginalMessage(), 120));
     } catch (IOException e) {
-      throw new IllegalStateException("text in memory can be read", e);
+      throw new IllegalStateException("failed to read a string", e);
     }
   }
 
-  private HistoryException bad(String problem) {
+  private HistoryException invalid(String problem) {
     return new HistoryException(file, line, problem);
   }
 
   private HistoryEntry entry(JsonNode node) {
     if (node.has("logger_name") && !node.has("process")) {
-      throw bad("this is a log, not a history; Jepsen writes the history beside it: history.edn");
+      throw invalid(
+          "this is a log, not a history; Jepsen writes the history beside it: history.edn");
     }
     String process = word(node, "process");
     HistoryEntry.Type type = HistoryEntry.type(word(node, "type"));
     if (type == null) {
-      throw bad("\"type\" is one of invoke, ok, fail, info");
+      throw invalid("\"type\" is one of invoke, ok, fail, info");
     }
     return new HistoryEntry(
         line,
@@ -97,7 +100,6 @@ final class JsonLinesFormat {
         key(node.path("key")),
         value(node.path("value")),
         node.path("matched").asBoolean(true),
-        node.hasNonNull("error"),
         node.path("index").canConvertToExactIntegral() ? node.path("index").asLong(-1) : -1,
         time(node.path("time")));
   }
@@ -106,7 +108,7 @@ final class JsonLinesFormat {
   private String word(JsonNode node, String name) {
     JsonNode value = node.path(name);
     if (!value.isTextual() && !value.canConvertToExactIntegral()) {
-      throw bad("this object says no \"" + name + "\"");
+      throw invalid("this object says no \"" + name + "\"");
     }
     String word = value.isTextual() ? value.asText() : number(value);
     return word.startsWith(":") ? word.substring(1) : word;
@@ -131,12 +133,12 @@ final class JsonLinesFormat {
     BigDecimal moment =
         time.isNumber() ? time.decimalValue() : FileTime.of(time.isTextual() ? time.asText() : "");
     if (moment == null) {
-      throw bad("\"time\" is a number, or a date such as 2026-03-01T10:15:30.123Z");
+      throw invalid("\"time\" is a number, or a date such as 2026-03-01T10:15:30.123Z");
     }
     return moment;
   }
 
-  /** As {@link HistoryEntry} has it; within a list null stays null. */
+  /** Converts to the form of {@link HistoryEntry#value}. */
   private static @Nullable Object value(JsonNode node) {
     if (node.isMissingNode() || node.isNull()) {
       return null;
@@ -147,9 +149,7 @@ final class JsonLinesFormat {
       return values;
     }
     if (node.isObject()) {
-      Map<String, @Nullable Object> map = new LinkedHashMap<>();
-      node.properties().forEach(f -> map.put(f.getKey(), value(f.getValue())));
-      return map;
+      return Map.of(); // no operation accepts a map, so its content does not matter
     }
     if (node.isNumber()) {
       return HistoryValue.number(number(node));

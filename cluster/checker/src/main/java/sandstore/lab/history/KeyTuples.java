@@ -5,41 +5,32 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Histories of many keys in which each value is a pair of key and value, as Jepsen's independent
- * keys and Maelstrom's {@code lin-kv} write them: {@code [7 3]}, {@code [7 nil]}, {@code [7 [3
- * 4]]}.
+ * Supports histories in which each value is a pair of key and value. Jepsen's independent keys and
+ * Maelstrom's {@code lin-kv} write them: {@code [7 3]}, {@code [7 nil]}, {@code [7 [3 4]]}.
  */
 final class KeyTuples {
   private KeyTuples() {}
 
-  /** The same entries, with keys and values apart if they are written as pairs. */
-  static List<HistoryEntry> apart(List<HistoryEntry> entries) {
+  /** Splits the values into key and value, if all of them are pairs. */
+  static List<HistoryEntry> split(List<HistoryEntry> entries) {
     boolean pairs = false;
     for (HistoryEntry e : entries) {
-      if (e.nemesis() || e.value() == null || !says(e)) {
+      // The answer of a failed operation may have any value.
+      if (e.nemesis() || e.value() == null || !(e.invokes() || e.type() == HistoryEntry.Type.OK)) {
         continue;
       }
       if (!e.key().isEmpty() || !(e.value() instanceof List<?> list) || list.size() != 2) {
         return entries;
       }
-      pairs |= e.type() == HistoryEntry.Type.INVOKE && onlyAPair(e.verb(), list.get(1));
+      // A compare-and-set has two values even without a key.
+      pairs |= e.invokes() && (!e.verb().equals("cas") || list.get(1) instanceof List<?>);
     }
-    return pairs ? entries.stream().map(KeyTuples::apart).toList() : entries;
+    return pairs ? entries.stream().map(KeyTuples::split).toList() : entries;
   }
 
-  /** Whether the value matters: an answer without success may have anything there. */
-  private static boolean says(HistoryEntry e) {
-    return e.type() == HistoryEntry.Type.INVOKE || e.type() == HistoryEntry.Type.OK;
-  }
-
-  /** Whether an invocation with two values can only mean a key and a value. */
-  private static boolean onlyAPair(String verb, @Nullable Object second) {
-    return verb.equals("cas") ? second instanceof List<?> : true;
-  }
-
-  private static HistoryEntry apart(HistoryEntry e) {
+  private static HistoryEntry split(HistoryEntry e) {
     return !e.nemesis() && e.value() instanceof List<?> list && list.size() == 2
-        ? e.about(name(list.get(0)), list.get(1))
+        ? e.with(name(list.get(0)), list.get(1))
         : e;
   }
 

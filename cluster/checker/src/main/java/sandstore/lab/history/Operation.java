@@ -1,24 +1,25 @@
 package sandstore.lab.history;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of one client, from when it was asked for to when it was answered.
+ * One operation of one client, from its invocation to its return.
  *
- * <p>Its interval is closed: two operations that touch in one moment are concurrent. Moments are
- * places in the one order in which everything was seen; a file's lines, say. Nanoseconds are kept
- * beside them for those who read, and decide nothing.
+ * <p>The interval is closed: two operations that share a moment are concurrent. A moment is a
+ * position in one total order, such as the lines of a file. The nanosecond fields are for display;
+ * the checker ignores them.
  *
  * @param number from 1, in the order of invocation
- * @param client whose lane it is in
- * @param key what it is about; empty where there is only one thing
- * @param arguments of a write or an append the value, of a compare-and-set the two, of a rename the
- *     other key as text; else none
- * @param answer of a read what it saw, of {@link OperationType#MEMBERS} all elements; else none
- * @param invoked the moment at which it was asked for
- * @param returned the moment of its answer; {@link #NEVER} if there was none
- * @param startNanos of {@code invoked}, on one monotonic clock; -1 if not known
- * @param endNanos of {@code returned}; -1 if not known
+ * @param key empty if the history has only one object
+ * @param arguments the value of a write, append or add; the old and new value of a compare-and-set;
+ *     the target key of a rename; otherwise empty
+ * @param answer the value of a read, or all elements for {@link OperationType#MEMBERS}; otherwise
+ *     empty
+ * @param invoked the moment of the call
+ * @param returned the moment of the answer; {@link #NEVER} if there was none
+ * @param startNanos the time of the call on a monotonic clock; -1 if not known
+ * @param endNanos the time of the answer; -1 if not known
  */
 public record Operation(
     int number,
@@ -32,18 +33,18 @@ public record Operation(
     long returned,
     long startNanos,
     long endNanos) {
-  /** The return of what never returned: it may take effect at any time after its invocation. */
+  /** The return moment of an operation without an answer. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  /** How it ended, as its client knows. */
+  /** What the client knows about the result. */
   public enum Outcome {
     /** It took effect, and was answered. */
     OK,
-    /** A compare-and-set that was carried out, and found another value: it did see something. */
+    /** A compare-and-set ran and found another value. */
     MISMATCH,
     /** It did not take effect and never will. */
     NOT,
-    /** Nobody knows. */
+    /** It may have taken effect, or may do so later. */
     UNKNOWN
   }
 
@@ -55,12 +56,82 @@ public record Operation(
     }
   }
 
-  /** Whether it may take effect at any time to come. */
+  /** An open operation with the number 1. */
+  static Operation invoke(
+      String client,
+      OperationType type,
+      String key,
+      List<HistoryValue> arguments,
+      long at,
+      long nanos) {
+    return new Operation(
+        1, client, type, key, arguments, Outcome.UNKNOWN, List.of(), at, NEVER, nanos, -1);
+  }
+
+  /** The same operation with an answer. */
+  Operation complete(Outcome result, List<HistoryValue> values, long at, long nanos) {
+    return new Operation(
+        number,
+        client,
+        operationType,
+        key,
+        arguments,
+        result,
+        values,
+        invoked,
+        at,
+        startNanos,
+        nanos);
+  }
+
+  /** A successful read of the value, in the same interval. */
+  public Operation asRead(HistoryValue value) {
+    return invoke(client, OperationType.READ, key, List.of(), invoked, startNanos)
+        .complete(Outcome.OK, List.of(value), returned, endNanos)
+        .numbered(number);
+  }
+
+  public boolean is(OperationType other) {
+    return operationType == other;
+  }
+
+  /** Whether this is a compare-and-set that found another value. */
+  public boolean mismatch() {
+    return outcome == Outcome.MISMATCH;
+  }
+
+  /** Whether it observes the state and leaves it unchanged. */
+  public boolean readOnly() {
+    return operationType.reads() || mismatch();
+  }
+
+  /** False if the operation did not happen, or is a read without an answer. */
+  public boolean affectsVerdict() {
+    return outcome != Outcome.NOT && !(outcome == Outcome.UNKNOWN && operationType.reads());
+  }
+
+  /** The value that a write or compare-and-set stores if it takes effect; otherwise null. */
+  public @Nullable HistoryValue written() {
+    boolean writes = is(OperationType.WRITE) || (is(OperationType.CAS) && !mismatch());
+    return writes ? arguments.get(arguments.size() - 1) : null;
+  }
+
+  /** The value that an answered read returned or a compare-and-set expects; otherwise null. */
+  public @Nullable HistoryValue expected() {
+    return is(OperationType.READ) ? answer.get(0) : is(OperationType.CAS) ? argument() : null;
+  }
+
+  /** The value that the register certainly held during this operation; null if none is known. */
+  public @Nullable HistoryValue seen() {
+    return outcome == Outcome.OK ? expected() : null;
+  }
+
+  /** Whether it has no return, and so may take effect at any time after its invocation. */
   public boolean open() {
     return returned == NEVER;
   }
 
-  /** Whether it ended before the other began: then it took effect before it, too. */
+  /** Whether it returned before the other was invoked. If so, it also took effect first. */
   public boolean precedes(Operation other) {
     return returned < other.invoked;
   }
@@ -85,33 +156,18 @@ public record Operation(
         endNanos);
   }
 
-  /** The same, with another return; for a bound that follows from what others saw. */
+  /** The same operation with another return moment, which the checker derived. */
   public Operation returningBy(long moment) {
-    return new Operation(
-        number,
-        client,
-        operationType,
-        key,
-        arguments,
-        outcome,
-        answer,
-        invoked,
-        moment,
-        startNanos,
-        -1);
+    return complete(outcome, answer, moment, -1);
   }
 
-  /** {@code read 3}, {@code cas 1 -> 2}: as a picture shows it. */
+  /** The label for pictures: {@code read 3}, {@code cas 1 -> 2}. */
   public String shown() {
     return switch (operationType) {
       case READ -> answer.isEmpty() ? "read" : "read " + answer.get(0).shown();
       case WRITE -> argument().isNil() && !key.isEmpty() ? "remove" : "write " + argument().shown();
       case CAS ->
-          "cas "
-              + argument().shown()
-              + " -> "
-              + arguments.get(1).shown()
-              + (outcome == Outcome.MISMATCH ? " (no match)" : "");
+          "cas " + argument() + " -> " + arguments.get(1) + (mismatch() ? " (no match)" : "");
       case APPEND, ADD -> operationType.word() + " " + argument().shown();
       case MEMBERS -> "members " + HistoryValue.shown(answer);
       case ACQUIRE, RELEASE -> operationType.word();

@@ -1,41 +1,41 @@
 package sandstore.lab.history;
 
-/** What an operation asked for. */
+import java.util.Locale;
+
+/** The operations that the checker knows. */
 public enum OperationType {
-  /** The value of a key; answered with it. */
-  READ("read", true),
-  /** A key gets this value, whatever it had. */
-  WRITE("write", false),
-  /** A key gets the second value if it has the first; answered with whether it had. */
-  CAS("cas", false),
-  /** This text goes to the end of the key's. */
-  APPEND("append", false),
-  /** An element goes into the set. */
-  ADD("add", false),
-  /** All elements of the set. */
-  MEMBERS("members", true),
-  /** The lock is taken, by someone who finds it free. */
-  ACQUIRE("acquire", false),
-  /** The lock is given back. */
-  RELEASE("release", false),
-  /** What the key holds goes to another key; the first holds nothing afterwards. */
-  RENAME("rename", false);
+  /** Returns the value of a key. */
+  READ,
+  /** Sets the value of a key. */
+  WRITE,
+  /** Sets the second value if the key holds the first. */
+  CAS,
+  /** Appends text to the value of a key. */
+  APPEND,
+  /** Adds an element to a set. */
+  ADD,
+  /** Returns all elements of a set. */
+  MEMBERS,
+  /** Takes a free lock. */
+  ACQUIRE,
+  /** Frees a lock. */
+  RELEASE,
+  /** Moves the value to another key. The first key becomes nil. */
+  RENAME;
 
-  private final String word;
-  private final boolean reads;
+  private final String word = name().toLowerCase(Locale.ROOT);
 
-  OperationType(String word, boolean reads) {
-    this.word = word;
-    this.reads = reads;
-  }
-
-  /** As people and files call it. */
+  /** The name in files and messages. */
   public String word() {
     return word;
   }
 
-  /** Whether it changes nothing, whatever happens. */
+  /** Whether it never changes the state. */
   public boolean reads() {
-    return reads;
+    return this == READ || this == MEMBERS;
+  }
+
+  boolean onRegister() {
+    return this == READ || this == WRITE || this == CAS || this == APPEND || this == RENAME;
   }
 }

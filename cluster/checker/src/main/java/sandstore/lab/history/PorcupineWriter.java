@@ -5,51 +5,36 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import sandstore.lab.history.HistoryRows.Row;
-import sandstore.lab.history.Operation.Outcome;
 
 /**
- * Writes the two kinds of text that Porcupine's own readers take. They read numbered processes, and
- * nothing about outcomes: what did not take place is left out, and so are reads without an answer.
- * An invocation without an answer may take effect at any later time, there as here.
+ * Writes the two formats that Porcupine reads. They have numbered processes and no outcomes. So the
+ * writer omits operations that did not happen, and reads without an answer. For Porcupine too, an
+ * invocation without an answer may take effect at any later time.
  */
 final class PorcupineWriter {
   private final History history;
   private final Appendable out;
 
   PorcupineWriter(History whole, Appendable out) {
-    this.history =
-        History.of(
-            whole.operations().stream()
-                .filter(o -> o.outcome() != Outcome.NOT)
-                .filter(o -> o.outcome() != Outcome.UNKNOWN || !o.operationType().reads())
-                .toList());
+    history = History.of(whole.operations().stream().filter(Operation::affectsVerdict).toList());
     this.out = out;
   }
 
-  /** Keys with text: get, put and append. Each key begins with empty text. */
+  /** Writes {@code kv-line}: get, put and append on text. The initial text of each key is empty. */
   void keyed(HistoryValue start) throws IOException {
     require("kv-line", Set.of(OperationType.READ, OperationType.WRITE, OperationType.APPEND));
     Map<String, HistoryValue> texts = new HashMap<>();
-    HistoryRows rows = new HistoryRows(history);
     boolean empty = start.isNil() || start.equals(HistoryValue.text(""));
-    for (Row row : all(rows, empty ? List.of() : rows.initial(start))) {
-      String verb =
-          row.operationType() == OperationType.READ
-              ? "get"
-              : row.operationType() == OperationType.WRITE ? "put" : "append";
+    for (Row row : new HistoryRows(history).all(empty ? null : start)) {
+      String verb = Map.of("read", "get", "write", "put").getOrDefault(row.word(), row.word());
       String value = "nil";
       if (!row.values().isEmpty()) {
         HistoryValue one = row.values().get(0);
         HistoryValue other = texts.putIfAbsent(one.text(), one);
         if (other != null && !other.equals(one)) {
           throw new IllegalArgumentException(
-              "kv-line holds text only, in which "
-                  + one.shown()
-                  + " and "
-                  + other.shown()
-                  + " are the same");
+              "kv-line holds text only, in which " + one + " and " + other + " are the same");
         }
         value = HistoryWriter.quoted(one.text());
       }
@@ -58,15 +43,14 @@ final class PorcupineWriter {
     }
   }
 
-  /** One register that holds numbers: where values are others, each gets a number. */
+  /** Writes {@code jepsen-log}: one register of numbers. Other values are replaced by numbers. */
   void register(HistoryValue start) throws IOException {
     require("jepsen-log", Set.of(OperationType.READ, OperationType.WRITE, OperationType.CAS));
     if (history.keys().size() > 1) {
       throw new IllegalArgumentException(
           "jepsen-log holds one key only; save into a folder to get a file for each key");
     }
-    HistoryRows rows = new HistoryRows(history);
-    List<Row> all = all(rows, rows.initial(start));
+    List<Row> all = new HistoryRows(history).all(start);
     boolean numbers =
         all.stream()
             .flatMap(r -> r.values().stream())
@@ -81,11 +65,6 @@ final class PorcupineWriter {
       out.append("INFO  jepsen.util - " + row.process() + "\t:" + row.type() + "\t:" + row.word())
           .append("\t" + (row.list() ? "[" + value + "]" : value) + "\n");
     }
-  }
-
-  private static List<Row> all(HistoryRows rows, List<Row> first) {
-    return Stream.concat(first.stream(), rows.all().stream().filter(r -> r.process() >= 0))
-        .toList();
   }
 
   private void require(String format, Set<OperationType> known) {

@@ -15,16 +15,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A history as it was read from a file.
+ * A history that was read from a file.
  *
- * @param start what a key holds before anybody writes it, as far as the format says
+ * @param start the initial value of each key, according to the file or its format
  */
 public record SavedHistory(History history, HistoryFormat format, HistoryValue start) {
   /**
    * Reads a file.
    *
-   * @param format empty: guessed from how it begins
-   * @throws HistoryException if it is not what it should be, with file and line
+   * @param format empty to guess it from the content
+   * @throws HistoryException if the file is not a valid history
    */
   public static SavedHistory read(Path path, Optional<HistoryFormat> format) throws IOException {
     try (InputStream in = Files.newInputStream(path)) {
@@ -33,12 +33,12 @@ public record SavedHistory(History history, HistoryFormat format, HistoryValue s
   }
 
   /**
-   * Reads a stream to its end: a file, a pipe, standard input; compressed by gzip or not.
+   * Reads a stream to its end. The stream may be compressed by gzip.
    *
-   * @param file what to call it
-   * @param format empty: guessed from how it begins
-   * @param failedCas what a failed compare-and-set means; empty: as the format has it
-   * @throws HistoryException if it is not what it should be, with file and line
+   * @param file the name for messages
+   * @param format empty to guess it from the content
+   * @param failedCas the meaning of a failed compare-and-set; empty for the default of the format
+   * @throws HistoryException if the content is not a valid history
    */
   public static SavedHistory read(
       InputStream in, String file, Optional<HistoryFormat> format, Optional<FailedCas> failedCas)
@@ -46,33 +46,22 @@ public record SavedHistory(History history, HistoryFormat format, HistoryValue s
     return parse(HistoryText.of(file, in), file, format, failedCas);
   }
 
-  /**
-   * The same of text.
-   *
-   * @param file what to call it
-   */
+  /** Parses text, with the format's default for a failed compare-and-set. */
   public static SavedHistory parse(String text, String file, Optional<HistoryFormat> format) {
     return parse(text, file, format, Optional.empty());
   }
 
-  /**
-   * The same, where somebody knows what a failed compare-and-set means.
-   *
-   * @param failedCas empty: as the format has it
-   */
+  /** Parses text; see {@link #read(InputStream, String, Optional, Optional)}. */
   public static SavedHistory parse(
       String text, String file, Optional<HistoryFormat> format, Optional<FailedCas> failedCas) {
     String lines = text.indexOf('\r') < 0 ? text : text.replace("\r\n", "\n").replace('\r', '\n');
-    HistoryFormat chosen =
-        format
-            .or(() -> HistoryFormat.of(lines))
-            .orElseThrow(
-                () ->
-                    new HistoryException(
-                        file,
-                        1,
-                        "this begins like no history; --format says what it is: "
-                            + HistoryFormat.names()));
+    HistoryFormat chosen = format.or(() -> HistoryFormat.of(lines)).orElse(null);
+    if (chosen == null) {
+      throw new HistoryException(
+          file,
+          1,
+          "this begins like no history; --format says what it is: " + HistoryFormat.names());
+    }
     List<HistoryEntry> read = new ArrayList<>();
     FailedCas usual = FailedCas.NOT_DONE;
     switch (chosen) {
@@ -82,25 +71,23 @@ public record SavedHistory(History history, HistoryFormat format, HistoryValue s
       case JSON_LINES -> JsonLinesFormat.entries(file, lines, read::add);
     }
     HistoryKind.require(file, read);
-    FailedCas reading = failedCas.orElse(usual);
-    List<HistoryEntry> apart = KeyTuples.apart(read);
-    List<HistoryEntry> entries = apart.stream().filter(e -> !e.process().equals(INITIAL)).toList();
-    OperationPairing operationPairing =
-        new OperationPairing(file, sets(entries), meaning(chosen, reading));
+    FailedCas meaning = failedCas.orElse(usual);
+    List<HistoryEntry> split = KeyTuples.split(read);
+    List<HistoryEntry> entries = split.stream().filter(e -> !e.process().equals(INITIAL)).toList();
+    OperationPairing pairing = new OperationPairing(file, sets(entries), chosen, meaning);
     EntryOrder order = EntryOrder.of(file, entries);
-    order.each(operationPairing::add);
-    History history = operationPairing.history();
+    order.forEach(pairing::add);
+    History history = pairing.history();
     if (history.operations().isEmpty() && history.remarks().isEmpty()) {
       throw new HistoryException(file, 1, "there is no operation in it");
     }
+    HistoryValue start = start(chosen, split, history);
     return new SavedHistory(
-        history.with(order.remarks()).with(remarks(read, reading)),
-        chosen,
-        start(chosen, apart, history));
+        history.with(order.remarks()).with(remarks(read, meaning)), chosen, start);
   }
 
-  /** Which of two readings was used, where it makes a difference. */
-  private static List<String> remarks(List<HistoryEntry> read, FailedCas reading) {
+  /** Reports the meaning of a failed compare-and-set, if the file has one. */
+  private static List<String> remarks(List<HistoryEntry> read, FailedCas meaning) {
     long failed =
         read.stream()
             .filter(
@@ -110,14 +97,14 @@ public record SavedHistory(History history, HistoryFormat format, HistoryValue s
       return List.of();
     }
     String sets = failed == 1 ? "1 failed compare-and-set" : failed + " failed compare-and-sets";
-    return List.of(
-        reading == FailedCas.COMPARED
-            ? sets + " read as \"found another value\" (--failed-cas not-done: did not take place)"
-            : sets
-                + " read as \"did not take place\" (--failed-cas compared: found another value)");
+    String assumed =
+        meaning == FailedCas.COMPARED
+            ? "\"found another value\" (--failed-cas not-done: did not take place)"
+            : "\"did not take place\" (--failed-cas compared: found another value)";
+    return List.of(sets + " read as " + assumed);
   }
 
-  /** The keys that hold sets: something is added to them. */
+  /** A key holds a set if the history has an add for it. */
   private static Set<String> sets(List<HistoryEntry> entries) {
     return entries.stream()
         .filter(e -> e.verb().equals("add") && !e.nemesis())
@@ -128,71 +115,45 @@ public record SavedHistory(History history, HistoryFormat format, HistoryValue s
   private static HistoryValue start(
       HistoryFormat format, List<HistoryEntry> entries, History history) {
     for (HistoryEntry e : entries) {
-      HistoryValue said = e.process().equals(INITIAL) ? e.single() : null;
-      if (said != null) {
-        return said;
+      HistoryValue initial = e.process().equals(INITIAL) ? e.single() : null;
+      if (initial != null) {
+        return initial;
       }
     }
     return switch (format) {
       case KV_LINE -> HistoryValue.text("");
       case EDN ->
-          entries.stream().anyMatch(SavedHistory::saysAbsent) ? HistoryValue.NIL : guessed(history);
+          entries.stream().anyMatch(SavedHistory::containsAbsent)
+              ? HistoryValue.NIL
+              : guessStart(history);
       default -> HistoryValue.NIL;
     };
   }
 
-  private static boolean saysAbsent(HistoryEntry e) {
+  private static boolean containsAbsent(HistoryEntry e) {
     return e.value() instanceof List<?> list
         ? list.contains(HistoryValue.NIL)
         : HistoryValue.NIL.equals(e.value());
   }
 
   /**
-   * What a register held in the beginning: nothing. But Knossos's often begin at 0, and do not say
-   * so; then somebody saw a 0 before anybody's write of it had been answered.
+   * A register normally starts as nil. Knossos's histories often start at 0 without saying so. Then
+   * a client sees 0 before any write of 0 has returned.
    */
-  private static HistoryValue guessed(History history) {
+  private static HistoryValue guessStart(History history) {
     HistoryValue zero = HistoryValue.number("0");
     Map<String, Long> written = new HashMap<>();
     Map<String, Long> seen = new HashMap<>();
     for (Operation o : history.operations()) {
-      if (o.outcome() != Operation.Outcome.OK) {
-        continue;
+      if (o.outcome() == Operation.Outcome.OK && zero.equals(o.written())) {
+        written.merge(o.key(), o.returned(), Math::min);
       }
-      switch (o.operationType()) {
-        case WRITE -> earliest(written, o, o.argument().equals(zero), o.returned());
-        case CAS -> {
-          earliest(written, o, o.arguments().get(1).equals(zero), o.returned());
-          earliest(seen, o, o.argument().equals(zero), o.invoked());
-        }
-        case READ -> earliest(seen, o, o.answer().contains(zero), o.returned());
-        default -> {}
+      if (zero.equals(o.seen())) {
+        seen.merge(o.key(), o.is(OperationType.CAS) ? o.invoked() : o.returned(), Math::min);
       }
     }
-    return seen.entrySet().stream()
-            .anyMatch(s -> s.getValue() < written.getOrDefault(s.getKey(), Operation.NEVER))
-        ? zero
-        : HistoryValue.NIL;
-  }
-
-  private static void earliest(Map<String, Long> moments, Operation o, boolean so, long moment) {
-    if (so) {
-      moments.merge(o.key(), moment, Math::min);
-    }
-  }
-
-  private static OperationPairing.Meaning meaning(HistoryFormat format, FailedCas failedCas) {
-    boolean nilSaysNothing = format == HistoryFormat.EDN;
-    return new OperationPairing.Meaning() {
-      @Override
-      public boolean wildcard(HistoryEntry answer) {
-        return nilSaysNothing && answer.value() == null;
-      }
-
-      @Override
-      public boolean mismatch(HistoryEntry answer) {
-        return !answer.matched() || failedCas == FailedCas.COMPARED;
-      }
-    };
+    seen.entrySet()
+        .removeIf(s -> s.getValue() >= written.getOrDefault(s.getKey(), Operation.NEVER));
+    return seen.isEmpty() ? HistoryValue.NIL : zero;
   }
 }

@@ -1,26 +1,27 @@
 /**
- * Histories: what clients asked of a store, when, and what they were told.
+ * Histories: the calls that clients made, and the answers that they got.
  *
- * <p>A history is all that a checker gets to see. It knows no node and no log; it knows that client
- * 3 asked for the value of {@code x}, and that it was told {@code 7} some time later. Between the
- * two the read took effect, nobody knows when. That is why an {@link
- * sandstore.lab.history.Operation} is an interval and not a point.
+ * <p>The checker sees only the history, not the nodes or their logs. It knows that client 3 read
+ * {@code x} and later got {@code 7}. The read took effect at an unknown moment in between. So an
+ * {@link sandstore.lab.history.Operation} is an interval.
  *
- * <p>An operation ends in one of three ways, and the difference decides everything. <i>Ok</i>: it
- * took effect within its interval. <i>Definitely not</i>: leave it out. <i>Unknown</i>: no answer
- * came; it may have taken effect, may do so in an hour, or never. Its interval never ends. (A
- * compare-and-set that found another value is a fourth: it changed nothing, but it did see
- * something.)
+ * <p>An operation has one of four outcomes:
  *
- * <p>All moments are on one clock, which only goes forward: the order in which one process saw
- * things happen, or the order of the lines in a file. Clocks of several machines would not do. A
- * client does one thing at a time, in a lane of its own; after an unknown outcome the lane is
- * closed, since the client may still be doing it.
+ * <ul>
+ *   <li>It took effect within its interval.
+ *   <li>It did not happen. The checker ignores it.
+ *   <li>The outcome is unknown. It may take effect at any later time, or never, so its interval has
+ *       no end. Such an operation is <i>open</i>.
+ *   <li>A compare-and-set found another value. It changed nothing, but it observed the key.
+ * </ul>
  *
- * <p>Four formats are read ({@link sandstore.lab.history.HistoryFormat}) and two written. A file
- * comes from anywhere: what does not fit is refused with its line, nesting and size are bounded,
- * and nothing in it is run or looked up. Left out: histories of transactions over several keys,
- * which need another kind of checker (see Elle).
+ * <p>All moments come from one monotonic order: the clock of one process, or the entries of a file.
+ * The clocks of several machines are not exact enough. A client runs one operation at a time. After
+ * an unknown outcome it continues under a new name, because the old operation may still run.
+ *
+ * <p>The package reads and writes four formats ({@link sandstore.lab.history.HistoryFormat}). It
+ * does not trust a file: it limits size and nesting, evaluates nothing, and reports an error with
+ * its line. Transactions over several keys need another checker, such as Elle.
  *
  * <p>Herlihy and Wing, "Linearizability: a correctness condition for concurrent objects" (1990).
  */

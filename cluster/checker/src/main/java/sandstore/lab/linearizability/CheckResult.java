@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What was found out about a history.
+ * The result of checking a history.
  *
- * @param verdict not linearizable if one key is not, else unknown if one is unknown
- * @param operations that were judged, over all keys
- * @param keys that were judged
- * @param models by name, those that were used
- * @param unknown why keys could not be judged, a sentence each
- * @param counterexample of the first key that is not linearizable
- * @param wrongKeys those that are not linearizable
+ * @param verdict not linearizable if any key is not; otherwise unknown if any key is unknown
+ * @param operations the number of operations on all keys
+ * @param keys the number of keys; keys that renames connect count as one
+ * @param models the names of the models that were used
+ * @param unknown one sentence for each key without a verdict, with the reason
+ * @param counterexample for the first key that is not linearizable
+ * @param wrongKeys all keys that are not linearizable
  */
 public record CheckResult(
     Verdict verdict,

@@ -1,104 +1,74 @@
 package sandstore.lab.linearizability;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
 
-/** Says whether a history is linearizable, and if not, shows why. */
+/** Checks whether a history is linearizable, and finds a counterexample if it is not. */
 public final class Checker {
   private final long bytes;
 
   /**
-   * @param bytes that each of two engines may use; beyond that the verdict is unknown
+   * @param bytes the memory limit for each of the two searches; above it, the verdict is unknown
    */
   public Checker(long bytes) {
     this.bytes = bytes;
   }
 
-  /** One that leaves half of this process's memory to others. */
+  /** A checker that uses at most half of the heap, and at most 800 MiB. */
   public static Checker usual() {
     return new Checker(Math.min(400L << 20, Runtime.getRuntime().maxMemory() / 4));
   }
 
-  /** Hears how far it is. */
+  /** Receives the number of checked keys after each key. */
   public interface Progress {
     void judged(int keys, int of);
   }
 
   /**
-   * Judges key by key. Interrupting ends it soon.
+   * Checks each key separately. An interrupt stops the check.
    *
-   * @param start what each key holds in the beginning
-   * @param startKnown false: or anything else that somebody saw without writing it
-   * @throws IllegalArgumentException if operations of different kinds of objects are mixed
+   * @param start the initial value of each key
+   * @param startKnown if false, any value that a client saw may also be the initial value
+   * @throws IllegalArgumentException if one key has operations of different models
    */
   public CheckResult judge(
       History history, HistoryValue start, boolean startKnown, Progress progress)
       throws InterruptedException {
-    List<SubHistory> problems =
-        new HistoryPartition(new HistoryPartition.Start(start, startKnown))
-            .of(history.operations());
-    Set<String> models = new LinkedHashSet<>();
+    List<SubHistory> keys = new HistoryPartition(start, startKnown).split(history);
     List<String> unknown = new ArrayList<>();
     List<String> wrong = new ArrayList<>();
-    SubHistory first = null;
-    List<Operation> asked = List.of();
-    Operation culprit = null;
-    Optional<Counterexample> shown = Optional.empty();
-    int judged = 0;
-    try (EngineRace engineRace =
-        new EngineRace(List.of(new JustInTimeSearch(), new WingGongLoweSearch()))) {
-      for (SubHistory whole : problems) {
-        SubHistory subHistory = HistoryPruning.pruned(whole);
-        models.add(subHistory.model().name());
-        EngineResult engineResult = new ZoneAnalysis().judge(subHistory, MemoryBudget.of(bytes));
-        if (engineResult.verdict() == Verdict.UNKNOWN) {
-          engineResult = engineRace.run(LookaheadAppendRegister.of(subHistory), bytes);
+    Optional<Counterexample> example = Optional.empty();
+    int checked = 0;
+    try (EngineRace engines = new EngineRace(bytes)) {
+      for (SubHistory whole : keys) {
+        SubHistory pruned = HistoryPruning.prune(whole);
+        EngineResult result = ZoneAnalysis.check(pruned, MemoryBudget.of(bytes));
+        if (result.verdict() == Verdict.UNKNOWN) {
+          result = engines.run(pruned);
         }
-        switch (engineResult.verdict()) {
-          case LINEARIZABLE -> {}
-          case UNKNOWN ->
-              unknown.add(
-                  "the "
-                      + subHistory.operations().size()
-                      + " operations"
-                      + (subHistory.key().isEmpty() ? "" : " on " + subHistory.key())
-                      + " could not be judged: "
-                      + engineResult.why());
-          case NOT_LINEARIZABLE -> {
-            wrong.add(subHistory.key());
-            if (first == null) {
-              first = subHistory;
-              asked = whole.operations();
-              culprit = engineResult.culprit();
-            }
+        Operation culprit = result.culprit();
+        if (culprit != null) {
+          wrong.add(whole.key());
+          if (example.isEmpty()) {
+            CounterexampleSearch search = new CounterexampleSearch(pruned, culprit, bytes, engines);
+            example = Optional.of(search.run(whole.operations(), history.faults()));
           }
+        } else if (result.verdict() == Verdict.UNKNOWN) {
+          String subject = whole.key().isEmpty() ? "operations" : "operations on " + whole.key();
+          unknown.add(
+              "the %s %s could not be judged: %s".formatted(pruned.size(), subject, result.why()));
         }
-        progress.judged(++judged, problems.size());
-      }
-      if (first != null && culprit != null) {
-        CulpritSearch.Judge judge =
-            p -> engineRace.run(LookaheadAppendRegister.of(p), bytes).verdict();
-        shown =
-            Optional.of(
-                CounterexampleSearch.of(asked, first, culprit, bytes, judge)
-                    .counterexample(history.faults()));
+        progress.judged(++checked, keys.size());
       }
     }
-    return new CheckResult(
-        wrong.isEmpty()
-            ? unknown.isEmpty() ? Verdict.LINEARIZABLE : Verdict.UNKNOWN
-            : Verdict.NOT_LINEARIZABLE,
-        history.operations().size(),
-        problems.size(),
-        List.copyOf(models),
-        unknown,
-        shown,
-        wrong);
+    Verdict withoutViolation = unknown.isEmpty() ? Verdict.LINEARIZABLE : Verdict.UNKNOWN;
+    Verdict verdict = wrong.isEmpty() ? withoutViolation : Verdict.NOT_LINEARIZABLE;
+    List<String> models = keys.stream().map(k -> k.model().name()).distinct().toList();
+    int operations = history.operations().size();
+    return new CheckResult(verdict, operations, keys.size(), models, unknown, example, wrong);
   }
 }

@@ -1,25 +1,26 @@
 package sandstore.lab.linearizability;
 
 import java.util.Arrays;
+import java.util.function.IntConsumer;
 
 /**
- * A set of possibilities, each a state and a bit for each operation under way that has taken effect
- * (see {@link JustInTimeSearch}), in one array: there may be a hundred at each of a hundred
- * thousand moments. Linear probing; nothing is ever taken out. Not for several threads.
+ * A hash set of configurations (see {@link JustInTimeSearch}). Each is a state and one bit for each
+ * pending operation. The set uses one array with linear probing, because a search may create a
+ * hundred configurations at each of 100,000 returns. Not thread-safe.
  */
 final class ConfigurationSet {
   private static final int FIRST_SLOTS = 16;
 
   private final int words;
 
-  /** Of each slot the state, plus 1, or 0 if it is empty; then the bits. */
+  /** For each slot: the state plus 1 (0 if the slot is empty), then the bits. */
   private long[] slots;
 
   private int slotMask;
   private int size;
 
   /**
-   * @param words of 64 bits each
+   * @param words the number of 64-bit words for the bits of one configuration
    */
   ConfigurationSet(int words) {
     this.words = words;
@@ -35,25 +36,22 @@ final class ConfigurationSet {
     return words;
   }
 
-  /** For going through all: slots from 0 on. */
   int slots() {
     return slotMask + 1;
   }
 
-  /** The state in a slot; -1 if it is empty. */
-  int state(int slot) {
-    return (int) slots[slot * (words + 1)] - 1;
+  /** Calls the action with each state. Before each call, copies the bits into {@code taken}. */
+  void forEach(long[] taken, IntConsumer action) {
+    for (int at = 0; at < slots.length; at += words + 1) {
+      if (slots[at] != 0) {
+        System.arraycopy(slots, at + 1, taken, 0, words);
+        Arrays.fill(taken, words, taken.length, 0);
+        action.accept((int) slots[at] - 1);
+      }
+    }
   }
 
-  /** Copies the bits in a slot to the beginning of an array. */
-  void copyTaken(int slot, long[] to) {
-    System.arraycopy(slots, slot * (words + 1) + 1, to, 0, words);
-  }
-
-  /**
-   * @param taken the bits are at its beginning
-   * @return whether it was not there
-   */
+  /** Returns whether the configuration is new. */
   boolean add(int state, long[] taken) {
     if (2 * (size + 1) > slotMask + 1) {
       grow();
@@ -75,7 +73,6 @@ final class ConfigurationSet {
     }
   }
 
-  /** Takes everything out. */
   void clear() {
     Arrays.fill(slots, 0);
     size = 0;

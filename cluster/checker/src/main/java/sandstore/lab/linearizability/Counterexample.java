@@ -1,8 +1,8 @@
 package sandstore.lab.linearizability;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import sandstore.lab.history.FaultPeriod;
 import sandstore.lab.history.Operation;
@@ -10,18 +10,18 @@ import sandstore.lab.history.Operation;
 /**
  * A few operations that no order explains.
  *
- * @param key empty if the history has only one thing in it
- * @param model by name
- * @param starts what was there before these operations, in words; one of them
- * @param earlier operations on this key before these, whose effect is {@code starts}
- * @param leftOut other operations on this key that the contradiction does not need
- * @param operations by invocation; those of before {@code from} were under way then
- * @param from the moment at which the picture begins
- * @param culprit the operation that is impossible, one of {@code operations}
- * @param sentences why, for people
- * @param order the numbers of operations, in an order that explains all but the culprit; empty if
- *     none was looked for
- * @param faults what was wrong meanwhile
+ * @param key empty if the history has only one object
+ * @param model the name of the model
+ * @param starts the possible states before these operations, as text
+ * @param earlier the number of earlier operations on this key, which led to {@code starts}
+ * @param leftOut the number of other operations on this key, which the contradiction does not need
+ * @param operations sorted by invocation; those invoked before {@code from} were still pending
+ * @param from the first moment of the picture
+ * @param culprit the impossible operation, one of {@code operations}
+ * @param sentences the explanation
+ * @param order operation numbers in an order that explains all but the culprit; empty if the
+ *     checker did not search for one
+ * @param faults the faults during these operations
  */
 public record Counterexample(
     String key,
@@ -36,12 +36,16 @@ public record Counterexample(
     List<Integer> order,
     List<FaultPeriod> faults) {
 
-  /** What it is about: {@code the register}, {@code key x}. */
+  /** Names the object: {@code the register}, {@code key x}. */
   String subject() {
     return key.isEmpty() ? "the " + model : key.startsWith("/") ? key : "key " + key;
   }
 
-  /** For programs. */
+  String earlierText() {
+    return "after " + earlier + (earlier == 1 ? " earlier operation" : " earlier operations");
+  }
+
+  /** The fields for {@code --json}. */
   public Map<String, Object> fields() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("key", key);
@@ -52,32 +56,25 @@ public record Counterexample(
     fields.put("impossible", culprit.number());
     fields.put("why", String.join(" ", sentences));
     fields.put("order", order);
-    List<Map<String, Object>> all = new ArrayList<>();
-    for (Operation o : operations) {
-      Map<String, Object> one = new LinkedHashMap<>();
-      one.put("number", o.number());
-      one.put("client", o.client());
-      one.put("key", o.key());
-      one.put("operation", o.shown());
-      one.put("outcome", o.outcome().name().toLowerCase(java.util.Locale.ROOT));
-      one.put("invoked", o.invoked());
-      one.put("returned", o.open() ? -1 : o.returned());
-      all.add(one);
-    }
-    fields.put("operations", all);
-    fields.put(
-        "faults",
-        faults.stream()
-            .map(
-                f ->
-                    Map.of(
-                        "what",
-                        f.words(),
-                        "from",
-                        f.from(),
-                        "to",
-                        f.to() == Operation.NEVER ? -1L : f.to()))
-            .toList());
+    fields.put("operations", operations.stream().map(Counterexample::operationFields).toList());
+    fields.put("faults", faults.stream().map(Counterexample::faultFields).toList());
     return fields;
+  }
+
+  private static Map<String, Object> operationFields(Operation o) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("number", o.number());
+    fields.put("client", o.client());
+    fields.put("key", o.key());
+    fields.put("operation", o.shown());
+    fields.put("outcome", o.outcome().name().toLowerCase(Locale.ROOT));
+    fields.put("invoked", o.invoked());
+    fields.put("returned", o.open() ? -1 : o.returned());
+    return fields;
+  }
+
+  private static Map<String, Object> faultFields(FaultPeriod fault) {
+    long to = fault.to() == Operation.NEVER ? -1 : fault.to();
+    return Map.of("what", fault.words(), "from", fault.from(), "to", to);
   }
 }

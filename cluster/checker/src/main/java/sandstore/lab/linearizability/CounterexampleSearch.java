@@ -3,12 +3,10 @@ package sandstore.lab.linearizability;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import sandstore.lab.history.FaultPeriod;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
@@ -16,325 +14,233 @@ import sandstore.lab.history.Operation.Outcome;
 import sandstore.lab.history.OperationType;
 
 /**
- * Makes of a history that nothing explains one that a person can take in.
+ * Shrinks a history that is not linearizable until a person can read it.
  *
- * <p>If it is long and every value in it was written once, {@link ZoneAnalysis} names a few
- * operations that contradict each other, and the rest goes at once.
+ * <p>If the history is long and each value is written once, {@link ZoneAnalysis} names the
+ * contradicting operations directly.
  *
- * <p>Every other step keeps it unexplained, and honest: what is left must be impossible by itself,
- * and must not have become so by what was left out. A write cannot simply go, for then those who
- * saw its value would look wrong. So:
+ * <p>After each step, the rest must still be impossible, and the step must not be the cause. For
+ * example, removing a write would make each read of its value look wrong. The steps:
  *
  * <ol>
- *   <li>What was asked for after the culprit had returned goes.
- *   <li>The beginning is replaced by what it led to: the states that were possible at a moment
- *       shortly before. An operation under way at that moment, which may have taken effect or not,
- *       is from then on one that may never do so.
- *   <li>Operations that change nothing go, as long as the rest stays unexplained.
- *   <li>So do writes whose value none of the rest depends on.
+ *   <li>Remove the operations that were invoked after the culprit returned.
+ *   <li>Replace a prefix by the states that were possible at its end. A pending operation that may
+ *       have taken effect by then becomes open.
+ *   <li>Remove read-only operations while the rest stays impossible.
+ *   <li>Do the same for writes on whose value no other operation depends.
  * </ol>
  */
 final class CounterexampleSearch {
-  /** More states than this at its beginning, and a picture explains nothing. */
-  private static final int MOST_STARTS = 4;
+  /** A picture with more initial states explains nothing. */
+  private static final int MAX_STARTS = 4;
 
-  private static final int MOST_TRIES = 3000;
+  private static final int MAX_TRIES = 3000;
   private static final long TRY_BYTES = 32L << 20;
 
-  /** Up to so many operations everything is looked at as it is. */
-  private static final int SHORT = 2000;
+  /** Up to this number of operations, the search uses no shortcuts. */
+  private static final int MAX_SHORT_HISTORY = 2000;
 
-  /** How far beyond where it was seen coming a contradiction is looked for, in returns. */
-  private static final int AHEAD = 512;
+  /** The window in which the culprit is searched first, around the return that an engine named. */
+  private static final int RETURNS_AHEAD = 512;
 
-  /** From how many returns before. */
-  private static final int SHORTLY = 16;
+  private static final int RETURNS_BACK = 16;
 
-  /** All that was done to the key, with what cannot change the verdict. */
-  private final List<Operation> asked;
-
-  /** All that was done to the key and can change the verdict. */
+  /** All operations on the key that can change the verdict. */
   private final SubHistory all;
 
-  /** What is shrunk: all of it, or a part that is impossible by itself. */
-  private final SubHistory whole;
-
-  private final Operation culprit;
   private final long bytes;
-  private final CulpritSearch.Judge judge;
+  private final EngineRace engines;
+  private Operation culprit;
   private int tries;
 
-  private CounterexampleSearch(
-      List<Operation> asked,
-      SubHistory all,
-      SubHistory whole,
-      Operation culprit,
-      long bytes,
-      CulpritSearch.Judge judge) {
-    this.asked = asked;
+  /**
+   * @param all a pruned history that is not linearizable
+   * @param earliest the culprit does not return before this operation
+   * @param bytes the memory limit
+   */
+  CounterexampleSearch(SubHistory all, Operation earliest, long bytes, EngineRace engines) {
     this.all = all;
-    this.whole = whole;
-    this.culprit = culprit;
+    this.culprit = earliest;
     this.bytes = bytes;
-    this.judge = judge;
+    this.engines = engines;
+  }
+
+  private Operation findCulprit() throws InterruptedException {
+    List<PossibleStates> moments = all.size() > MAX_SHORT_HISTORY ? lastMoments(all) : List.of();
+    if (!moments.isEmpty()) {
+      PossibleStates moment = moments.get(Math.max(0, moments.size() - RETURNS_BACK));
+      Optional<Operation> near =
+          CulpritSearch.find(window(moment), culprit, RETURNS_AHEAD, h -> rejectsFrom(moment, h));
+      if (near.isPresent()) {
+        return near.get();
+      }
+    }
+    return CulpritSearch.find(all, culprit, Integer.MAX_VALUE, engines::rejects).orElse(culprit);
   }
 
   /**
-   * @param asked all that was done to the key
-   * @param whole that no order explains: the same, without what cannot change the verdict
-   * @param earliest no return before this one's made it so
-   * @param bytes that may be used
+   * The operations from a moment until {@link #RETURNS_AHEAD} returns after the suspected culprit.
    */
-  static CounterexampleSearch of(
-      List<Operation> asked,
-      SubHistory whole,
-      Operation earliest,
-      long bytes,
-      CulpritSearch.Judge judge)
-      throws InterruptedException {
-    if (whole.operations().size() > SHORT) {
-      List<Operation> few = ZoneAnalysis.contradiction(whole, earliest);
-      if (few != null && few.size() <= SHORT) {
-        return new CounterexampleSearch(asked, whole, whole.with(few), earliest, bytes, judge);
-      }
-      List<PossibleStates> moments = moments(LookaheadAppendRegister.of(whole), bytes);
-      if (!moments.isEmpty()) {
-        PossibleStates possibleStates = moments.get(Math.max(0, moments.size() - SHORTLY));
-        CulpritSearch.Judge each = until -> eachJudged(until, possibleStates, judge);
-        SubHistory near = near(whole, possibleStates, earliest);
-        Optional<Operation> last = CulpritSearch.find(near, earliest, AHEAD, each);
-        if (last.isPresent()) {
-          return new CounterexampleSearch(asked, whole, whole, last.get(), bytes, judge);
-        }
-      }
-    }
-    Operation last = CulpritSearch.find(whole, earliest, Integer.MAX_VALUE, judge).orElse(earliest);
-    return new CounterexampleSearch(asked, whole, whole, last, bytes, judge);
-  }
-
-  /** What matters from a moment on to those who look a little ahead. */
-  private static SubHistory near(
-      SubHistory whole, PossibleStates possibleStates, Operation earliest) {
-    long[] later =
-        whole.operations().stream()
+  private SubHistory window(PossibleStates moment) {
+    long end =
+        all.operations().stream()
             .mapToLong(Operation::returned)
-            .filter(r -> r > earliest.returned() && r != Operation.NEVER)
+            .filter(r -> r > culprit.returned() && r != Operation.NEVER)
             .sorted()
-            .limit(AHEAD + 1L)
-            .toArray();
-    long end = later.length == 0 ? earliest.returned() : later[later.length - 1];
-    return whole.with(
-        whole.operations().stream()
-            .filter(o -> o.returned() > possibleStates.returned().returned() && o.invoked() <= end)
-            .toList());
-  }
-
-  Counterexample counterexample(List<FaultPeriod> faults) throws InterruptedException {
-    SubHistory begun = CulpritSearch.until(whole, culprit);
-    List<Operation> until = CulpritSearch.until(whole, culprit).operations();
-    long from = 0;
-    SubHistory small = begun;
-    List<PossibleStates> moments = whole == all ? shortlyBefore(begun) : List.of();
-    boolean appends = until.stream().anyMatch(o -> o.operationType() == OperationType.APPEND);
-    // From known states if that can be; to go on from text that nobody read would be wrong.
-    for (int pass = 0; pass < (appends ? 1 : 2) && from == 0; pass++) {
-      for (int i = moments.size() - 1; i >= 0 && from == 0; i--) {
-        SubHistory later = since(begun, moments.get(i));
-        boolean known = !later.starts().contains(LookaheadAppendRegister.UNREAD);
-        if ((known || pass == 1)
-            && later.starts().size() <= MOST_STARTS
-            && tellsAStory(later)
-            && impossible(later)) {
-          small = later;
-          from = moments.get(i).returned().returned();
-        }
-      }
-    }
-    SubHistory near = small;
-    if (small.operations().size() <= SHORT) {
-      small = withoutNeedless(small);
-    }
-    Operation end = culpritOf(small);
-    SubHistory last =
-        small.with(small.operations().stream().filter(o -> o.invoked() <= end.returned()).toList());
-    Set<Object> found = new ObservableValues(near, end, asked, judge).values();
-    return made(last, end, found, from, until, faults);
+            .limit(RETURNS_AHEAD + 1L)
+            .max()
+            .orElse(culprit.returned());
+    return all.filter(o -> o.returned() > moment.time() && o.invoked() <= end);
   }
 
   /**
-   * Judges a beginning of the history by what comes after a moment: it can be explained if that can
-   * from one of the possibilities that there were.
+   * @param unpruned all operations on the key
    */
-  private static Verdict eachJudged(
-      SubHistory until, PossibleStates possibleStates, CulpritSearch.Judge judge)
+  Counterexample run(List<Operation> unpruned, List<FaultPeriod> faults)
       throws InterruptedException {
-    for (int i = 0; i < possibleStates.states().size(); i++) {
-      PossibleStates one =
-          new PossibleStates(
-              possibleStates.returned(),
-              List.of(possibleStates.states().get(i)),
-              List.of(possibleStates.taken().get(i)));
-      Verdict verdict = judge.judge(since(until, one));
-      if (verdict != Verdict.NOT_LINEARIZABLE) {
-        return verdict;
+    List<Operation> few =
+        all.size() > MAX_SHORT_HISTORY ? ZoneAnalysis.contradiction(all, culprit) : null;
+    if (few != null && few.size() <= MAX_SHORT_HISTORY) {
+      return explain(all.with(few).until(culprit), 0, unpruned, faults);
+    }
+    culprit = findCulprit();
+    SubHistory prefix = all.until(culprit);
+    // Without the culprit the prefix is linearizable, so each moment has a possible state.
+    List<PossibleStates> moments = lastMoments(prefix.filter(o -> !o.equals(culprit)));
+    // The first pass takes known states only. Appending to an unknown text would be wrong.
+    for (int pass = 0; pass < (prefix.has(OperationType.APPEND) ? 1 : 2); pass++) {
+      for (int i = moments.size() - 1; i >= 0; i--) {
+        SubHistory later = since(prefix, moments.get(i));
+        boolean usable = pass == 1 || !later.starts().contains(Register.UNREAD);
+        boolean readable = later.starts().size() <= MAX_STARTS && hasWriteBeforeCulprit(later);
+        if (usable && readable && impossible(later)) {
+          return explain(later, moments.get(i).time(), unpruned, faults);
+        }
       }
     }
-    return Verdict.NOT_LINEARIZABLE;
+    return explain(prefix, 0, unpruned, faults);
   }
 
-  /** What was possible shortly before the culprit. */
-  private List<PossibleStates> shortlyBefore(SubHistory begun) {
-    // Without the culprit it can be explained, so there is something possible at each moment.
-    SubHistory before =
-        begun.with(begun.operations().stream().filter(o -> !o.equals(culprit)).toList());
-    return moments(
-        before.operations().size() > SHORT ? LookaheadAppendRegister.of(before) : before, bytes);
+  /** Whether the history is impossible from each configuration of a moment. */
+  private boolean rejectsFrom(PossibleStates moment, SubHistory history)
+      throws InterruptedException {
+    for (PossibleStates.Configuration one : moment.configurations()) {
+      if (!engines.rejects(since(history, new PossibleStates(moment.time(), List.of(one))))) {
+        return false;
+      }
+    }
+    return true;
   }
 
-  private static List<PossibleStates> moments(SubHistory subHistory, long bytes) {
-    JustInTimeSearch justInTimeSearch = new JustInTimeSearch();
-    return justInTimeSearch.judge(subHistory, MemoryBudget.of(bytes)).verdict() == Verdict.UNKNOWN
-        ? List.of() // the whole beginning stays
-        : justInTimeSearch.moments();
+  private List<PossibleStates> lastMoments(SubHistory history) {
+    SubHistory input =
+        history.size() > MAX_SHORT_HISTORY ? LookaheadRegister.apply(history) : history;
+    return JustInTimeSearch.lastMoments(input, MemoryBudget.of(bytes));
   }
 
-  /** The problem as it is from a moment on. */
-  private static SubHistory since(SubHistory begun, PossibleStates possibleStates) {
-    long at = possibleStates.returned().returned();
+  /** The rest of the history after a moment. */
+  private static SubHistory since(SubHistory history, PossibleStates moment) {
+    List<PossibleStates.Configuration> possible = moment.configurations();
     List<Operation> left = new ArrayList<>();
-    for (Operation o : begun.operations()) {
-      if (o.returned() <= at) {
-        continue;
-      }
-      long in = possibleStates.taken().stream().filter(t -> holds(t, o)).count();
-      if (in == 0) {
+    for (Operation o : history.filter(later -> later.returned() > moment.time()).operations()) {
+      long linearized = possible.stream().filter(c -> c.taken().contains(o.number())).count();
+      if (linearized == 0) {
         left.add(o);
-      } else if (in < possibleStates.taken().size()) {
-        left.add(o.returningBy(Operation.NEVER)); // here it has taken effect, there it has not
+      } else if (linearized < possible.size()) {
+        left.add(o.returningBy(Operation.NEVER));
       }
     }
-    return new SubHistory(
-        begun.key(),
-        begun.model(),
-        List.copyOf(new LinkedHashSet<>(possibleStates.states())),
-        left);
+    List<Object> starts = possible.stream().map(c -> c.state()).distinct().toList();
+    return new SubHistory(history.key(), history.model(), starts, left);
   }
 
-  /** By number: an operation that is under way may have been given no end since. */
-  private static boolean holds(Set<Operation> taken, Operation o) {
-    return taken.stream().anyMatch(t -> t.number() == o.number());
+  /** The picture needs such a write to show what the culprit conflicts with. */
+  private boolean hasWriteBeforeCulprit(SubHistory history) {
+    return history.operations().stream()
+        .anyMatch(o -> o.outcome() == Outcome.OK && !o.readOnly() && o.precedes(culprit));
   }
 
-  /** There is something that changed the state before the culprit, to show what it ran into. */
-  private boolean tellsAStory(SubHistory subHistory) {
-    return subHistory.operations().stream()
-        .anyMatch(
-            o ->
-                o.outcome() == Outcome.OK
-                    && !o.operationType().reads()
-                    && o.number() != culprit.number()
-                    && o.precedes(culprit));
+  private boolean impossible(SubHistory history) throws InterruptedException {
+    return tries++ < MAX_TRIES && engines.rejects(history);
   }
 
-  private boolean impossible(SubHistory subHistory) throws InterruptedException {
-    return tries++ < MOST_TRIES && judge.judge(subHistory) == Verdict.NOT_LINEARIZABLE;
-  }
-
-  private Operation culpritOf(SubHistory subHistory) {
-    Operation found =
-        new JustInTimeSearch().judge(subHistory, MemoryBudget.of(TRY_BYTES)).culprit();
-    return found == null ? culprit : found;
-  }
-
-  private SubHistory withoutNeedless(SubHistory subHistory) throws InterruptedException {
-    SubHistory small = subHistory;
+  private SubHistory minimize(SubHistory history) throws InterruptedException {
+    SubHistory small = history;
     int before;
     do {
-      before = small.operations().size();
-      small = without(small, small.operations().stream().filter(this::changesNothing).toList());
-      if (small.model() instanceof Register) {
-        for (Operation o : List.copyOf(small.operations())) {
-          SubHistory now = small;
-          if (changes(o) && nobodyNeeds(o, now.operations())) {
-            small = without(small, List.of(o));
-          }
+      before = small.size();
+      small = without(small, small.filter(Operation::readOnly).operations());
+      for (Operation o : small.operations()) {
+        if (small.model() instanceof Register && isUnusedWrite(o, small.operations())) {
+          small = without(small, List.of(o));
         }
       }
-    } while (small.operations().size() < before);
+    } while (small.size() < before);
     return small;
   }
 
-  private boolean changesNothing(Operation o) {
-    return o.operationType().reads() || o.outcome() == Outcome.MISMATCH;
-  }
-
-  private static boolean changes(Operation o) {
-    return HistoryPruning.written(o) != null;
-  }
-
-  /** Without as many of these as can go; halves what cannot go at once. */
-  private SubHistory without(SubHistory subHistory, List<Operation> needless)
+  /** Removes as many candidates as possible. If they cannot all go, tries each half. */
+  private SubHistory without(SubHistory history, List<Operation> candidates)
       throws InterruptedException {
-    if (needless.isEmpty()) {
-      return subHistory;
+    if (candidates.isEmpty()) {
+      return history;
     }
-    Set<Operation> gone = new HashSet<>(needless);
-    SubHistory smaller =
-        subHistory.with(subHistory.operations().stream().filter(o -> !gone.contains(o)).toList());
-    boolean story = tellsAStory(smaller) || !tellsAStory(subHistory);
-    if (story && impossible(smaller)) {
+    Set<Operation> gone = new HashSet<>(candidates);
+    SubHistory smaller = history.filter(o -> !gone.contains(o));
+    boolean keepsWrite = hasWriteBeforeCulprit(smaller) || !hasWriteBeforeCulprit(history);
+    if (keepsWrite && impossible(smaller)) {
       return smaller;
     }
-    if (needless.size() == 1) {
-      return subHistory;
+    if (candidates.size() == 1) {
+      return history;
     }
-    int half = needless.size() / 2;
-    SubHistory first = without(subHistory, needless.subList(0, half));
-    return without(first, needless.subList(half, needless.size()));
+    int half = candidates.size() / 2;
+    SubHistory first = without(history, candidates.subList(0, half));
+    return without(first, candidates.subList(half, candidates.size()));
   }
 
   /**
-   * Whether no other operation depends on the value that this one wrote: none saw it or would
-   * compare with it, none adds to it, and none found that something else than expected was there.
+   * Whether this is a write on which no other operation depends: none reads or expects its value,
+   * none appends, and no compare-and-set fails.
    */
-  private static boolean nobodyNeeds(Operation writer, List<Operation> operations) {
-    HistoryValue historyValue = HistoryPruning.written(writer);
-    Predicate<Operation> needs =
-        o ->
-            o.outcome() == Outcome.MISMATCH
-                || o.operationType() == OperationType.APPEND
-                || (o.operationType() == OperationType.CAS && o.argument().equals(historyValue))
-                || (o.operationType() == OperationType.READ
-                    && o.answer().get(0).equals(historyValue));
-    return operations.stream().filter(o -> o.number() != writer.number()).noneMatch(needs);
+  private static boolean isUnusedWrite(Operation writer, List<Operation> operations) {
+    HistoryValue value = writer.written();
+    return value != null
+        && operations.stream()
+            .filter(o -> o.number() != writer.number())
+            .noneMatch(
+                o -> o.mismatch() || o.is(OperationType.APPEND) || value.equals(o.expected()));
   }
 
-  private Counterexample made(
-      SubHistory small,
-      Operation end,
-      Set<Object> found,
-      long from,
-      List<Operation> until,
-      List<FaultPeriod> faults) {
+  /**
+   * Minimizes an impossible part of the history, which begins at {@code from}, and describes it.
+   */
+  private Counterexample explain(
+      SubHistory part, long from, List<Operation> unpruned, List<FaultPeriod> faults)
+      throws InterruptedException {
+    SubHistory minimal = part.size() <= MAX_SHORT_HISTORY ? minimize(part) : part;
+    Operation named = JustInTimeSearch.check(minimal, MemoryBudget.of(TRY_BYTES)).culprit();
+    Operation end = named == null ? culprit : named;
+    SubHistory small = minimal.filter(o -> !end.precedes(o));
+    Set<Object> found = new ObservableValues(part, end, engines).find(unpruned);
     Map<Integer, Operation> originals = new HashMap<>();
     all.operations().forEach(o -> originals.put(o.number(), o));
     List<Operation> shown =
         small.operations().stream().map(o -> originals.getOrDefault(o.number(), o)).toList();
-    PossibleAnswers possibleAnswers = new PossibleAnswers(small, end).look();
+    PossibleAnswers answers = PossibleAnswers.find(small, end);
     long shownFrom = from > 0 ? from : shown.get(0).invoked();
-    int earlier = (int) until.stream().filter(o -> o.returned() <= from).count();
+    int earlier = all.filter(o -> o.returned() <= from).size();
     return new Counterexample(
         small.key(),
         small.model().name(),
         small.starts().stream().map(small.model()::shown).distinct().toList(),
         earlier,
-        all.operations().size() - earlier - shown.size(),
+        all.size() - earlier - shown.size(),
         shown,
         from,
         originals.getOrDefault(end.number(), end),
-        new ViolationText(all, small, end, found.isEmpty() ? possibleAnswers.states() : found)
-            .sentences(),
-        possibleAnswers.order().stream().map(Operation::number).toList(),
+        new ViolationText(all, small, end, found.isEmpty() ? answers.states() : found).sentences(),
+        answers.order(),
         faults.stream().filter(f -> f.from() <= end.returned() && f.to() >= shownFrom).toList());
   }
 }

@@ -1,76 +1,50 @@
 package sandstore.lab.linearizability;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import sandstore.lab.history.Operation;
-import sandstore.lab.history.Operation.Outcome;
 
 /**
- * Finds the operation whose return made a history impossible: the end of its shortest beginning
- * that no order explains. Whoever has read the history to its end may have seen it coming, and
- * named an earlier return.
+ * Finds the culprit: the operation whose return ends the shortest prefix that is not linearizable.
+ * An engine with lookahead may name an earlier return.
  */
 final class CulpritSearch {
-  /** Judges a problem. */
-  interface Judge {
-    Verdict judge(SubHistory subHistory) throws InterruptedException;
+  /** Returns true if a history is certainly not linearizable. */
+  interface Oracle {
+    boolean rejects(SubHistory history) throws InterruptedException;
   }
 
   private CulpritSearch() {}
 
   /**
-   * @param problem that no order explains
-   * @param earliest no return before this one's made it so
-   * @param ahead how many returns after it to look at
-   * @return empty if it is none of these
+   * Doubles the step until a prefix is rejected, then does a binary search.
+   *
+   * @param earliest the culprit does not return before this operation
+   * @param ahead how many later returns to try
+   * @return empty if the culprit is not among them
    */
-  static Optional<Operation> find(SubHistory subHistory, Operation earliest, int ahead, Judge judge)
+  static Optional<Operation> find(SubHistory history, Operation earliest, int ahead, Oracle oracle)
       throws InterruptedException {
     List<Operation> returns =
-        subHistory.operations().stream()
-            .filter(o -> !o.open())
-            .sorted(Comparator.comparingLong(Operation::returned))
-            .toList();
-    int low = -1; // explained up to here
-    while (low + 1 < returns.size() && returns.get(low + 1).returned() < earliest.returned()) {
-      low++;
-    }
-    int last = (int) Math.min(returns.size() - 1L, (long) low + 1 + ahead);
+        history.filter(o -> !o.open() && o.returned() >= earliest.returned()).byReturn();
+    int low = -1; // the prefix up to this return is linearizable
+    int last = Math.min(returns.size() - 1, ahead);
     int high = low;
     boolean found = false;
     for (int step = 1; !found && high < last; step *= 2) {
       low = high;
       high = Math.min(high + step, last);
-      found = judge.judge(until(subHistory, returns.get(high))) == Verdict.NOT_LINEARIZABLE;
+      found = oracle.rejects(history.until(returns.get(high)));
     }
     if (!found) {
       return Optional.empty();
     }
     while (high - low > 1) {
       int middle = (low + high) / 2;
-      boolean impossible =
-          judge.judge(until(subHistory, returns.get(middle))) == Verdict.NOT_LINEARIZABLE;
+      boolean impossible = oracle.rejects(history.until(returns.get(middle)));
       low = impossible ? low : middle;
       high = impossible ? middle : high;
     }
     return Optional.of(returns.get(high));
-  }
-
-  /** The beginning of a history, up to a return: what is under way then has no end yet. */
-  static SubHistory until(SubHistory subHistory, Operation last) {
-    List<Operation> begun = new ArrayList<>();
-    for (Operation o : subHistory.operations()) {
-      if (o.invoked() > last.returned()) {
-        continue;
-      }
-      if (o.returned() <= last.returned() || o.open()) {
-        begun.add(o);
-      } else if (!o.operationType().reads() && o.outcome() != Outcome.MISMATCH) {
-        begun.add(o.returningBy(Operation.NEVER));
-      }
-    }
-    return subHistory.with(begun);
   }
 }

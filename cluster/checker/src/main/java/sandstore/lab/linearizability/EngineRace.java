@@ -1,52 +1,45 @@
 package sandstore.lab.linearizability;
 
-import java.util.List;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Both engines at once; the first that knows wins, and the other is cancelled. Each is hopeless at
- * something that the other finds easy: the search is lost where many orders are wrong for one
- * reason that shows late, the frontier where many writes overlap and nobody reads.
+ * Runs both searches in parallel, takes the first verdict, and cancels the other search. {@link
+ * WingGongLoweSearch} is slow if a violation comes late in a long history. {@link JustInTimeSearch}
+ * is slow if many writes are open. {@code docs/checking.md} has the figures.
  */
 final class EngineRace implements AutoCloseable {
-  private final ExecutorService threads;
-  private final List<SearchEngine> engines;
-
-  EngineRace(List<SearchEngine> engines) {
-    AtomicInteger count = new AtomicInteger();
-    this.engines = List.copyOf(engines);
-    this.threads =
-        Executors.newFixedThreadPool(
-            engines.size(),
-            run -> {
-              Thread thread = new Thread(run, "checker-" + count.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
-  }
+  private final ExecutorService threads =
+      Executors.newFixedThreadPool(
+          2, new ThreadFactoryBuilder().setNameFormat("checker-%d").setDaemon(true).build());
+  private final long bytes;
 
   /**
-   * @param bytes that each engine may use
-   * @throws InterruptedException after which both end soon
+   * @param bytes the memory limit for each search
    */
-  EngineResult run(SubHistory subHistory, long bytes) throws InterruptedException {
+  EngineRace(long bytes) {
+    this.bytes = bytes;
+  }
+
+  boolean rejects(SubHistory history) throws InterruptedException {
+    return run(history).verdict() == Verdict.NOT_LINEARIZABLE;
+  }
+
+  /** Searches with lookahead. An interrupt cancels both searches. */
+  EngineResult run(SubHistory history) throws InterruptedException {
+    SubHistory input = LookaheadRegister.apply(history);
     AtomicBoolean over = new AtomicBoolean();
-    CompletionService<EngineResult> answers = new ExecutorCompletionService<>(threads);
+    CompletionService<EngineResult> results = new ExecutorCompletionService<>(threads);
     try {
-      for (SearchEngine searchEngine : engines) {
-        answers.submit(() -> searchEngine.judge(subHistory, new MemoryBudget(bytes, over)));
-      }
-      EngineResult engineResult = answers.take().get();
-      for (int i = 1; i < engines.size() && engineResult.verdict() == Verdict.UNKNOWN; i++) {
-        engineResult = answers.take().get();
-      }
-      return engineResult;
+      results.submit(() -> JustInTimeSearch.check(input, new MemoryBudget(bytes, over)));
+      results.submit(() -> WingGongLoweSearch.check(input, new MemoryBudget(bytes, over)));
+      EngineResult first = results.take().get();
+      return first.verdict() == Verdict.UNKNOWN ? results.take().get() : first;
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException r ? r : new IllegalStateException(e);
     } finally {

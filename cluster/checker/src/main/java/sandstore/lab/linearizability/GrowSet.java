@@ -8,39 +8,25 @@ import org.pcollections.PSet;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
 
-/** A set to which elements are added, and whose elements are listed all at once. */
+/** A grow-only set. A read returns all elements. */
 record GrowSet() implements Model {
-  /**
-   * The elements, with a sum over them, so that two large sets are compared only when they are
-   * likely to be equal.
-   */
-  static final class Elements {
+  /** The elements and the sum of their hashes, which avoids most comparisons of large sets. */
+  record Elements(PSet<HistoryValue> all, int sum) {
     static final Elements NONE = new Elements(HashTreePSet.empty(), 0);
 
-    private final PSet<HistoryValue> all;
-    private final int sum;
-
-    private Elements(PSet<HistoryValue> all, int sum) {
-      this.all = all;
-      this.sum = sum;
+    Elements with(HistoryValue value) {
+      PSet<HistoryValue> more = all.plus(value);
+      return more.size() == all.size() ? this : new Elements(more, sum + spread(value));
     }
 
-    Elements with(HistoryValue historyValue) {
-      PSet<HistoryValue> more = all.plus(historyValue);
-      return more.size() == all.size() ? this : new Elements(more, sum + spread(historyValue));
-    }
-
-    private static int spread(HistoryValue historyValue) {
-      int h = historyValue.hashCode() * 0x9E3779B9;
+    private static int spread(HistoryValue value) {
+      int h = value.hashCode() * 0x9E3779B9;
       return h ^ (h >>> 15);
     }
 
     @Override
     public boolean equals(Object other) {
-      return other instanceof Elements e
-          && sum == e.sum
-          && all.size() == e.all.size()
-          && (all == e.all || all.containsAll(e.all));
+      return other instanceof Elements e && sum == e.sum && all.equals(e.all);
     }
 
     @Override
@@ -76,10 +62,5 @@ record GrowSet() implements Model {
     String first =
         all.stream().map(HistoryValue::shown).sorted().limit(6).collect(Collectors.joining(" "));
     return "{" + first + (all.size() > 6 ? " .. " + all.size() + " in all" : "") + "}";
-  }
-
-  @Override
-  public String answer(Object state, Operation o) {
-    return shown(state);
   }
 }

@@ -1,136 +1,99 @@
 package sandstore.lab.linearizability;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
-import sandstore.lab.history.Operation.Outcome;
 import sandstore.lab.history.OperationType;
 
 /**
- * Takes a history apart. Linearizability is local (Herlihy and Wing, theorem 1): a history is
- * linearizable if and only if that of each object is. Many small problems are far easier than one
- * large one, since the work grows with how many operations overlap.
+ * Splits a history by object. A history is linearizable if and only if the history of each object
+ * is (Herlihy and Wing, theorem 1). The parts are much easier to check, because the cost grows with
+ * the number of concurrent operations.
  *
- * <p>An object is a key, or all keys that renames tie to it, however indirectly.
+ * <p>An object is one key, or all keys that renames connect directly or indirectly.
+ *
+ * @param start the initial value of each key
+ * @param startKnown if false, any value that a client saw may also be the initial value
  */
-final class HistoryPartition {
-  private static final int MOST_STARTS = 256;
+record HistoryPartition(HistoryValue start, boolean startKnown) {
+  private static final int MAX_STARTS = 256;
 
-  private final Start start;
-
-  /**
-   * What keys hold in the beginning.
-   *
-   * @param value of each key
-   * @param known false: they may also hold anything else that is seen
-   */
-  record Start(HistoryValue historyValue, boolean known) {}
-
-  HistoryPartition(Start start) {
-    this.start = start;
-  }
-
-  /** The problems, by key. */
-  List<SubHistory> of(List<Operation> operations) {
+  /** The parts, sorted by key. */
+  List<SubHistory> split(History history) {
     Map<String, String> parent = new HashMap<>();
-    for (Operation o : operations) {
-      String root = root(parent, o.key());
-      if (o.operationType() == OperationType.RENAME) {
-        parent.put(root, root(parent, o.argument().text()));
+    for (Operation o : history.operations()) {
+      if (o.is(OperationType.RENAME)) {
+        parent.put(root(parent, o.key()), root(parent, o.argument().text()));
       }
     }
     Map<String, List<Operation>> groups = new TreeMap<>();
-    Map<String, Set<String>> keys = new HashMap<>();
-    for (Operation o : operations) {
-      String root = root(parent, o.key());
-      groups.computeIfAbsent(root, r -> new ArrayList<>()).add(o);
-      keys.computeIfAbsent(root, r -> new TreeSet<>()).add(o.key());
-      if (o.operationType() == OperationType.RENAME) {
-        keys.computeIfAbsent(root, r -> new TreeSet<>()).add(o.argument().text());
-      }
+    for (Operation o : history.operations()) {
+      groups.computeIfAbsent(root(parent, o.key()), r -> new ArrayList<>()).add(o);
     }
-    return groups.entrySet().stream()
-        .map(g -> problem(List.copyOf(keys.getOrDefault(g.getKey(), Set.of())), g.getValue()))
-        .toList();
+    return groups.values().stream().map(this::withModel).toList();
   }
 
   private static String root(Map<String, String> parent, String key) {
     String at = key;
     while (!parent.computeIfAbsent(at, k -> k).equals(at)) {
       String above = parent.getOrDefault(at, at);
-      parent.put(at, parent.getOrDefault(above, above)); // paths get shorter on the way
+      parent.put(at, parent.getOrDefault(above, above)); // path compression
       at = above;
     }
     return at;
   }
 
-  private SubHistory problem(List<String> keys, List<Operation> operations) {
-    Set<OperationType> verbs =
+  private SubHistory withModel(List<Operation> operations) {
+    List<String> keys = History.of(operations).keys().stream().sorted().toList();
+    Set<OperationType> types =
         operations.stream().map(Operation::operationType).collect(Collectors.toSet());
     String name = keys.stream().limit(4).collect(Collectors.joining(", "));
-    if (verbs.contains(OperationType.ACQUIRE) || verbs.contains(OperationType.RELEASE)) {
-      require(verbs, Set.of(OperationType.ACQUIRE, OperationType.RELEASE), "a lock");
+    if (types.contains(OperationType.ACQUIRE) || types.contains(OperationType.RELEASE)) {
+      require(types, Set.of(OperationType.ACQUIRE, OperationType.RELEASE), "a lock");
       return new SubHistory(name, new Mutex(), List.of(Mutex.FREE), operations);
     }
-    if (verbs.contains(OperationType.ADD) || verbs.contains(OperationType.MEMBERS)) {
-      require(verbs, Set.of(OperationType.ADD, OperationType.MEMBERS), "a set");
+    if (types.contains(OperationType.ADD) || types.contains(OperationType.MEMBERS)) {
+      require(types, Set.of(OperationType.ADD, OperationType.MEMBERS), "a set");
       return new SubHistory(name, new GrowSet(), List.of(GrowSet.Elements.NONE), operations);
     }
     List<HistoryValue> values = starts(operations);
-    if (!verbs.contains(OperationType.RENAME)) {
+    if (!types.contains(OperationType.RENAME)) {
       return new SubHistory(name, new Register(), List.copyOf(values), operations);
     }
-    List<Object> starts = new ArrayList<>(List.of(List.of()));
-    for (int i = 0; i < keys.size() && starts.size() * values.size() <= MOST_STARTS; i++) {
-      starts = longer(starts, values);
+    List<List<HistoryValue>> choices = new ArrayList<>();
+    long combinations = 1;
+    for (int i = 0; i < keys.size(); i++) {
+      boolean fits = combinations * values.size() <= MAX_STARTS;
+      choices.add(fits ? values : List.of(start));
+      combinations *= choices.get(i).size();
     }
-    while (((List<?>) starts.get(0)).size() < keys.size()) {
-      starts = longer(starts, List.of(start.historyValue()));
-    }
+    List<Object> starts = List.copyOf(Lists.cartesianProduct(choices));
     return new SubHistory(name, new RenameGroup(keys), starts, operations);
   }
 
-  private static List<Object> longer(List<Object> starts, List<HistoryValue> values) {
-    List<Object> longer = new ArrayList<>();
-    for (Object s : starts) {
-      for (HistoryValue v : values) {
-        List<Object> one = new ArrayList<>((List<?>) s);
-        one.add(v);
-        longer.add(one);
-      }
-    }
-    return longer;
-  }
-
-  private static void require(Set<OperationType> verbs, Set<OperationType> fitting, String what) {
-    for (OperationType operationType : verbs) {
-      if (!fitting.contains(operationType)) {
+  private static void require(Set<OperationType> types, Set<OperationType> allowed, String what) {
+    for (OperationType type : types) {
+      if (!allowed.contains(type)) {
         throw new IllegalArgumentException(
-            what + " is not something to " + operationType.word() + ", but this history does both");
+            what + " is not something to " + type.word() + ", but this history does both");
       }
     }
   }
 
   private List<HistoryValue> starts(List<Operation> operations) {
-    if (start.known()) {
-      return List.of(start.historyValue());
-    }
-    Set<HistoryValue> seen = new LinkedHashSet<>(List.of(start.historyValue()));
-    for (Operation o : operations) {
-      if (o.outcome() == Outcome.OK) {
-        seen.addAll(o.answer());
-        if (o.operationType() == OperationType.CAS) {
-          seen.add(o.argument());
-        }
-      }
+    Set<HistoryValue> seen = new LinkedHashSet<>(List.of(start));
+    if (!startKnown) {
+      operations.stream().map(Operation::seen).filter(Objects::nonNull).forEach(seen::add);
     }
     return List.copyOf(seen);
   }

@@ -1,92 +1,80 @@
 package sandstore.lab.linearizability;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.Operation;
-import sandstore.lab.history.Operation.Outcome;
 
 /**
- * A problem in numbers, as both engines work on it: operations are indices, states too, and what
- * happens is one array of invocations and returns.
+ * A history in the form that both searches use: operations and states are numbers, and one array
+ * holds all invocations and returns.
  */
 final class IndexedHistory {
   final Operation[] operations;
 
-  /** By moment; {@code 2 * operation}, plus 1 if it is a return. Open operations have none. */
+  /** In time order: {@code 2 * operation}, plus 1 for a return. An open operation has no return. */
   final int[] events;
 
-  /** Operations that never change anything: each may take effect as soon as it can. */
-  final boolean[] pure;
+  /** A read-only operation can take effect as soon as the state fits. */
+  final boolean[] readOnly;
 
   /**
-   * Of an open operation the last one before it that does the very same; -1 if there is none. Which
-   * of the two takes effect first makes no difference, so only the earlier one is tried.
+   * For an open operation, the previous open operation that does the same; otherwise -1. Their
+   * order makes no difference, so the searches always take the earlier one first.
    */
-  final int[] twin;
+  final int[] previousEqual;
 
-  /** Writes that nobody sees, and that must have taken effect by their return. */
+  /** Writes that have a return, and whose value no client sees. */
   final boolean[] unread;
 
-  /** What the model was asked of late, an operation and a state, and what it said. */
-  private final long[] questions;
+  /** A cache for {@link #after}. */
+  private final long[] cacheKeys;
 
-  private final int[] answers;
-  private final int answerBits;
+  private final int[] cacheValues;
+  private final int cacheBits;
 
   private final Model model;
   private final Map<Object, Integer> numbers = new HashMap<>();
   private Object[] states = new Object[64];
   private long[] heldUntil = new long[64];
 
-  IndexedHistory(SubHistory subHistory) {
-    model = subHistory.model();
-    operations = subHistory.operations().toArray(Operation[]::new);
+  IndexedHistory(SubHistory history) {
+    model = history.model();
+    operations = history.operations().toArray(Operation[]::new);
     int n = operations.length;
-    answerBits = n < 1000 ? 8 : 14;
-    questions = new long[1 << answerBits];
-    Arrays.fill(questions, -1);
-    answers = new int[1 << answerBits];
-    pure = new boolean[n];
-    twin = new int[n];
+    cacheBits = n < 1000 ? 8 : 14;
+    cacheKeys = new long[1 << cacheBits];
+    Arrays.fill(cacheKeys, -1);
+    cacheValues = new int[1 << cacheBits];
+    readOnly = new boolean[n];
+    previousEqual = new int[n];
     unread = new boolean[n];
     Map<List<Object>, Integer> same = new HashMap<>();
-    long[] moments = new long[2 * n];
-    int[] all = new int[2 * n];
-    int count = 0;
+    List<Integer> all = new ArrayList<>(2 * n);
     for (int i = 0; i < n; i++) {
       Operation o = operations[i];
-      pure[i] = o.operationType().reads() || o.outcome() == Outcome.MISMATCH;
-      twin[i] = -1;
+      readOnly[i] = o.readOnly();
+      previousEqual[i] = -1;
       unread[i] = !o.open() && model.unread(o);
       if (o.open()) {
         Integer last = same.put(List.of(o.operationType(), o.key(), o.arguments()), i);
-        twin[i] = last == null ? -1 : last;
+        previousEqual[i] = last == null ? -1 : last;
       } else {
-        moments[count] = o.returned();
-        all[count++] = 2 * i + 1;
+        all.add(2 * i + 1);
       }
-      moments[count] = o.invoked();
-      all[count++] = 2 * i;
+      all.add(2 * i);
     }
-    events = sorted(all, moments, count);
+    // Intervals are closed, so invocations come before the returns of the same moment.
+    all.sort(Comparator.comparingLong(this::moment).thenComparingInt(event -> event & 1));
+    events = all.stream().mapToInt(Integer::intValue).toArray();
   }
 
-  /** In one moment invocations come first: intervals are closed. */
-  private static int[] sorted(int[] all, long[] moments, int count) {
-    Integer[] order = new Integer[count];
-    Arrays.setAll(order, i -> i);
-    Arrays.sort(
-        order,
-        (a, b) ->
-            moments[a] != moments[b]
-                ? Long.compare(moments[a], moments[b])
-                : Integer.compare(all[a] & 1, all[b] & 1));
-    int[] events = new int[count];
-    Arrays.setAll(events, i -> all[order[i]]);
-    return events;
+  private long moment(int event) {
+    return (event & 1) == 0 ? operations[event >> 1].invoked() : operations[event >> 1].returned();
   }
 
   /** The number of a state. */
@@ -110,23 +98,20 @@ final class IndexedHistory {
     return states[number];
   }
 
-  /**
-   * Whether leaving this state while everything up to a moment has been asked is hopeless: somebody
-   * will see it who has not even asked.
-   */
+  /** Whether the state must not change at this moment, because a later operation sees it. */
   boolean mustStay(int state, long moment) {
     return heldUntil[state] > moment;
   }
 
-  /** The state after the operation; -1 if it is impossible in this one. */
+  /** The state after the operation; -1 if the operation is impossible in this state. */
   int after(int state, int operation) {
-    long asked = ((long) operation << 32) | state;
-    int slot = (int) ((asked * 0x9E3779B97F4A7C15L) >>> (64 - answerBits));
-    if (questions[slot] != asked) {
+    long key = ((long) operation << 32) | state;
+    int slot = (int) ((key * 0x9E3779B97F4A7C15L) >>> (64 - cacheBits));
+    if (cacheKeys[slot] != key) {
       @Nullable Object then = model.after(states[state], operations[operation]);
-      questions[slot] = asked;
-      answers[slot] = then == null ? -1 : number(then);
+      cacheKeys[slot] = key;
+      cacheValues[slot] = then == null ? -1 : number(then);
     }
-    return answers[slot];
+    return cacheValues[slot];
   }
 }

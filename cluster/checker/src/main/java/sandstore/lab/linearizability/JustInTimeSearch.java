@@ -3,296 +3,260 @@ package sandstore.lab.linearizability;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.history.Operation;
 import sandstore.lab.history.OperationType;
 
 /**
- * Just-in-time linearization: goes through the history once, from left to right, with all that can
- * be true at each moment.
+ * Just-in-time linearization: passes over the history once, and keeps all possible configurations.
  *
- * <p>A <i>configuration</i> is one such possibility: a state, and which of the operations under way
- * have taken effect. An invocation changes nothing. At a return the operation must have taken
- * effect, so every configuration in which it has not is continued in all ways in which it does;
- * those for which there is no way are gone. If none is left, nothing explains the history, and this
- * return is where it becomes impossible.
+ * <p>A <i>configuration</i> is a state and the set of pending operations that have taken effect. An
+ * invocation changes nothing. At a return, the operation must have taken effect. The search extends
+ * each configuration in all ways that achieve this, and drops it if there is no way. If no
+ * configuration is left, the history is not linearizable, and this operation is the culprit.
  *
- * <p>An operation that changes nothing is taken as soon as it fits. That loses no possibility, and
- * keeps the set small: with unique values it stays about as large as the number of clients.
+ * <p>A read-only operation takes effect as soon as the state fits. This loses no solution and keeps
+ * the set small: with unique values, its size is about the number of clients.
  *
  * <p>Lowe, "Testing for linearizability" (2017), section 5.
  */
-final class JustInTimeSearch implements SearchEngine {
+final class JustInTimeSearch {
   /**
-   * Of one configuration for each 64 bits of it: 64 in a set that has just doubled and is a quarter
-   * full, 32 in the smaller one that is copied, 32 in the queue.
+   * The memory for 64 bits of a configuration: 64 bytes in a set that has just doubled and is a
+   * quarter full, 32 in the old set, 32 on the stack.
    */
   private static final long WORD_BYTES = 128;
 
-  /** Beyond this many, those that another one covers are looked for. */
-  private static final int CROWD = 256;
+  /** Above this number of configurations, the search removes dominated ones. */
+  private static final int FILTER_THRESHOLD = 256;
 
-  /** So many of the last moments are remembered, but for those at which much was possible. */
-  private static final int REMEMBERED = 64;
+  /** How many of the last returns are kept. Returns with many configurations are skipped. */
+  private static final int MAX_CHECKPOINTS = 64;
 
-  /** Of the problem that was judged last. */
-  private @Nullable Run last;
+  private record Checkpoint(long time, ConfigurationSet possible, int[] slots) {}
 
-  @Override
-  public String name() {
-    return "JIT";
+  private final IndexedHistory indexed;
+  private final MemoryBudget budget;
+  private final Deque<Checkpoint> checkpoints = new ArrayDeque<>();
+
+  /** The pending operation in each slot; -1 if the slot is free. */
+  private int[] slots = new int[64];
+
+  private final int[] slotOf;
+  private int used;
+  private ConfigurationSet possible = new ConfigurationSet(1);
+
+  /** The configurations that were visited for the current return. */
+  private ConfigurationSet seen = new ConfigurationSet(1);
+
+  /** The configurations to visit: for each, the state and then the bits. */
+  private long[] stack = new long[1024];
+
+  private int stackSize;
+
+  private JustInTimeSearch(SubHistory history, MemoryBudget budget) {
+    this.indexed = new IndexedHistory(history);
+    this.budget = budget;
+    slotOf = new int[indexed.operations.length];
+    Arrays.fill(slots, -1);
+    for (Object start : history.starts()) {
+      possible.add(indexed.number(start), new long[1]);
+    }
   }
 
-  @Override
-  public EngineResult judge(SubHistory subHistory, MemoryBudget memoryBudget) {
-    Run run = new Run(subHistory, memoryBudget);
-    last = run;
-    return run.run();
+  static EngineResult check(SubHistory history, MemoryBudget budget) {
+    return new JustInTimeSearch(history, budget).run();
   }
 
-  /** What was possible at the last moments of the problem that was judged last, oldest first. */
-  List<PossibleStates> moments() {
-    Run run = last;
-    return run == null ? List.of() : run.past.stream().map(run::told).toList();
+  /** The configurations after the last returns, oldest first; empty if the budget is too small. */
+  static List<PossibleStates> lastMoments(SubHistory history, MemoryBudget budget) {
+    JustInTimeSearch search = new JustInTimeSearch(history, budget);
+    boolean finished = search.run().verdict() != Verdict.UNKNOWN;
+    return finished ? search.checkpoints.stream().map(search::decode).toList() : List.of();
   }
 
-  private record Past(int returned, ConfigurationSet possible, int[] places) {}
-
-  private final class Run {
-    private final IndexedHistory line;
-    private final MemoryBudget memoryBudget;
-    private final Deque<Past> past = new ArrayDeque<>();
-
-    /** Which operation is in each place; -1 = free. */
-    private int[] places = new int[64];
-
-    private final int[] placeOf;
-    private int used;
-    private ConfigurationSet possible = new ConfigurationSet(1);
-
-    /** Those that were looked at for the return at hand. */
-    private ConfigurationSet seen = new ConfigurationSet(1);
-
-    /** Those still to be looked at: of each the state, then the bits. */
-    private long[] todo = new long[1024];
-
-    private int todoSize;
-    private long steps;
-
-    Run(SubHistory subHistory, MemoryBudget memoryBudget) {
-      this.line = new IndexedHistory(subHistory);
-      this.memoryBudget = memoryBudget;
-      placeOf = new int[line.operations.length];
-      Arrays.fill(places, -1);
-      for (Object start : subHistory.starts()) {
-        possible.add(line.number(start), new long[1]);
+  private EngineResult run() {
+    for (int event : indexed.events) {
+      int operation = event >> 1;
+      if ((event & 1) == 0) {
+        onInvocation(operation);
+        continue;
+      }
+      long moment = indexed.operations[operation].returned();
+      ConfigurationSet next = onReturn(slotOf[operation], moment);
+      if (next == null) {
+        return budget.exhausted();
+      }
+      if (next.size() == 0) {
+        return EngineResult.violation(indexed.operations[operation]);
+      }
+      budget.release(possible.size() * bytes());
+      slots[slotOf[operation]] = -1;
+      possible = next;
+      if (next.size() <= FILTER_THRESHOLD) {
+        checkpoints.addLast(new Checkpoint(moment, next, Arrays.copyOf(slots, used)));
+      }
+      if (checkpoints.size() > MAX_CHECKPOINTS) {
+        checkpoints.removeFirst();
       }
     }
+    return EngineResult.LINEARIZABLE;
+  }
 
-    EngineResult run() {
-      for (int event : line.events) {
-        int operation = event >> 1;
-        if ((event & 1) == 0) {
-          invoked(operation);
-          continue;
-        }
-        ConfigurationSet next = returned(placeOf[operation], line.operations[operation].returned());
-        if (next == null) {
-          return new EngineResult(Verdict.UNKNOWN, null, name(), steps, memoryBudget.whyNot());
-        }
-        if (next.size() == 0) {
-          return new EngineResult(
-              Verdict.NOT_LINEARIZABLE, line.operations[operation], name(), steps, "");
-        }
-        memoryBudget.giveBack(possible.size() * bytes());
-        places[placeOf[operation]] = -1;
-        possible = next;
-        if (next.size() <= CROWD) {
-          past.addLast(new Past(operation, next, Arrays.copyOf(places, used)));
-        }
-        if (past.size() > REMEMBERED) {
-          past.removeFirst();
-        }
-      }
-      return new EngineResult(Verdict.LINEARIZABLE, null, name(), steps, "");
+  private PossibleStates decode(Checkpoint checkpoint) {
+    List<PossibleStates.Configuration> all = new ArrayList<>();
+    long[] bits = new long[checkpoint.possible.words()];
+    checkpoint.possible.forEach(
+        bits,
+        state -> {
+          Set<Integer> taken = new HashSet<>();
+          BitSet.valueOf(bits).stream()
+              .forEach(slot -> taken.add(indexed.operations[checkpoint.slots[slot]].number()));
+          all.add(new PossibleStates.Configuration(indexed.state(state), taken));
+        });
+    return new PossibleStates(checkpoint.time, all);
+  }
+
+  /** The memory for one configuration. */
+  private long bytes() {
+    return WORD_BYTES * (slots.length / 64 + 1);
+  }
+
+  private static boolean has(long[] taken, int slot) {
+    return (taken[slot >> 6] & (1L << slot)) != 0;
+  }
+
+  private static void flip(long[] taken, int slot) {
+    taken[slot >> 6] ^= 1L << slot;
+  }
+
+  private void onInvocation(int operation) {
+    int slot = 0;
+    while (slot < used && slots[slot] >= 0) {
+      slot++;
     }
-
-    PossibleStates told(Past moment) {
-      List<Object> states = new ArrayList<>();
-      List<Set<Operation>> taken = new ArrayList<>();
-      long[] bits = new long[moment.possible.words()];
-      for (int slot = 0; slot < moment.possible.slots(); slot++) {
-        if (moment.possible.state(slot) >= 0) {
-          states.add(line.state(moment.possible.state(slot)));
-          moment.possible.copyTaken(slot, bits);
-          Set<Operation> all = new HashSet<>();
-          for (int p = 0; p < moment.places.length; p++) {
-            if (moment.places[p] >= 0 && has(bits, p)) {
-              all.add(line.operations[moment.places[p]]);
-            }
-          }
-          taken.add(all);
-        }
-      }
-      return new PossibleStates(line.operations[moment.returned], states, taken);
+    if (slot == slots.length) {
+      slots = Arrays.copyOf(slots, 2 * slot);
+      Arrays.fill(slots, slot, 2 * slot, -1);
     }
-
-    /** What a configuration takes up. */
-    private long bytes() {
-      return WORD_BYTES * (places.length / 64 + 1);
-    }
-
-    private static boolean has(long[] taken, int place) {
-      return (taken[place >> 6] & (1L << place)) != 0;
-    }
-
-    private static void flip(long[] taken, int place) {
-      taken[place >> 6] ^= 1L << place;
-    }
-
-    private void invoked(int operation) {
-      int place = 0;
-      while (place < used && places[place] >= 0) {
-        place++;
-      }
-      if (place == places.length) {
-        places = Arrays.copyOf(places, 2 * place);
-        Arrays.fill(places, place, 2 * place, -1);
-      }
-      used = Math.max(used, place + 1);
-      places[place] = operation;
-      placeOf[operation] = place;
-      boolean wider = possible.words() < places.length / 64;
-      if (wider || line.pure[operation] || line.unread[operation]) {
-        ConfigurationSet settled = new ConfigurationSet(places.length / 64);
-        long[] taken = new long[places.length / 64];
-        for (int slot = 0; slot < possible.slots(); slot++) {
-          int state = possible.state(slot);
-          if (state >= 0) {
-            Arrays.fill(taken, 0);
-            possible.copyTaken(slot, taken);
-            settle(state, taken);
+    used = Math.max(used, slot + 1);
+    slots[slot] = operation;
+    slotOf[operation] = slot;
+    boolean wider = possible.words() < slots.length / 64;
+    if (wider || indexed.readOnly[operation] || indexed.unread[operation]) {
+      ConfigurationSet settled = new ConfigurationSet(slots.length / 64);
+      long[] taken = new long[slots.length / 64];
+      possible.forEach(
+          taken,
+          state -> {
+            linearizeReadOnly(state, taken);
             settled.add(state, taken);
-          }
-        }
-        possible = settled;
+          });
+      possible = settled;
+    }
+  }
+
+  /** Linearizes the pending reads and unread writes that leave this state as it is. */
+  private void linearizeReadOnly(int state, long[] taken) {
+    for (int p = 0; p < used; p++) {
+      int o = slots[p];
+      boolean eager = o >= 0 && (indexed.readOnly[o] || indexed.unread[o]);
+      if (eager && !has(taken, p) && indexed.after(state, o) == state) {
+        flip(taken, p);
       }
     }
+  }
 
-    /** Takes all that changes nothing and fits here. */
-    private void settle(int state, long[] taken) {
+  private void push(int state, long[] taken) {
+    int words = slots.length / 64;
+    if (stackSize + words + 1 > stack.length) {
+      stack = Arrays.copyOf(stack, 2 * stack.length + words);
+    }
+    stack[stackSize++] = state;
+    System.arraycopy(taken, 0, stack, stackSize, words);
+    stackSize += words;
+  }
+
+  /** The configurations after the return; null if the budget is used up. */
+  private @Nullable ConfigurationSet onReturn(int slot, long moment) {
+    int words = slots.length / 64;
+    ConfigurationSet next = new ConfigurationSet(words);
+    if (seen.words() == words && seen.slots() <= 8 * FILTER_THRESHOLD) {
+      seen.clear();
+    } else {
+      seen = new ConfigurationSet(words);
+    }
+    long[] taken = new long[words];
+    long[] then = new long[words];
+    possible.forEach(taken, state -> push(state, taken));
+    while (stackSize > 0) {
+      stackSize -= words + 1;
+      int from = (int) stack[stackSize];
+      System.arraycopy(stack, stackSize + 1, taken, 0, words);
+      if (has(taken, slot)) {
+        flip(taken, slot);
+        if (next.add(from, taken) && !budget.reserve(bytes())) {
+          return null;
+        }
+        continue;
+      }
+      boolean unreadFirst = hasPendingUnreadWrite(taken);
+      boolean mustStay = indexed.mustStay(from, moment);
       for (int p = 0; p < used; p++) {
-        int o = places[p];
-        if (o >= 0
-            && (line.pure[o] || line.unread[o])
-            && !has(taken, p)
-            && line.after(state, o) == state) {
-          flip(taken, p);
-        }
-      }
-    }
-
-    private void push(int state, long[] taken) {
-      int words = places.length / 64;
-      if (todoSize + words + 1 > todo.length) {
-        todo = Arrays.copyOf(todo, 2 * todo.length + words);
-      }
-      todo[todoSize++] = state;
-      System.arraycopy(taken, 0, todo, todoSize, words);
-      todoSize += words;
-    }
-
-    /** What is possible after the return; null if the budget is used up. */
-    private @Nullable ConfigurationSet returned(int place, long moment) {
-      int words = places.length / 64;
-      ConfigurationSet next = new ConfigurationSet(words);
-      if (seen.words() == words && seen.slots() <= 8 * CROWD) {
-        seen.clear();
-      } else {
-        seen = new ConfigurationSet(words);
-      }
-      long[] taken = new long[words];
-      long[] then = new long[words];
-      for (int slot = 0; slot < possible.slots(); slot++) {
-        if (possible.state(slot) >= 0) {
-          possible.copyTaken(slot, taken);
-          push(possible.state(slot), taken);
-        }
-      }
-      while (todoSize > 0) {
-        todoSize -= words + 1;
-        int from = (int) todo[todoSize];
-        System.arraycopy(todo, todoSize + 1, taken, 0, words);
-        steps++;
-        if (has(taken, place)) {
-          flip(taken, place);
-          if (next.add(from, taken) && !memoryBudget.take(bytes())) {
-            return null;
-          }
+        int o = slots[p];
+        if (o < 0 || indexed.readOnly[o] || has(taken, p) || waitsForEqual(taken, o)) {
           continue;
         }
-        boolean unreadFirst = unreadWaits(taken);
-        boolean mustStay = line.mustStay(from, moment);
-        for (int p = 0; p < used; p++) {
-          int o = places[p];
-          if (o < 0 || line.pure[o] || has(taken, p) || waitsForTwin(taken, o)) {
-            continue;
-          }
-          if (unreadFirst
-              && !line.unread[o]
-              && line.operations[o].operationType() == OperationType.WRITE) {
-            continue;
-          }
-          int state = line.after(from, o);
-          if (state >= 0 && (state == from || !mustStay)) {
-            System.arraycopy(taken, 0, then, 0, words);
-            flip(then, p);
-            settle(state, then);
-            if (seen.add(state, then)) {
-              if (!memoryBudget.take(bytes())) {
-                return null;
-              }
-              push(state, then);
+        if (unreadFirst && !indexed.unread[o] && indexed.operations[o].is(OperationType.WRITE)) {
+          continue;
+        }
+        int state = indexed.after(from, o);
+        if (state >= 0 && (state == from || !mustStay)) {
+          System.arraycopy(taken, 0, then, 0, words);
+          flip(then, p);
+          linearizeReadOnly(state, then);
+          if (seen.add(state, then)) {
+            if (!budget.reserve(bytes())) {
+              return null;
             }
+            push(state, then);
           }
         }
       }
-      memoryBudget.giveBack(seen.size() * bytes());
-      return next.size() > CROWD ? thinned(next) : next;
     }
+    budget.release(seen.size() * bytes());
+    return next.size() > FILTER_THRESHOLD ? removeDominated(next) : next;
+  }
 
-    /**
-     * Whether a write that nobody sees is under way. It can always take effect right before another
-     * write, so no other goes first.
-     */
-    private boolean unreadWaits(long[] taken) {
-      for (int p = 0; p < used; p++) {
-        if (places[p] >= 0 && line.unread[places[p]] && !has(taken, p)) {
-          return true;
-        }
+  /**
+   * A write that no client sees can always take effect directly before another write. So no other
+   * write needs to go first.
+   */
+  private boolean hasPendingUnreadWrite(long[] taken) {
+    for (int p = 0; p < used; p++) {
+      if (slots[p] >= 0 && indexed.unread[slots[p]] && !has(taken, p)) {
+        return true;
       }
-      return false;
     }
+    return false;
+  }
 
-    private boolean waitsForTwin(long[] taken, int operation) {
-      int twin = line.twin[operation];
-      return twin >= 0 && !has(taken, placeOf[twin]);
-    }
+  private boolean waitsForEqual(long[] taken, int operation) {
+    int previousEqual = indexed.previousEqual[operation];
+    return previousEqual >= 0 && !has(taken, slotOf[previousEqual]);
+  }
 
-    private ConfigurationSet thinned(ConfigurationSet all) {
-      long[] open = new long[places.length / 64];
-      for (int p = 0; p < used; p++) {
-        if (places[p] >= 0 && line.operations[places[p]].open()) {
-          flip(open, p);
-        }
-      }
-      ConfigurationSet left = ConfigurationFilter.thinned(all, open);
-      memoryBudget.giveBack((all.size() - left.size()) * bytes());
-      return left;
+  private ConfigurationSet removeDominated(ConfigurationSet all) {
+    BitSet open = new BitSet();
+    for (int p = 0; p < used; p++) {
+      open.set(p, slots[p] >= 0 && indexed.operations[slots[p]].open());
     }
+    ConfigurationSet left = ConfigurationFilter.removeDominated(all, open);
+    budget.release((all.size() - left.size()) * bytes());
+    return left;
   }
 }

@@ -1,7 +1,9 @@
 package sandstore.lab.linearizability;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -14,98 +16,64 @@ import sandstore.lab.history.Operation.Outcome;
 import sandstore.lab.history.OperationType;
 
 /**
- * A register to which text is appended, by someone who has read the history to its end.
+ * A register with appends that uses later reads to cut the search.
  *
- * <p>Ten appends that overlap can have happened in 3,628,800 orders, and each gives another text.
- * Two things that are known from later reads leave few of them:
+ * <p>Ten concurrent appends have 3,628,800 orders, and each gives a different text. Two facts
+ * exclude most of them:
  *
  * <ul>
- *   <li>Between two writes a text only grows. If it is not the beginning of anything that was ever
- *       read, nobody reads it until the next write, and all such texts are as good as one.
- *   <li>If a part that was appended only once was read, then right after that append the text was
- *       what had been read up to the part's end. Any other order is wrong. (This needs parts that
- *       can be told apart: all begin with one character that they have nowhere else.)
+ *   <li>Between two writes, a text only grows. If it is not a prefix of any text that was read, no
+ *       client reads it before the next write. All such texts are equivalent.
+ *   <li>If a read contains a part that was appended once, the text after that append is the prefix
+ *       of the read that ends with this part. For this, all parts must begin with the same
+ *       character, and must not contain it elsewhere.
  * </ul>
  *
  * @param read all texts that were read
- * @param through what was read, up to the end of a part, of each part that was written once and
- *     read
+ * @param prefixes that prefix, for each part that was written once and read
  */
-record LookaheadAppendRegister(NavigableSet<String> read, Map<String, String> through)
+record LookaheadAppendRegister(NavigableSet<String> read, Map<String, String> prefixes)
     implements Model {
   private static final Register REGISTER = new Register();
 
-  /** Any text that nobody reads. */
-  static final HistoryValue UNREAD = HistoryValue.word("something that nobody read");
-
-  /** The problem with as much foresight as it allows. */
-  static SubHistory of(SubHistory subHistory) {
-    boolean appends = false;
-    for (Operation o : subHistory.operations()) {
-      appends |= o.operationType() == OperationType.APPEND;
-    }
-    if (!(subHistory.model() instanceof Register)) {
-      return subHistory;
-    }
-    if (!appends) {
-      return subHistory.under(LookaheadRegister.in(subHistory));
-    }
-    if (subHistory.operations().stream().anyMatch(o -> o.operationType() == OperationType.CAS)) {
-      return subHistory;
-    }
+  static LookaheadAppendRegister of(SubHistory history) {
     NavigableSet<String> read = new TreeSet<>();
-    for (Operation o : subHistory.operations()) {
-      if (o.operationType() == OperationType.READ && o.outcome() == Outcome.OK) {
+    List<String> parts = new ArrayList<>();
+    for (Operation o : history.operations()) {
+      if (!o.is(OperationType.READ)) {
+        parts.add(o.argument().text());
+      } else if (o.outcome() == Outcome.OK) {
         read.add(o.answer().get(0).text());
       }
     }
-    return new SubHistory(
-        subHistory.key(),
-        new LookaheadAppendRegister(read, through(subHistory, read)),
-        subHistory.starts(),
-        subHistory.operations());
+    return new LookaheadAppendRegister(read, prefixes(history.starts(), parts, read));
   }
 
-  private static Map<String, String> through(SubHistory subHistory, Set<String> read) {
-    List<String> parts =
-        subHistory.operations().stream()
-            .filter(o -> o.operationType() != OperationType.READ)
-            .map(o -> o.argument().text())
-            .toList();
+  private static Map<String, String> prefixes(
+      List<Object> starts, List<String> parts, Set<String> read) {
     if (parts.get(0).isEmpty()) {
       return Map.of();
     }
     char mark = parts.get(0).charAt(0);
-    Set<String> once = new HashSet<>();
-    Set<String> more = new HashSet<>();
-    for (String part : parts) {
-      if (part.lastIndexOf(mark) != 0) {
-        return Map.of();
-      }
-      if (!once.add(part)) {
-        more.add(part);
-      }
+    boolean inStart = starts.stream().anyMatch(s -> ((HistoryValue) s).text().indexOf(mark) >= 0);
+    if (inStart || parts.stream().anyMatch(part -> part.lastIndexOf(mark) != 0)) {
+      return Map.of();
     }
-    once.removeAll(more);
-    Map<String, String> through = new HashMap<>();
-    Set<String> starts = new HashSet<>();
-    subHistory.starts().forEach(s -> starts.add(((HistoryValue) s).text()));
-    if (starts.stream().anyMatch(s -> s.indexOf(mark) >= 0)) {
-      return Map.of(); // a part may have been there from the start
-    }
+    Multiset<String> writes = HashMultiset.create(parts);
+    Map<String, String> prefixes = new HashMap<>();
     for (String text : read) {
       int from = text.indexOf(mark);
       while (from >= 0) {
         int next = text.indexOf(mark, from + 1);
         int to = next < 0 ? text.length() : next;
         String part = text.substring(from, to);
-        if (once.contains(part)) {
-          through.putIfAbsent(part, text.substring(0, to));
+        if (writes.count(part) == 1) {
+          prefixes.putIfAbsent(part, text.substring(0, to));
         }
         from = next;
       }
     }
-    return through;
+    return prefixes;
   }
 
   @Override
@@ -115,32 +83,21 @@ record LookaheadAppendRegister(NavigableSet<String> read, Map<String, String> th
 
   @Override
   public @Nullable Object after(Object state, Operation o) {
-    if (o.operationType() == OperationType.READ) {
+    if (o.is(OperationType.READ)) {
       return REGISTER.after(state, o);
     }
     String part = o.argument().text();
-    String must = through.get(part);
-    boolean unread = o.operationType() == OperationType.APPEND && state.equals(UNREAD);
-    String becomes =
-        o.operationType() == OperationType.APPEND ? ((HistoryValue) state).text() + part : part;
+    String must = prefixes.get(part);
+    boolean unread = o.is(OperationType.APPEND) && state.equals(Register.UNREAD);
+    String becomes = o.is(OperationType.APPEND) ? ((HistoryValue) state).text() + part : part;
     if (must != null) {
       return !unread && must.equals(becomes) ? HistoryValue.text(becomes) : null;
     }
-    return unread || !beginsSomethingRead(becomes) ? UNREAD : HistoryValue.text(becomes);
+    return unread || !isPrefixOfRead(becomes) ? Register.UNREAD : HistoryValue.text(becomes);
   }
 
-  private boolean beginsSomethingRead(String text) {
+  private boolean isPrefixOfRead(String text) {
     String next = read.ceiling(text);
     return next != null && next.startsWith(text);
-  }
-
-  @Override
-  public String shown(Object state) {
-    return REGISTER.shown(state);
-  }
-
-  @Override
-  public String answer(Object state, Operation o) {
-    return REGISTER.answer(state, o);
   }
 }

@@ -7,50 +7,51 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
-import sandstore.lab.history.Operation.Outcome;
 import sandstore.lab.history.OperationType;
 
 /**
- * A register, by someone who has read the history to its end.
+ * A register that uses later reads to cut the search.
  *
  * <ul>
- *   <li>Values that nobody sees, or compares with, are as good as one.
- *   <li>A value that is written once cannot come back. As long as somebody who saw it has not even
- *       asked, it must stay.
+ *   <li>All values that no operation reads or expects are equivalent.
+ *   <li>A value that is written once cannot come back. It must stay until the last operation that
+ *       sees it is invoked.
  * </ul>
  *
- * @param seen values that matter to somebody
- * @param until of a value that is written once: when the last who saw it asked
- * @param mismatches whether a compare-and-set found another value; a write that nobody sees may be
- *     why, so it cannot take effect just anywhere
+ * @param seen the values that an operation reads or expects
+ * @param until for each value that is written once, the last invocation that sees it
+ * @param mismatches whether a compare-and-set failed. An unread write may be the cause, so its
+ *     place in the order matters.
  */
 record LookaheadRegister(Set<HistoryValue> seen, Map<HistoryValue, Long> until, boolean mismatches)
     implements Model {
   private static final Register REGISTER = new Register();
 
-  /** What the history tells about its values. */
-  static LookaheadRegister in(SubHistory subHistory) {
+  /** The same history with a lookahead model, if one fits. */
+  static SubHistory apply(SubHistory history) {
+    boolean appends = history.has(OperationType.APPEND);
+    if (!(history.model() instanceof Register) || (appends && history.has(OperationType.CAS))) {
+      return history;
+    }
+    Model model = appends ? LookaheadAppendRegister.of(history) : of(history);
+    return new SubHistory(history.key(), model, history.starts(), history.operations());
+  }
+
+  private static LookaheadRegister of(SubHistory history) {
     Set<HistoryValue> seen = new HashSet<>();
     Map<HistoryValue, Long> until = new HashMap<>();
-    Map<HistoryValue, Integer> writers = new HashMap<>();
-    subHistory.starts().forEach(s -> writers.merge((HistoryValue) s, 1, Integer::sum));
-    for (Operation o : subHistory.operations()) {
-      HistoryValue written = HistoryPruning.written(o);
-      if (written != null) {
-        writers.merge(written, 1, Integer::sum);
-      }
-      if (o.operationType() == OperationType.CAS) {
+    for (Operation o : history.operations()) {
+      if (o.is(OperationType.CAS)) {
         seen.add(o.argument());
       }
-      HistoryValue saw = HistoryPruning.seen(o);
+      HistoryValue saw = o.seen();
       if (saw != null) {
         seen.add(saw);
         until.merge(saw, o.invoked(), Math::max);
       }
     }
-    until.keySet().removeIf(v -> writers.getOrDefault(v, 0) != 1);
-    boolean mismatches =
-        subHistory.operations().stream().anyMatch(o -> o.outcome() == Outcome.MISMATCH);
+    until.keySet().retainAll(history.uniqueValues());
+    boolean mismatches = history.operations().stream().anyMatch(Operation::mismatch);
     return new LookaheadRegister(seen, until, mismatches);
   }
 
@@ -62,8 +63,7 @@ record LookaheadRegister(Set<HistoryValue> seen, Map<HistoryValue, Long> until, 
   @Override
   public @Nullable Object after(Object state, Operation o) {
     Object then = REGISTER.after(state, o);
-    boolean reads = o.operationType() == OperationType.READ || o.outcome() == Outcome.MISMATCH;
-    return then == null || reads || seen.contains(then) ? then : LookaheadAppendRegister.UNREAD;
+    return then == null || o.readOnly() || seen.contains(then) ? then : Register.UNREAD;
   }
 
   @Override
@@ -73,16 +73,6 @@ record LookaheadRegister(Set<HistoryValue> seen, Map<HistoryValue, Long> until, 
 
   @Override
   public boolean unread(Operation o) {
-    return !mismatches && o.operationType() == OperationType.WRITE && !seen.contains(o.argument());
-  }
-
-  @Override
-  public String shown(Object state) {
-    return REGISTER.shown(state);
-  }
-
-  @Override
-  public String answer(Object state, Operation o) {
-    return REGISTER.answer(state, o);
+    return !mismatches && o.is(OperationType.WRITE) && !seen.contains(o.argument());
   }
 }

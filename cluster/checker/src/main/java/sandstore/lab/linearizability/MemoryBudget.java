@@ -2,15 +2,15 @@ package sandstore.lab.linearizability;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What an engine may use; its owner may take it away. One for each run of an engine. */
+/** The memory limit and the cancellation flag for one run of an engine. */
 final class MemoryBudget {
   private final long bytes;
   private final AtomicBoolean cancelled;
   private long used;
 
   /**
-   * @param bytes of memory, by estimate
-   * @param cancelled set by whoever wants it to end
+   * @param bytes the limit; the engines estimate their use
+   * @param cancelled another thread sets it to stop the engine
    */
   MemoryBudget(long bytes, AtomicBoolean cancelled) {
     this.bytes = bytes;
@@ -21,17 +21,18 @@ final class MemoryBudget {
     return new MemoryBudget(bytes, new AtomicBoolean());
   }
 
-  /** Whether to go on after taking so much more. */
-  boolean take(long more) {
+  /** Counts more bytes as used. Returns false if the engine must stop. */
+  boolean reserve(long more) {
     used += more;
     return used <= bytes && !cancelled.get();
   }
 
-  void giveBack(long less) {
+  void release(long less) {
     used -= less;
   }
 
-  String whyNot() {
-    return cancelled.get() ? "cancelled" : "more than " + (bytes >> 20) + " MiB would be needed";
+  EngineResult exhausted() {
+    return EngineResult.unknown(
+        cancelled.get() ? "cancelled" : "more than " + (bytes >> 20) + " MiB would be needed");
   }
 }

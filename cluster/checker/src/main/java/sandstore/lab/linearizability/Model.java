@@ -4,38 +4,38 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.Operation;
 
 /**
- * What is checked against, as if one client at a time used it: a state, and what each operation
- * makes of it. States are immutable and have {@code equals}.
+ * The sequential specification of an object: how each operation changes its state. States are
+ * immutable and implement {@code equals}.
  */
 public interface Model {
-  /** As people call it: {@code register}, {@code mutex} .. */
+  /** The name for messages, such as {@code register} or {@code mutex}. */
   String name();
 
   /**
-   * The state after the operation, if it was answered in this state; null if that answer, or the
-   * operation, is not possible in it.
+   * The state after the operation; null if the operation or its answer is impossible in this state.
    */
   @Nullable Object after(Object state, Operation operation);
 
   /**
-   * The moment until which this state must last, once it has come: it cannot come again, and
-   * somebody who was asked only then saw it. {@link Long#MIN_VALUE} if nothing is known.
+   * The moment until which this state must last: it cannot come back, and an operation invoked at
+   * that moment sees it. {@link Long#MIN_VALUE} if there is no such bound.
    */
   default long heldUntil(Object state) {
     return Long.MIN_VALUE;
   }
 
-  /** Whether the operation writes what nobody ever sees. */
+  /** Whether the operation writes a value that no client sees. */
   default boolean unread(Operation operation) {
     return false;
   }
 
-  /** A state in words, e.g. {@code 3}. */
-  String shown(Object state);
+  /** A state as text, such as {@code 3}. */
+  default String shown(Object state) {
+    return state.toString();
+  }
 
-  /**
-   * The operation without what a client was told, where another answer would have been possible:
-   * for a sentence that says which. Empty if the operation itself is impossible here.
-   */
-  String answer(Object state, Operation operation);
+  /** The part of the state that the operation would see, as text. */
+  default String answer(Object state, Operation operation) {
+    return shown(state);
+  }
 }

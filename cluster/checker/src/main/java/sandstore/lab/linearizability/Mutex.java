@@ -3,7 +3,7 @@ package sandstore.lab.linearizability;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.Operation;
 
-/** A lock that is free or held. Whoever acquires it must find it free, whoever releases it held. */
+/** A lock. An acquire needs a free lock, and a release needs a held lock. */
 record Mutex() implements Model {
   static final Object FREE = "free";
   static final Object HELD = "held";
@@ -20,15 +20,5 @@ record Mutex() implements Model {
       case RELEASE -> state.equals(HELD) ? FREE : null;
       default -> throw new IllegalArgumentException("a mutex does not " + o.operationType().word());
     };
-  }
-
-  @Override
-  public String shown(Object state) {
-    return (String) state;
-  }
-
-  @Override
-  public String answer(Object state, Operation o) {
-    return shown(state);
   }
 }

@@ -2,12 +2,9 @@ package sandstore.lab.linearizability;
 
 import java.util.List;
 import java.util.Set;
-import sandstore.lab.history.Operation;
 
-/**
- * What was possible right after a return.
- *
- * @param states of all possibilities
- * @param taken in each, which of the operations under way had taken effect
- */
-record PossibleStates(Operation returned, List<Object> states, List<Set<Operation>> taken) {}
+/** The possible configurations directly after the return at {@code time}. */
+record PossibleStates(long time, List<Configuration> configurations) {
+  /** A state, and the numbers of the pending operations that have taken effect. */
+  record Configuration(Object state, Set<Integer> taken) {}
+}

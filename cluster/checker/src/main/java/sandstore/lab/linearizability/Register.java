@@ -3,10 +3,12 @@ package sandstore.lab.linearizability;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
-import sandstore.lab.history.Operation.Outcome;
 
-/** One value that is read, written, compared and set, and, as text, added to. */
+/** One value with read, write, compare-and-set and append. */
 record Register() implements Model {
+  /** The lookahead models use this state for all values that no client reads. */
+  static final HistoryValue UNREAD = HistoryValue.word("something that nobody read");
+
   @Override
   public String name() {
     return "register";
@@ -14,32 +16,22 @@ record Register() implements Model {
 
   @Override
   public @Nullable Object after(Object state, Operation o) {
-    HistoryValue historyValue = (HistoryValue) state;
+    HistoryValue value = (HistoryValue) state;
     return switch (o.operationType()) {
-      case READ -> o.answer().get(0).equals(historyValue) ? historyValue : null;
+      case READ -> o.answer().get(0).equals(value) ? value : null;
       case WRITE -> o.argument();
-      case APPEND -> HistoryValue.text(historyValue.text() + o.argument().text());
-      case CAS -> compared(historyValue, o);
+      case APPEND -> HistoryValue.text(value.text() + o.argument().text());
+      case CAS -> compareAndSet(value, o);
       default ->
           throw new IllegalArgumentException("a register does not " + o.operationType().word());
     };
   }
 
-  private static @Nullable HistoryValue compared(HistoryValue historyValue, Operation o) {
-    boolean matches = o.argument().equals(historyValue);
-    if (o.outcome() == Outcome.MISMATCH) {
-      return matches ? null : historyValue;
+  private static @Nullable HistoryValue compareAndSet(HistoryValue value, Operation o) {
+    boolean matches = o.argument().equals(value);
+    if (o.mismatch()) {
+      return matches ? null : value;
     }
     return matches ? o.arguments().get(1) : null;
-  }
-
-  @Override
-  public String shown(Object state) {
-    return ((HistoryValue) state).shown();
-  }
-
-  @Override
-  public String answer(Object state, Operation o) {
-    return shown(state);
   }
 }

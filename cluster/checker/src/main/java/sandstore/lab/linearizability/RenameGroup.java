@@ -8,8 +8,8 @@ import sandstore.lab.history.Operation;
 import sandstore.lab.history.OperationType;
 
 /**
- * Several keys among which values are renamed. A rename touches two keys in one moment, so they
- * cannot be checked one by one.
+ * Registers that renames connect. A rename changes two keys atomically, so the checker cannot check
+ * them separately.
  *
  * @param keys sorted; a state is a list of their values in this order
  */

@@ -1,19 +1,17 @@
 package sandstore.lab.linearizability;
 
+import com.google.common.base.Strings;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeSet;
 import sandstore.lab.history.FaultPeriod;
 import sandstore.lab.history.Operation;
 import sandstore.lab.reply.Style;
 
 /**
- * A counterexample as lines of text: a lane for each client, time from left to right. Only the
- * order of beginnings and ends is to scale.
+ * Draws a counterexample as text, with one lane for each client. Time goes from left to right.
  *
  * <pre>
  *   before    1
@@ -24,83 +22,28 @@ import sandstore.lab.reply.Style;
 public final class TextPicture {
   private final Counterexample example;
   private final int width;
-  private final long[] moments;
-  private int[] columns = new int[0];
-  private final Map<Integer, String> labels = new LinkedHashMap<>();
-  private boolean numbered;
+  private final int laneWidth;
+  private final boolean numbered;
+  private final Timeline timeline;
 
   /**
-   * @param width columns that there are; where what is written in the bars needs more, they get
-   *     numbers, and the words come below
+   * @param width the available columns. If the labels need more, the bars get numbers and a legend.
    */
   public TextPicture(Counterexample example, int width) {
     this.example = example;
     this.width = width;
-    TreeSet<Long> all = new TreeSet<>(List.of(example.from()));
-    for (Operation o : example.operations()) {
-      all.add(Math.max(o.invoked(), example.from()));
-      all.add(Math.min(o.returned(), end()));
-    }
-    all.add(end());
-    moments = all.stream().mapToLong(Long::longValue).toArray();
-    layOut(false);
-    if (columns[columns.length - 1] + laneWidth() + 14 > width) {
-      layOut(true);
-    }
+    laneWidth = example.operations().stream().mapToInt(o -> lane(o).length()).max().orElse(6) + 4;
+    numbered = layOut(example, false).position(Operation.NEVER) + laneWidth + 14 > width;
+    timeline = layOut(example, numbered);
   }
 
-  /** One moment after all that is shown. */
-  private long end() {
-    return example.operations().stream()
-            .mapToLong(o -> o.open() ? o.invoked() : o.returned())
-            .max()
-            .orElse(0)
-        + 1;
+  private static Timeline layOut(Counterexample example, boolean numbered) {
+    return new Timeline(
+        example.operations(), example.from(), 1, o -> label(o, numbered).length() + 3);
   }
 
-  /** Gives each moment a column, so that what is in the bars fits. */
-  private void layOut(boolean byNumber) {
-    numbered = byNumber;
-    labels.clear();
-    for (Operation o : example.operations()) {
-      labels.put(o.number(), byNumber ? "#" + o.number() : Style.harmless(o.shown()));
-    }
-    columns = new int[moments.length];
-    for (int i = 1; i < moments.length; i++) {
-      columns[i] = columns[i - 1] + 1;
-      for (Operation o : example.operations()) {
-        if (column(end(o)) == i) {
-          int least = columns[column(start(o))] + label(o).length() + 3;
-          columns[i] = Math.max(columns[i], least);
-        }
-      }
-    }
-  }
-
-  private String label(Operation o) {
-    return labels.getOrDefault(o.number(), "");
-  }
-
-  private long start(Operation o) {
-    return Math.max(o.invoked(), example.from());
-  }
-
-  private long end(Operation o) {
-    return Math.min(o.returned(), end());
-  }
-
-  /** The place of a moment among all, or of the next one. */
-  private int column(long moment) {
-    int at = Arrays.binarySearch(moments, moment);
-    return at >= 0 ? at : Math.min(-at - 1, moments.length - 1);
-  }
-
-  private int laneWidth() {
-    int longest = "faults".length();
-    for (Operation o : example.operations()) {
-      longest = Math.max(longest, lane(o).length());
-    }
-    return longest + 4;
+  private static String label(Operation o, boolean numbered) {
+    return numbered ? "#" + o.number() : Style.harmless(o.shown());
   }
 
   private static String lane(Operation o) {
@@ -108,32 +51,16 @@ public final class TextPicture {
     return "client " + (client.length() > 16 ? client.substring(0, 16) : client);
   }
 
-  /** The lines, which hold {@link Style}s. */
+  /** The lines of the picture, with {@link Style}s. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        Style.STRONG.of(
-                "No order explains these operations on " + Style.harmless(example.subject()))
-            + Style.DIM.of(
-                example.leftOut() == 0
-                    ? ""
-                    : "  ("
-                        + (example.leftOut() == 1
-                            ? "1 other does not matter)"
-                            : example.leftOut() + " others do not matter)")));
+    String title = "No order explains these operations on " + Style.harmless(example.subject());
+    String others = example.leftOut() == 1 ? "1 other does" : example.leftOut() + " others do";
+    String leftOut = example.leftOut() == 0 ? "" : "  (" + others + " not matter)";
+    lines.add(Style.STRONG.of(title) + Style.DIM.of(leftOut));
     lines.add("");
-    lines.add(
-        row(
-            "before",
-            Style.harmless(String.join(" or ", example.starts()))
-                + (example.earlier() == 0
-                    ? ""
-                    : Style.DIM.of(
-                        "  after "
-                            + example.earlier()
-                            + (example.earlier() == 1
-                                ? " earlier operation"
-                                : " earlier operations")))));
+    String earlier = example.earlier() == 0 ? "" : Style.DIM.of("  " + example.earlierText());
+    lines.add(row("before", Style.harmless(String.join(" or ", example.starts())) + earlier));
     for (FaultPeriod fault : example.faults()) {
       lines.add(row("faults", Style.WARN.of(band(fault))));
     }
@@ -149,7 +76,7 @@ public final class TextPicture {
     }
     lines.add("");
     example.sentences().forEach(s -> lines.addAll(wrapped(Style.harmless(s))));
-    if (anyOpen()) {
+    if (example.operations().stream().anyMatch(Operation::open)) {
       lines.addAll(
           wrapped(
               "A bar without an end: nobody knows its outcome; it may take effect at any time."));
@@ -157,12 +84,8 @@ public final class TextPicture {
     return lines;
   }
 
-  private boolean anyOpen() {
-    return example.operations().stream().anyMatch(Operation::open);
-  }
-
   private String row(String name, String rest) {
-    return ("  " + name + " ".repeat(laneWidth() - name.length() - 2) + rest).stripTrailing();
+    return ("  " + name + " ".repeat(laneWidth - name.length() - 2) + rest).stripTrailing();
   }
 
   private String legend(Operation o) {
@@ -171,23 +94,18 @@ public final class TextPicture {
     return bad ? Style.BAD.of(text + "  impossible") : text;
   }
 
-  /** Bars of one client; those that overlap, after an unknown outcome, are cut off. */
+  /** The bars of one client. A bar that overlaps an open one moves to the right. */
   private String bars(List<Operation> operations) {
     StringBuilder out = new StringBuilder();
     int at = 0;
     for (Operation o : operations) {
-      int from = columns[column(start(o))];
-      if (from < at) {
-        out.append(' ');
-        at++;
-      } else {
-        out.append(" ".repeat(from - at));
-        at = from;
-      }
-      String bar = bar(o, columns[column(end(o))] - from + 1);
-      boolean bad = o.number() == example.culprit().number();
-      out.append(bad ? Style.BAD.of(bar + "  impossible") : bar);
-      at += bar.length() + (bad ? 12 : 0);
+      int from = timeline.position(o.invoked());
+      int gap = from < at ? 1 : from - at;
+      String bar = bar(o, timeline.position(o.returned()) - from + 1);
+      String marked =
+          o.number() == example.culprit().number() ? Style.BAD.of(bar + "  impossible") : bar;
+      out.append(" ".repeat(gap)).append(marked);
+      at += gap + Style.strip(marked).length();
     }
     return out.toString();
   }
@@ -195,16 +113,14 @@ public final class TextPicture {
   private String bar(Operation o, int length) {
     String begin = o.invoked() < example.from() ? "<-" : "|-";
     String finish = o.open() ? ".." : "-|";
-    int dashes = Math.max(0, length - label(o).length() - 4);
-    return begin + label(o) + (o.open() ? "." : "-").repeat(dashes) + finish;
+    return begin + Strings.padEnd(label(o, numbered), length - 4, o.open() ? '.' : '-') + finish;
   }
 
   private String band(FaultPeriod fault) {
-    int from = columns[column(Math.max(fault.from(), example.from()))];
-    int to = columns[column(Math.min(fault.to(), end()))];
-    String words = Style.harmless(fault.words());
-    String inside = "[" + words + "=".repeat(Math.max(0, to - from - words.length() - 1));
-    return " ".repeat(from) + inside + (fault.to() <= end() ? "]" : "..");
+    int from = timeline.position(fault.from());
+    int length = timeline.position(fault.to()) - from;
+    String band = Strings.padEnd("[" + Style.harmless(fault.words()), length, '=');
+    return " ".repeat(from) + band + (fault.to() <= timeline.end() ? "]" : "..");
   }
 
   private List<String> wrapped(String sentence) {

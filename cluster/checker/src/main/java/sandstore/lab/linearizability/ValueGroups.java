@@ -8,115 +8,92 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
-import sandstore.lab.history.Operation.Outcome;
 
 /**
- * The operations of a register by the value that they are about, and the values by the
- * compare-and-sets that made one of another. See {@link ZoneAnalysis}.
+ * Groups the operations of a register by value, and links the values that a compare-and-set turned
+ * into each other. See {@link ZoneAnalysis}.
  *
- * <p>Values are numbers; 0 is what was there in the beginning.
+ * <p>Values and operations are indices. Value 0 is the initial value.
  */
 final class ValueGroups {
   private static final int NONE = -1;
 
-  /** A value that was seen, and that nobody wrote. */
+  /** Marks a value that an operation saw but none wrote. */
   private static final int NEVER_WRITTEN = -2;
 
   final Operation[] operations;
 
-  /** Of each operation the value that it saw there, or would have had to; {@link #NONE}. */
-  private final int[] saw;
+  /** For each operation, the value that it read or expected, or {@link #NONE}. */
+  final int[] saw;
 
-  /** Of each operation the value that it wrote. */
+  /** For each operation, the value that it wrote, or {@link #NONE}. */
   private final int[] wrote;
 
-  /** Of each value who wrote it; {@link #NONE} of the first. */
-  private final int[] writer;
+  /** For each value, the operation that wrote it; {@link #NONE} for the initial value. */
+  final int[] writer;
 
-  /** The value that a compare-and-set made this one of. */
-  private final int[] madeOf;
+  /** For each value that a compare-and-set wrote, the value that it replaced. */
+  private final int[] predecessor;
 
-  /** What is known at a moment, see {@link #clash}. */
-  private final boolean[] there;
+  // For each value, as of the last call of findConflict: whether the register held it, which of its
+  // operations returned first and was invoked last, and what a compare-and-set replaced it with.
+  private final boolean[] present;
+  final int[] firstReturn;
+  final int[] lastInvocation;
+  final int[] successor;
 
-  private final int[] firstReturn; // operations; -1 as long as there is none
-  private final int[] lastInvocation;
-  private final int[] becomes; // the value that a compare-and-set made of it
-
-  /**
-   * Operations that contradict each other.
-   *
-   * @param operations their indices
-   */
-  record Clash(List<Integer> operations) {
-    Clash(int... of) {
+  /** The indices of operations that contradict each other. */
+  record Conflict(List<Integer> operations) {
+    Conflict(int... of) {
       this(Arrays.stream(of).filter(i -> i >= 0).distinct().boxed().toList());
     }
   }
 
-  private ValueGroups(Operation[] operations, int[] saw, int[] wrote, int[] writer, int[] madeOf) {
-    this.operations = operations;
-    this.saw = saw;
-    this.wrote = wrote;
-    this.writer = writer;
-    this.madeOf = madeOf;
-    int values = writer.length;
-    there = new boolean[values];
-    firstReturn = new int[values];
-    lastInvocation = new int[values];
-    becomes = new int[values];
+  private ValueGroups(SubHistory history, Map<Object, Integer> numbers) {
+    operations = history.operations().toArray(Operation[]::new);
+    saw = new int[operations.length];
+    wrote = new int[operations.length];
+    writer = new int[numbers.size()];
+    predecessor = new int[numbers.size()];
+    present = new boolean[numbers.size()];
+    firstReturn = new int[numbers.size()];
+    lastInvocation = new int[numbers.size()];
+    successor = new int[numbers.size()];
+    writer[0] = NONE;
+    predecessor[0] = NONE;
+    for (int i = 0; i < operations.length; i++) {
+      HistoryValue expected = operations[i].expected();
+      saw[i] = expected == null ? NONE : numbers.getOrDefault(expected, NEVER_WRITTEN);
+      wrote[i] = numbers.getOrDefault(operations[i].written(), NONE);
+      if (wrote[i] >= 0) {
+        writer[wrote[i]] = i;
+        predecessor[wrote[i]] = saw[i];
+      }
+    }
   }
 
-  /** Null if a value is written twice, or the operations are not those of a register. */
-  static @Nullable ValueGroups of(SubHistory subHistory) {
-    if (!(subHistory.model() instanceof Register) || subHistory.starts().size() != 1) {
+  /** Returns null unless this is a register without appends, and each value is written once. */
+  static @Nullable ValueGroups of(SubHistory history) {
+    if (!history.isPlainRegister() || history.starts().size() != 1) {
       return null;
     }
-    Operation[] operations = subHistory.operations().toArray(Operation[]::new);
-    int[] wrote = new int[operations.length];
-    int[] saw = new int[operations.length];
-    int[] writer = new int[operations.length + 1];
-    Map<HistoryValue, Integer> numbers = new HashMap<>();
-    numbers.put((HistoryValue) subHistory.starts().get(0), 0);
-    writer[0] = NONE;
-    for (int i = 0; i < operations.length; i++) {
-      HistoryValue historyValue = HistoryPruning.written(operations[i]);
-      wrote[i] = historyValue == null ? NONE : numbers.size();
-      if (historyValue != null && numbers.put(historyValue, numbers.size()) != null) {
+    Map<Object, Integer> numbers = new HashMap<>(Map.of(history.starts().get(0), 0));
+    for (Operation o : history.operations()) {
+      if (o.written() != null && numbers.put(o.written(), numbers.size()) != null) {
         return null;
       }
-      if (historyValue != null) {
-        writer[wrote[i]] = i;
-      }
     }
-    int[] madeOf = new int[numbers.size()];
-    Arrays.fill(madeOf, NONE);
-    for (int i = 0; i < operations.length; i++) {
-      Operation o = operations[i];
-      switch (o.operationType()) {
-        case WRITE -> saw[i] = NONE;
-        case READ -> saw[i] = numbers.getOrDefault(o.answer().get(0), NEVER_WRITTEN);
-        case CAS -> saw[i] = numbers.getOrDefault(o.argument(), NEVER_WRITTEN);
-        default -> {
-          return null;
-        }
-      }
-      if (wrote[i] >= 0) {
-        madeOf[wrote[i]] = saw[i];
-      }
-    }
-    return madeInACircle(madeOf)
-        ? null
-        : new ValueGroups(operations, saw, wrote, Arrays.copyOf(writer, madeOf.length), madeOf);
+    ValueGroups groups = new ValueGroups(history, numbers);
+    return hasCycle(groups.predecessor) ? null : groups;
   }
 
-  private static boolean madeInACircle(int[] madeOf) {
-    int[] walk = new int[madeOf.length]; // from which value on it was come by, plus 1
-    for (int v = 0; v < madeOf.length; v++) {
+  private static boolean hasCycle(int[] predecessor) {
+    int[] walk = new int[predecessor.length]; // 1 + the start of the walk that visited it
+    for (int v = 0; v < predecessor.length; v++) {
       int at = v;
       while (at >= 0 && walk[at] == 0) {
         walk[at] = v + 1;
-        at = madeOf[at];
+        at = predecessor[at];
       }
       if (at >= 0 && walk[at] == v + 1) {
         return true;
@@ -125,62 +102,44 @@ final class ValueGroups {
     return false;
   }
 
-  /** Whether the operation is a compare-and-set that found another value. */
-  boolean mismatch(int operation) {
-    return operations[operation].outcome() == Outcome.MISMATCH;
-  }
-
   int values() {
     return writer.length;
   }
 
-  int saw(int operation) {
-    return saw[operation];
-  }
-
-  /** The value in whose block the operation is. */
-  int about(int operation) {
+  /** The value to whose zone the operation belongs. */
+  private int valueOf(int operation) {
     return wrote[operation] >= 0 ? wrote[operation] : saw[operation];
   }
 
-  int writer(int value) {
-    return writer[value];
-  }
-
   boolean isRoot(int value) {
-    return there[value] && madeOf[value] < 0;
-  }
-
-  int becomes(int value) {
-    return becomes[value];
+    return present[value] && predecessor[value] < 0;
   }
 
   long firstReturn(int value) {
-    return value == 0
-        ? -1
-        : firstReturn[value] < 0 ? Operation.NEVER : operations[firstReturn[value]].returned();
+    int first = firstReturn[value];
+    return value == 0 ? -1 : first < 0 ? Operation.NEVER : operations[first].returned();
   }
 
   long lastInvocation(int value) {
     return lastInvocation[value] < 0 ? -1 : operations[lastInvocation[value]].invoked();
   }
 
-  /** Those who wrote the value that the operation is about, and what that was made of. */
+  /** The writers of the operation's value and of all its predecessors. */
   List<Integer> writersUpTo(int operation) {
     List<Integer> writers = new ArrayList<>();
-    for (int v = about(operation); v > 0; v = madeOf[v]) {
+    for (int v = valueOf(operation); v > 0; v = predecessor[v]) {
       writers.add(writer[v]);
     }
     return writers;
   }
 
-  /** If the operation had not returned at the moment of the last clash: who proves that it was. */
-  List<Integer> whoSaw(int operation, long moment) {
+  /** For a write that is pending at the moment, the operations that prove that it took effect. */
+  List<Integer> proofOfEffect(int operation, long moment) {
     List<Integer> proof = new ArrayList<>();
     if (operations[operation].returned() > moment && wrote[operation] >= 0) {
       int v = wrote[operation];
-      while (firstReturn[v] < 0 && becomes[v] >= 0) {
-        v = becomes[v];
+      while (firstReturn[v] < 0 && successor[v] >= 0) {
+        v = successor[v];
         proof.add(writer[v]);
       }
       if (firstReturn[v] >= 0) {
@@ -191,98 +150,86 @@ final class ValueGroups {
   }
 
   /**
-   * What contradicts what, as far as it could be seen by a moment; null if nothing does. A write
-   * that has not returned by then counts once somebody has seen its value.
+   * Finds a contradiction in the prefix up to a moment; null if there is none. A pending write
+   * counts when a client has seen its value.
    */
-  @Nullable Clash clash(long moment) {
-    Arrays.fill(there, false);
+  @Nullable Conflict findConflict(long moment) {
+    Arrays.fill(present, false);
     Arrays.fill(firstReturn, NONE);
     Arrays.fill(lastInvocation, NONE);
-    Arrays.fill(becomes, NONE);
-    there[0] = true;
+    Arrays.fill(successor, NONE);
+    present[0] = true;
     for (int i = 0; i < operations.length; i++) {
-      if (operations[i].returned() <= moment && !mismatch(i)) {
-        Clash clash = returned(i);
-        if (clash != null) {
-          return clash;
+      if (operations[i].returned() <= moment && !operations[i].mismatch()) {
+        Conflict conflict = addReturn(i);
+        if (conflict != null) {
+          return conflict;
         }
       }
     }
-    Clash clash = new ValueIntervals(this).clash();
-    return clash == null ? mismatched(moment) : clash;
+    Conflict conflict = new ValueIntervals(this).findConflict();
+    return conflict == null ? findImpossibleMismatch(moment) : conflict;
   }
 
-  private @Nullable Clash returned(int i) {
-    int value = about(i);
+  private @Nullable Conflict addReturn(int i) {
+    int value = valueOf(i);
     if (value == NEVER_WRITTEN) {
-      return new Clash(i);
+      return new Conflict(i);
     }
-    Clash clash = there(value, i);
-    if (clash != null) {
-      return clash;
+    Conflict conflict = markPresent(value, i);
+    if (conflict != null) {
+      return conflict;
     }
     if (writer[value] >= 0 && operations[writer[value]].invoked() > operations[i].returned()) {
-      return new Clash(i, writer[value]);
+      return new Conflict(i, writer[value]);
     }
     int first = firstReturn[value];
     if (first < 0 || operations[i].returned() < operations[first].returned()) {
       firstReturn[value] = i;
     }
-    invoked(value, i);
+    lastInvocation[value] = invokedLater(lastInvocation[value], i);
     return null;
   }
 
-  private void invoked(int value, int i) {
-    int last = lastInvocation[value];
-    if (last < 0 || operations[i].invoked() > operations[last].invoked()) {
-      lastInvocation[value] = i;
-    }
+  private int invokedLater(int last, int other) {
+    return last < 0 || operations[other].invoked() > operations[last].invoked() ? other : last;
   }
 
-  /** The value was there, and so was what it was made of. */
-  private @Nullable Clash there(int value, int because) {
-    for (int v = value; v >= 0 && !there[v]; v = madeOf[v]) {
-      there[v] = true;
-      invoked(v, writer[v]);
-      int of = madeOf[v];
+  /** Records that the register held the value, and therefore also its predecessors. */
+  private @Nullable Conflict markPresent(int value, int because) {
+    for (int v = value; v >= 0 && !present[v]; v = predecessor[v]) {
+      present[v] = true;
+      lastInvocation[v] = invokedLater(lastInvocation[v], writer[v]);
+      int of = predecessor[v];
       if (of == NEVER_WRITTEN) {
-        return new Clash(because, writer[v]);
+        return new Conflict(because, writer[v]);
       }
       if (of >= 0) {
-        if (becomes[of] >= 0) {
-          return new Clash(because, writer[v], writer[becomes[of]]);
+        if (successor[of] >= 0) {
+          return new Conflict(because, writer[v], writer[successor[of]]);
         }
-        becomes[of] = v;
+        successor[of] = v;
       }
     }
     return null;
   }
 
-  int firstReturnOf(int value) {
-    return firstReturn[value];
-  }
-
-  int lastInvocationOf(int value) {
-    return lastInvocation[value];
-  }
-
-  /** A compare-and-set that did not find a value which was there all the time. */
-  private @Nullable Clash mismatched(long moment) {
+  /**
+   * Finds a compare-and-set that failed although the register held its expected value throughout.
+   */
+  private @Nullable Conflict findImpossibleMismatch(long moment) {
     for (int i = 0; i < operations.length; i++) {
       Operation o = operations[i];
-      if (!mismatch(i) || o.returned() > moment || saw[i] < 0 || !there[saw[i]]) {
+      if (!o.mismatch() || o.returned() > moment || saw[i] < 0 || !present[saw[i]]) {
         continue;
       }
       int value = saw[i];
       int last = lastInvocation[value];
-      if (becomes[value] >= 0) {
-        int taker = writer[becomes[value]];
-        last = last < 0 || operations[taker].invoked() > operations[last].invoked() ? taker : last;
+      if (successor[value] >= 0) {
+        last = invokedLater(last, writer[successor[value]]);
       }
-      if (firstReturn(value) < o.invoked()
-          && last >= 0
-          && operations[last].invoked() > o.returned()) {
-        return new Clash(i, firstReturn[value], last);
+      if (firstReturn(value) < o.invoked() && last >= 0 && o.precedes(operations[last])) {
+        return new Conflict(i, firstReturn[value], last);
       }
     }
     return null;

@@ -4,79 +4,73 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import sandstore.lab.linearizability.ValueGroups.Clash;
+import sandstore.lab.linearizability.ValueGroups.Conflict;
 
-/** Each block of values as an interval; see {@link ZoneAnalysis}. */
+/** The interval of each zone; see {@link ZoneAnalysis}. */
 final class ValueIntervals {
-  private final ValueGroups valueGroups;
+  private final ValueGroups groups;
   private final List<Interval> all = new ArrayList<>();
-  private @Nullable Clash within;
+  private @Nullable Conflict conflictInZone;
 
   /**
-   * @param root the value at its beginning
-   * @param first the moment of its first return, and whose it is: -1 of what was always there
-   * @param last the moment of its last invocation, and whose it is
+   * @param root the first value of the zone
+   * @param first the moment of its first return; -1 for the initial value
+   * @param last the moment of its last invocation
    */
-  record Interval(int root, long first, int firstOf, long last, int lastOf) {
-    /** The value was there from first to last. */
-    boolean holds() {
+  record Interval(int root, long first, int firstIndex, long last, int lastIndex) {
+    /** A forward zone occupies the register from {@code first} to {@code last}. */
+    boolean isForward() {
       return first < last;
     }
 
-    /** A moment by which all blocks can be sorted into an order, if there is any. */
+    /** Sorting by this moment gives a valid order of the zones, if one exists. */
     long moment() {
       return Math.min(first, last);
     }
   }
 
-  ValueIntervals(ValueGroups valueGroups) {
-    this.valueGroups = valueGroups;
-    for (int v = 0; v < valueGroups.values() && within == null; v++) {
-      if (valueGroups.isRoot(v)) {
+  ValueIntervals(ValueGroups groups) {
+    this.groups = groups;
+    for (int v = 0; v < groups.values() && conflictInZone == null; v++) {
+      if (groups.isRoot(v)) {
         all.add(interval(v));
       }
     }
   }
 
-  /** In an order in which no block is before one that must come first. */
+  /** The zones in a valid order, if one exists. */
   List<Interval> ordered() {
-    all.sort(Comparator.comparingLong(Interval::moment).thenComparing(Interval::holds));
+    all.sort(Comparator.comparingLong(Interval::moment).thenComparing(Interval::isForward));
     return all;
   }
 
   private Interval interval(int root) {
-    long first = valueGroups.firstReturn(root);
-    int firstOf = valueGroups.firstReturnOf(root);
-    long last = valueGroups.lastInvocation(root);
-    int lastOf = valueGroups.lastInvocationOf(root);
-    for (int v = valueGroups.becomes(root); v >= 0; v = valueGroups.becomes(v)) {
-      if (valueGroups.firstReturn(v) < last && within == null) {
-        within = new Clash(valueGroups.firstReturnOf(v), lastOf);
+    int first = root; // the value with the first return
+    int last = root; // the value with the last invocation
+    for (int v = groups.successor[root]; v >= 0; v = groups.successor[v]) {
+      if (groups.firstReturn(v) < groups.lastInvocation(last) && conflictInZone == null) {
+        conflictInZone = new Conflict(groups.firstReturn[v], groups.lastInvocation[last]);
       }
-      if (valueGroups.firstReturn(v) < first) {
-        first = valueGroups.firstReturn(v);
-        firstOf = valueGroups.firstReturnOf(v);
-      }
-      if (valueGroups.lastInvocation(v) > last) {
-        last = valueGroups.lastInvocation(v);
-        lastOf = valueGroups.lastInvocationOf(v);
-      }
+      first = groups.firstReturn(v) < groups.firstReturn(first) ? v : first;
+      last = groups.lastInvocation(v) > groups.lastInvocation(last) ? v : last;
     }
-    return new Interval(root, first, firstOf, last, lastOf);
+    long from = groups.firstReturn(first);
+    long to = groups.lastInvocation(last);
+    return new Interval(root, from, groups.firstReturn[first], to, groups.lastInvocation[last]);
   }
 
-  /** Two of which each must come before the other; null if there are none. */
-  @Nullable Clash clash() {
-    if (within != null) {
-      return within;
+  /** Finds two zones of which each must come before the other; null if there are none. */
+  @Nullable Conflict findConflict() {
+    if (conflictInZone != null) {
+      return conflictInZone;
     }
-    Interval holding = null; // the one that lasts longest of those that began
+    Interval forward = null; // the latest forward zone
     for (Interval next : ordered()) {
-      if (holding != null && holding.first < next.last && next.first < holding.last) {
-        return new Clash(holding.firstOf, holding.lastOf, next.firstOf, next.lastOf);
+      if (forward != null && forward.first < next.last && next.first < forward.last) {
+        return new Conflict(forward.firstIndex, forward.lastIndex, next.firstIndex, next.lastIndex);
       }
-      if (next.holds()) {
-        holding = next;
+      if (next.isForward()) {
+        forward = next;
       }
     }
     return null;

@@ -1,10 +1,10 @@
 package sandstore.lab.linearizability;
 
-/** What a checker says. Unknown is not a pass. */
+/** The answer of the checker. Unknown is not a pass. */
 public enum Verdict {
   LINEARIZABLE("linearizable", 0),
   NOT_LINEARIZABLE("not linearizable", 1),
-  /** Memory or patience ended first. */
+  /** The search ran out of memory or was cancelled. */
   UNKNOWN("unknown", 3);
 
   private final String words;
@@ -19,7 +19,7 @@ public enum Verdict {
     return words;
   }
 
-  /** The exit status that says so. */
+  /** The exit status for this verdict. */
   public int status() {
     return status;
   }

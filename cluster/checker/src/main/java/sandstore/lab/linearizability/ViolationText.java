@@ -1,63 +1,42 @@
 package sandstore.lab.linearizability;
 
-import java.util.ArrayList;
-import java.util.Arrays;
+import com.google.common.base.Strings;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
 import sandstore.lab.history.Operation.Outcome;
 import sandstore.lab.history.OperationType;
 
-/** Says in words why an operation is impossible. */
-final class ViolationText {
-  private static final int MOST = 3;
-
-  private final SubHistory whole;
-  private final SubHistory small;
-  private final Operation culprit;
-  private final Set<Object> possible;
-
-  /**
-   * @param whole all operations on the key
-   * @param small those in the picture
-   * @param possible the states that the culprit could have found; empty if that is not known
-   */
-  ViolationText(SubHistory whole, SubHistory small, Operation culprit, Set<Object> possible) {
-    this.whole = whole;
-    this.small = small;
-    this.culprit = culprit;
-    this.possible = possible;
-  }
+/**
+ * Explains why an operation is impossible.
+ *
+ * @param whole all operations on the key
+ * @param small the operations in the picture
+ * @param possible the states that the culprit could have seen; empty if they are not known
+ */
+record ViolationText(SubHistory whole, SubHistory small, Operation culprit, Set<Object> possible) {
+  private static final int MAX_VALUES = 3;
 
   List<String> sentences() {
-    List<String> sentences = new ArrayList<>();
-    sentences.add(told() + could());
-    String why = why();
-    if (!why.isEmpty()) {
-      sentences.add(why);
-    }
-    return sentences;
+    return Stream.of(observation() + alternatives(), why()).filter(s -> !s.isEmpty()).toList();
   }
 
-  private String told() {
+  private String observation() {
     String who = "Client " + culprit.client();
     String of = culprit.key().isEmpty() ? "" : " of " + culprit.key();
     return switch (culprit.operationType()) {
-      case READ, MEMBERS -> {
-        String seen =
-            culprit.answer().size() == 1 && culprit.operationType() == OperationType.READ
-                ? culprit.answer().get(0).shown()
-                : HistoryValue.shown(culprit.answer());
-        boolean noFile =
-            culprit.answer().equals(List.of(HistoryValue.NIL)) && culprit.key().startsWith("/");
-        yield noFile ? who + " found nothing at " + culprit.key() : who + " read " + seen + of;
-      }
+      case READ ->
+          culprit.answer().get(0).isNil() && culprit.key().startsWith("/")
+              ? who + " found nothing at " + culprit.key()
+              : who + " read " + culprit.answer().get(0) + of;
+      case MEMBERS -> who + " read " + HistoryValue.shown(culprit.answer()) + of;
       case CAS ->
-          culprit.outcome() == Outcome.MISMATCH
-              ? who + "'s cas was told that it did not find " + culprit.argument().shown()
-              : who + "'s cas found " + culprit.argument().shown();
+          who
+              + (culprit.mismatch() ? "'s cas was told that it did not find " : "'s cas found ")
+              + culprit.argument();
       case ACQUIRE -> who + " was given the lock";
       case RELEASE -> who + " gave the lock back";
       case RENAME -> who + " renamed " + culprit.key();
@@ -65,7 +44,7 @@ final class ViolationText {
     };
   }
 
-  private String could() {
+  private String alternatives() {
     if (possible.isEmpty()) {
       return ", which no order of the operations explains.";
     }
@@ -81,86 +60,57 @@ final class ViolationText {
     if (small.model() instanceof Mutex) {
       return ", but it was " + String.join(" or ", values) + " all the time.";
     }
-    String some = String.join(" or ", values.subList(0, Math.min(MOST, values.size())));
-    int more = values.size() - MOST;
-    return ", but between its call and its answer "
-        + (values.size() == 1 ? "the only value there was is " : "the value was one of ")
-        + some
-        + (more > 0 ? " or " + more + " more" : "")
-        + ".";
+    String some = String.join(" or ", values.subList(0, Math.min(MAX_VALUES, values.size())));
+    String more = values.size() > MAX_VALUES ? " or " + (values.size() - MAX_VALUES) + " more" : "";
+    String was = values.size() == 1 ? "the only value there was is " : "the value was one of ";
+    return ", but between its call and its answer " + was + some + more + ".";
   }
 
   private String why() {
-    HistoryValue seen = HistoryPruning.seen(culprit);
+    HistoryValue seen = culprit.seen();
     if (seen == null || !(small.model() instanceof Register)) {
       return "";
     }
-    String words = seen.shown();
-    List<Operation> writers =
-        whole.operations().stream()
-            .filter(o -> o.number() != culprit.number() && seen.equals(HistoryPruning.written(o)))
-            .toList();
-    boolean appended =
-        whole.operations().stream().anyMatch(o -> o.operationType() == OperationType.APPEND);
-    if (appended) {
-      return missing(seen.text());
+    if (whole.has(OperationType.APPEND)) {
+      return missingAppends(seen.text());
     }
+    List<Operation> writers =
+        whole.filter(o -> o.number() != culprit.number() && seen.equals(o.written())).operations();
     boolean start = whole.starts().contains(seen);
     if (writers.isEmpty() && !start) {
-      return "Nobody wrote " + words + ".";
+      return "Nobody wrote " + seen + ".";
     }
     if (!start && writers.stream().allMatch(culprit::precedes)) {
-      return words + " was asked to be written only after that.";
+      return seen + " was asked to be written only after that.";
     }
     return small.operations().stream()
         .filter(o -> o.precedes(culprit) && o.outcome() == Outcome.OK)
-        .filter(o -> holds(o) != null && !seen.equals(holds(o)))
+        .filter(o -> valueAfter(o) != null && !seen.equals(valueAfter(o)))
         .reduce((a, b) -> a.returned() > b.returned() ? a : b)
-        .map(o -> instead(words, o))
+        .map(o -> overwritten(seen, o))
         .orElse("");
   }
 
-  /** What the value was once the operation had taken effect. */
-  private static @Nullable HistoryValue holds(Operation o) {
-    HistoryValue written = HistoryPruning.written(o);
-    return written == null ? HistoryPruning.seen(o) : written;
+  private static @Nullable HistoryValue valueAfter(Operation o) {
+    return o.written() == null ? o.seen() : o.written();
   }
 
-  private static int commonLength(String a, String b) {
-    int mismatch = Arrays.mismatch(a.toCharArray(), b.toCharArray());
-    return mismatch < 0 ? a.length() : mismatch;
-  }
-
-  /** What every text that was possible goes on with, after what was read. */
-  private String missing(String seen) {
-    String common = null;
-    int nearest = 0;
-    for (Object state : possible) {
-      String text = ((HistoryValue) state).text();
-      nearest = Math.max(nearest, commonLength(seen, text));
-      int same = common == null ? text.length() : commonLength(common, text);
-      common = common == null ? text : text.substring(0, same);
+  /** Compares the text that was read with the possible texts. */
+  private String missingAppends(String seen) {
+    List<String> texts = possible.stream().map(state -> ((HistoryValue) state).text()).toList();
+    String common = texts.stream().reduce(Strings::commonPrefix).orElse("");
+    if (common.length() > seen.length() && common.startsWith(seen)) {
+      HistoryValue added = HistoryValue.text(common.substring(seen.length()));
+      return "What it read is too old: by then at least " + added + " had been added to it.";
     }
-    if (common != null && common.length() > seen.length() && common.startsWith(seen)) {
-      return "What it read is too old: by then at least "
-          + HistoryValue.text(common.substring(seen.length())).shown()
-          + " had been added to it.";
-    }
-    return nearest == 0 || nearest == seen.length()
+    int same = texts.stream().mapToInt(t -> Strings.commonPrefix(seen, t).length()).max().orElse(0);
+    return same == 0 || same == seen.length()
         ? ""
-        : "After "
-            + HistoryValue.text(seen.substring(0, nearest)).shown()
-            + " it differs from all of them.";
+        : "After " + HistoryValue.text(seen.substring(0, same)) + " it differs from all of them.";
   }
 
-  private String instead(String words, Operation last) {
-    return words
-        + " was gone by then: "
-        + last.shown()
-        + " of client "
-        + last.client()
-        + " had been answered before this was asked, and nothing brought "
-        + words
-        + " back.";
+  private static String overwritten(HistoryValue seen, Operation last) {
+    return "%s was gone by then: %s of client %s had been answered before this was asked, and nothing brought %s back."
+        .formatted(seen, last.shown(), last.client(), seen);
   }
 }

@@ -1,104 +1,81 @@
 package sandstore.lab.linearizability;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.Operation;
 import sandstore.lab.history.Operation.Outcome;
-import sandstore.lab.linearizability.ValueGroups.Clash;
+import sandstore.lab.linearizability.ValueGroups.Conflict;
 
 /**
- * Judges a register without any search, if every value is written only once.
+ * Checks a register without a search, if each value is written only once.
  *
- * <p>Then it is known which write each read saw, and what is done to one value must stand together
- * in every order: the write and the reads of its value, and, where a compare-and-set made the next
- * value out of it, those of that one after them. Such a block can come before another one unless an
- * operation of the other ended before one of its own began. Two blocks each of which must come
- * before the other contradict each other; and if no two do, there is an order (of three or more in
- * a circle two always do). So what is to be compared is one interval a block: from its first return
- * to its last invocation. If they are in this order, the value was there all that time, and nothing
- * else can have been.
+ * <p>Each read then identifies its write. A write and the reads of its value are adjacent in every
+ * valid order. If a compare-and-set replaces the value, it and its reads follow directly. Such a
+ * group is a <i>zone</i>. A zone must come before another if one of its operations returned before
+ * one of the other's was invoked. The history is linearizable unless two zones must each come
+ * before the other (a longer cycle always contains such a pair). So the engine compares one
+ * interval for each zone: from its first return to its last invocation.
  *
- * <p>A compare-and-set that found <em>another</em> value is no part of a block. It contradicts only
- * if the value that it did not find was there all the time; and once the blocks are in order, each
- * needs a place. If that cannot be told from one order, this engine does not know, and others
- * search.
+ * <p>A failed compare-and-set belongs to no zone. It is a violation if the register held the
+ * expected value throughout. Otherwise it needs a place in the order of the zones. The engine tries
+ * one order. If that fails, the verdict is unknown, and the searches take over.
  *
- * <p>Gibbons and Korach, "Testing shared memories" (1997), section 4, where such blocks are called
- * zones.
+ * <p>Gibbons and Korach, "Testing shared memories" (1997), section 4.
  */
-final class ZoneAnalysis implements SearchEngine {
+final class ZoneAnalysis {
   private static final int OPERATION_BYTES = 100;
 
-  @Override
-  public String name() {
-    return "zones";
-  }
+  private ZoneAnalysis() {}
 
-  @Override
-  public EngineResult judge(SubHistory subHistory, MemoryBudget memoryBudget) {
-    if (!memoryBudget.take((long) OPERATION_BYTES * subHistory.operations().size())) {
-      return unknown(memoryBudget.whyNot());
+  static EngineResult check(SubHistory history, MemoryBudget budget) {
+    if (!budget.reserve((long) OPERATION_BYTES * history.size())) {
+      return budget.exhausted();
     }
-    ValueGroups valueGroups = ValueGroups.of(subHistory);
-    if (valueGroups == null) {
-      return unknown("a value is written more than once");
+    ValueGroups groups = ValueGroups.of(history);
+    if (groups == null) {
+      return EngineResult.unknown("a value is written more than once");
     }
-    ValueGroups.Clash clash = valueGroups.clash(Operation.NEVER - 1);
-    if (clash != null) {
-      return new EngineResult(
-          Verdict.NOT_LINEARIZABLE,
-          earliest(valueGroups, subHistory),
-          name(),
-          subHistory.operations().size(),
-          "");
+    if (groups.findConflict(Operation.NEVER - 1) != null) {
+      return EngineResult.violation(earliest(groups, history));
     }
-    return CompareAndSetPlacement.forAll(valueGroups, subHistory)
-        ? new EngineResult(Verdict.LINEARIZABLE, null, name(), subHistory.operations().size(), "")
-        : unknown("a compare-and-set found something else, and it is not clear what");
-  }
-
-  private EngineResult unknown(String why) {
-    return new EngineResult(Verdict.UNKNOWN, null, name(), 0, why);
+    return CompareAndSetPlacement.allFit(groups)
+        ? EngineResult.LINEARIZABLE
+        : EngineResult.unknown("a failed compare-and-set does not fit the order of the zones");
   }
 
   /**
-   * A few operations that contradict each other by themselves, with all that wrote the values in
-   * them; null if the history is explained, or too little is known about it.
+   * Returns a few operations that contradict each other, with the writers of their values; null if
+   * this engine finds no contradiction.
    */
-  static @Nullable List<Operation> contradiction(SubHistory subHistory, Operation culprit) {
-    ValueGroups valueGroups = ValueGroups.of(subHistory);
-    Clash clash = valueGroups == null ? null : valueGroups.clash(culprit.returned());
-    if (valueGroups == null || clash == null) {
+  static @Nullable List<Operation> contradiction(SubHistory history, Operation culprit) {
+    ValueGroups groups = ValueGroups.of(history);
+    Conflict conflict = groups == null ? null : groups.findConflict(culprit.returned());
+    if (groups == null || conflict == null) {
       return null;
     }
-    Set<Integer> needed = new TreeSet<>(clash.operations());
-    needed.add(subHistory.operations().indexOf(culprit));
+    Set<Integer> needed = new TreeSet<>(conflict.operations());
+    needed.add(history.operations().indexOf(culprit));
     for (int i : List.copyOf(needed)) {
-      needed.addAll(valueGroups.whoSaw(i, culprit.returned()));
+      needed.addAll(groups.proofOfEffect(i, culprit.returned()));
     }
     for (int i : List.copyOf(needed)) {
-      needed.addAll(valueGroups.writersUpTo(i));
+      needed.addAll(groups.writersUpTo(i));
     }
-    return needed.stream().map(i -> subHistory.operations().get(i)).toList();
+    return needed.stream().map(i -> history.operations().get(i)).toList();
   }
 
-  /** The operation at whose return there is a contradiction for the first time. */
-  private static Operation earliest(ValueGroups valueGroups, SubHistory subHistory) {
-    List<Operation> returns =
-        subHistory.operations().stream()
-            .filter(o -> o.outcome() != Outcome.UNKNOWN)
-            .sorted(Comparator.comparingLong(Operation::returned))
-            .toList();
+  /** The first operation whose return causes a contradiction. */
+  private static Operation earliest(ValueGroups groups, SubHistory history) {
+    List<Operation> returns = history.filter(o -> o.outcome() != Outcome.UNKNOWN).byReturn();
     int low = -1;
     int high = returns.size() - 1;
     while (high - low > 1) {
       int middle = (low + high) >>> 1;
-      boolean clashes = valueGroups.clash(returns.get(middle).returned()) != null;
-      low = clashes ? low : middle;
-      high = clashes ? middle : high;
+      boolean conflicts = groups.findConflict(returns.get(middle).returned()) != null;
+      low = conflicts ? low : middle;
+      high = conflicts ? middle : high;
     }
     return returns.get(high);
   }

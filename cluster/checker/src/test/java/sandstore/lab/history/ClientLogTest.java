@@ -8,11 +8,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.history.Operation.Outcome;
 
-/** What clients tell of themselves becomes a history, which files keep. */
+/** The operations that clients record become a history, which survives saving and reading. */
 final class ClientLogTest {
   private final HistoryRecorder historyRecorder = new HistoryRecorder();
 
-  private void story() {
+  private void recordOperations() {
     ClientLog.Lane one = historyRecorder.clientLog().lane("registers-1");
     ClientLog.Lane two = historyRecorder.clientLog().lane("registers-2");
     ClientLog.Note write =
@@ -28,8 +28,8 @@ final class ClientLogTest {
   }
 
   @Test
-  void aLaneIsAnotherClientAfterAnUnknownOutcome() {
-    story();
+  void aClientGetsANewNameAfterAnUnknownOutcome() {
+    recordOperations();
     List<Operation> all = historyRecorder.history().operations();
     assertThat(all.stream().map(o -> o.client() + " " + o.shown() + " " + o.outcome()))
         .containsExactly(
@@ -47,12 +47,12 @@ final class ClientLogTest {
 
   @Test
   void filesGiveItBack() throws IOException {
-    story();
+    recordOperations();
     History history = historyRecorder.history();
     for (HistoryFormat format : List.of(HistoryFormat.JSON_LINES, HistoryFormat.EDN)) {
       StringBuilder file = new StringBuilder();
       if (format == HistoryFormat.EDN) {
-        HistoryWriter.edn(history, file);
+        HistoryWriter.write(HistoryFormat.EDN, history, HistoryValue.NIL, file);
       } else {
         HistoryWriter.jsonLines(history, file);
       }

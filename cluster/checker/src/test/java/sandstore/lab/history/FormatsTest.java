@@ -56,7 +56,7 @@ final class FormatsTest {
   }
 
   @Test
-  void anEdnRegisterBeginsEmptyUnlessAZeroWasSeenThatNobodyWrote() {
+  void anEdnRegisterBeginsEmptyUnlessAnUnwrittenZeroIsSeen() {
     String wrote =
         "{:process 0, :type :invoke, :f :write, :value %1$s}\n"
             + "{:process 0, :type :ok, :f :write, :value %1$s}\n";
@@ -108,7 +108,7 @@ final class FormatsTest {
     StringBuilder json = new StringBuilder();
     HistoryWriter.jsonLines(history, json);
     StringBuilder edn = new StringBuilder();
-    HistoryWriter.edn(history, edn);
+    HistoryWriter.write(HistoryFormat.EDN, history, HistoryValue.NIL, edn);
     for (String text : List.of(json.toString(), edn.toString())) {
       SavedHistory again = read(text);
       assertThat(again.start()).isEqualTo(HistoryValue.NIL);
@@ -144,7 +144,7 @@ final class FormatsTest {
   @Test
   void noDamageToAFileDoesWorseThanARefusal() throws IOException {
     StringBuilder edn = new StringBuilder();
-    HistoryWriter.edn(read(JEPSEN).history(), edn);
+    HistoryWriter.write(HistoryFormat.EDN, read(JEPSEN).history(), HistoryValue.NIL, edn);
     StringBuilder json = new StringBuilder();
     HistoryWriter.jsonLines(read(JEPSEN).history(), json);
     Random random = new Random(1);

@@ -126,11 +126,11 @@ final class JepsenHistoriesTest {
     assertThat(shown(read(cas.formatted(porcupine, "\t:refused"))))
         .containsExactly("cas 1 -> 2 NOT 1-2");
     assertThat(shown(read(cas.formatted("", "")))).containsExactly("cas 1 -> 2 NOT 1-2");
-    SavedHistory told =
+    SavedHistory explicit =
         SavedHistory.parse(
             cas.formatted("", ""), "h", Optional.empty(), Optional.of(FailedCas.COMPARED));
-    assertThat(shown(told)).containsExactly("cas 1 -> 2 (no match) MISMATCH 1-2");
-    assertThat(told.history().remarks())
+    assertThat(shown(explicit)).containsExactly("cas 1 -> 2 (no match) MISMATCH 1-2");
+    assertThat(explicit.history().remarks())
         .singleElement()
         .asString()
         .contains("found another value", "not-done");
@@ -156,7 +156,7 @@ final class JepsenHistoriesTest {
         .hasMessageContaining("check judges registers");
   }
 
-  /** A part that is passed over could hold the answer that makes the history impossible. */
+  /** A part that is skipped could hold the answer that makes the history impossible. */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -9,7 +9,7 @@ import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
 
-/** Two engines, one verdict; and for small histories one that tries everything says the same. */
+/** All engines give the same verdict. On small histories, a brute-force search agrees. */
 final class EnginesTest {
   private static final long BYTES = 200L << 20;
 
@@ -19,7 +19,7 @@ final class EnginesTest {
     for (int seed = 0; seed < 4000; seed++) {
       Random shape = new Random(seed);
       boolean appends = shape.nextInt(4) == 0;
-      SubHistory subHistory =
+      SubHistory history =
           problem(
               new RandomHistories(seed)
                   .register(
@@ -30,31 +30,31 @@ final class EnginesTest {
                       shape.nextInt(4) > 0 ? 0.3 : 0,
                       0.1),
               appends);
-      EngineResult frontier = new JustInTimeSearch().judge(subHistory, MemoryBudget.of(BYTES));
-      EngineResult wgl = new WingGongLoweSearch().judge(subHistory, MemoryBudget.of(BYTES));
-      assertThat(wgl.verdict()).as("seed %d", seed).isEqualTo(frontier.verdict());
-      assertThat(wgl.culprit()).as("seed %d", seed).isEqualTo(frontier.culprit());
-      assertThat(frontier.verdict()).as("seed %d", seed).isNotEqualTo(Verdict.UNKNOWN);
-      SubHistory eased = LookaheadAppendRegister.of(HistoryPruning.pruned(subHistory));
-      assertThat(new JustInTimeSearch().judge(eased, MemoryBudget.of(BYTES)).verdict())
+      EngineResult jit = JustInTimeSearch.check(history, MemoryBudget.of(BYTES));
+      EngineResult wgl = WingGongLoweSearch.check(history, MemoryBudget.of(BYTES));
+      assertThat(wgl.verdict()).as("seed %d", seed).isEqualTo(jit.verdict());
+      assertThat(wgl.culprit()).as("seed %d", seed).isEqualTo(jit.culprit());
+      assertThat(jit.verdict()).as("seed %d", seed).isNotEqualTo(Verdict.UNKNOWN);
+      SubHistory pruned = LookaheadRegister.apply(HistoryPruning.prune(history));
+      assertThat(JustInTimeSearch.check(pruned, MemoryBudget.of(BYTES)).verdict())
           .as("pruned, seed %d", seed)
-          .isEqualTo(frontier.verdict());
-      assertThat(new WingGongLoweSearch().judge(eased, MemoryBudget.of(BYTES)).verdict())
+          .isEqualTo(jit.verdict());
+      assertThat(WingGongLoweSearch.check(pruned, MemoryBudget.of(BYTES)).verdict())
           .as("pruned, seed %d", seed)
-          .isEqualTo(frontier.verdict());
-      illegal += frontier.verdict() == Verdict.NOT_LINEARIZABLE ? 1 : 0;
+          .isEqualTo(jit.verdict());
+      illegal += jit.verdict() == Verdict.NOT_LINEARIZABLE ? 1 : 0;
     }
     assertThat(illegal).isBetween(1200, 3200);
   }
 
   /** Where every value is written once, nothing need be searched for. */
   @Test
-  void whoeverSearchesNothingSaysTheSame() {
+  void zoneAnalysisAgreesWithTheSearch() {
     int illegal = 0;
     int known = 0;
     for (int seed = 0; seed < 6000; seed++) {
       Random shape = new Random(seed);
-      SubHistory subHistory =
+      SubHistory history =
           problem(
               new RandomHistories(seed)
                   .register(
@@ -65,9 +65,9 @@ final class EnginesTest {
                       shape.nextInt(4) > 0 ? 0.15 : 0,
                       shape.nextInt(3) * 0.1),
               false);
-      EngineResult right = new JustInTimeSearch().judge(subHistory, MemoryBudget.of(BYTES));
+      EngineResult right = JustInTimeSearch.check(history, MemoryBudget.of(BYTES));
       EngineResult zones =
-          new ZoneAnalysis().judge(HistoryPruning.pruned(subHistory), MemoryBudget.of(BYTES));
+          ZoneAnalysis.check(HistoryPruning.prune(history), MemoryBudget.of(BYTES));
       if (zones.verdict() == Verdict.UNKNOWN) {
         continue;
       }
@@ -77,16 +77,14 @@ final class EnginesTest {
       if (culprit != null) {
         illegal++;
         boolean mismatches =
-            subHistory.operations().stream()
-                .anyMatch(o -> o.outcome() == Operation.Outcome.MISMATCH);
+            history.operations().stream().anyMatch(o -> o.outcome() == Operation.Outcome.MISMATCH);
         if (!mismatches) {
           assertThat(culprit).as("seed %d", seed).isEqualTo(right.culprit());
         }
         assertThat(culprit.returned()).isGreaterThanOrEqualTo(right.culprit().returned());
-        List<Operation> few =
-            ZoneAnalysis.contradiction(HistoryPruning.pruned(subHistory), culprit);
-        SubHistory small = CulpritSearch.until(subHistory.with(few), culprit);
-        assertThat(new JustInTimeSearch().judge(small, MemoryBudget.of(BYTES)).verdict())
+        List<Operation> few = ZoneAnalysis.contradiction(HistoryPruning.prune(history), culprit);
+        SubHistory small = history.with(few).until(culprit);
+        assertThat(JustInTimeSearch.check(small, MemoryBudget.of(BYTES)).verdict())
             .as("seed %d: %s", seed, few)
             .isEqualTo(Verdict.NOT_LINEARIZABLE);
       }
@@ -96,21 +94,21 @@ final class EnginesTest {
   }
 
   @Test
-  void whoeverTriesEverythingSaysTheSame() {
+  void bruteForceAgreesWithBothSearches() {
     int illegal = 0;
     for (int seed = 0; seed < 4000; seed++) {
       boolean appends = seed % 4 == 0;
-      SubHistory subHistory =
+      SubHistory history =
           problem(
               new RandomHistories(seed).register(8, 3, seed % 3 == 0, appends, 0.9, 0.15), appends);
-      Verdict right = everythingTried(subHistory) ? Verdict.LINEARIZABLE : Verdict.NOT_LINEARIZABLE;
-      SubHistory eased = LookaheadAppendRegister.of(HistoryPruning.pruned(subHistory));
-      for (SubHistory p : List.of(subHistory, eased)) {
-        assertThat(new JustInTimeSearch().judge(p, MemoryBudget.of(BYTES)).verdict())
-            .as("seed %d: %s", seed, subHistory.operations())
+      Verdict right = everythingTried(history) ? Verdict.LINEARIZABLE : Verdict.NOT_LINEARIZABLE;
+      SubHistory pruned = LookaheadRegister.apply(HistoryPruning.prune(history));
+      for (SubHistory p : List.of(history, pruned)) {
+        assertThat(JustInTimeSearch.check(p, MemoryBudget.of(BYTES)).verdict())
+            .as("seed %d: %s", seed, history.operations())
             .isEqualTo(right);
-        assertThat(new WingGongLoweSearch().judge(p, MemoryBudget.of(BYTES)).verdict())
-            .as("seed %d: %s", seed, subHistory.operations())
+        assertThat(WingGongLoweSearch.check(p, MemoryBudget.of(BYTES)).verdict())
+            .as("seed %d: %s", seed, history.operations())
             .isEqualTo(right);
       }
       illegal += right == Verdict.NOT_LINEARIZABLE ? 1 : 0;
@@ -154,13 +152,13 @@ final class EnginesTest {
         operations.stream().filter(o -> !(o.open() && o.operationType().reads())).toList());
   }
 
-  /** Every order that keeps to the clock, with each open operation in it or not. */
-  private static boolean everythingTried(SubHistory subHistory) {
-    return explained(subHistory, subHistory.starts().get(0), 0);
+  /** Every order that respects real time, with each open operation in it or not. */
+  private static boolean everythingTried(SubHistory history) {
+    return explained(history, history.starts().get(0), 0);
   }
 
-  private static boolean explained(SubHistory subHistory, Object state, int taken) {
-    List<Operation> all = subHistory.operations();
+  private static boolean explained(SubHistory history, Object state, int taken) {
+    List<Operation> all = history.operations();
     boolean complete = true;
     for (int i = 0; i < all.size(); i++) {
       complete &= all.get(i).open() || (taken & (1 << i)) != 0;
@@ -170,8 +168,8 @@ final class EnginesTest {
     }
     for (int i = 0; i < all.size(); i++) {
       if ((taken & (1 << i)) == 0 && isNext(all, taken, all.get(i))) {
-        Object then = subHistory.model().after(state, all.get(i));
-        if (then != null && explained(subHistory, then, taken | (1 << i))) {
+        Object then = history.model().after(state, all.get(i));
+        if (then != null && explained(history, then, taken | (1 << i))) {
           return true;
         }
       }

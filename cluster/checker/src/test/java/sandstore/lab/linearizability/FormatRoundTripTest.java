@@ -19,7 +19,7 @@ import sandstore.lab.history.Operation.Outcome;
 import sandstore.lab.history.SavedHistory;
 
 /** Whatever a history is written as, the verdict on it stays the same. */
-final class SavedAgainTest {
+final class FormatRoundTripTest {
   private static final int SEEDS = 120;
 
   @Test
@@ -56,7 +56,9 @@ final class SavedAgainTest {
         Collections.shuffle(lines, new Random(seed));
         SavedHistory back = SavedHistory.parse(String.join("\n", lines), "h", Optional.of(format));
         assertThat(back.start()).isEqualTo(HistoryValue.NIL);
-        assertThat(told(back.history())).as("seed %d, %s", seed, format).isEqualTo(told(history));
+        assertThat(explicit(back.history()))
+            .as("seed %d, %s", seed, format)
+            .isEqualTo(explicit(history));
       }
     }
   }
@@ -118,7 +120,7 @@ final class SavedAgainTest {
     return text.toString();
   }
 
-  private static List<String> told(History history) {
+  private static List<String> explicit(History history) {
     return history.operations().stream()
         .map(o -> o.client() + " " + o.key() + " " + o.shown() + " " + o.outcome())
         .sorted()

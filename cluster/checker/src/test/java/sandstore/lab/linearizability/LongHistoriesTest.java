@@ -10,13 +10,14 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.history.History;
+import sandstore.lab.history.HistoryFormat;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.HistoryWriter;
 import sandstore.lab.history.Operation;
 
 /**
- * 100,000 operations of ten clients on one key: the time is told, not judged. {@code
- * -Dhistories.write=DIR} keeps them, for {@code lab check}.
+ * 100,000 operations of ten clients on one key: the test prints the time and does not assert it.
+ * {@code -Dhistories.write=DIR} keeps them, for {@code lab check}.
  */
 final class LongHistoriesTest {
   private static final int OPERATIONS = 100_000;
@@ -64,7 +65,7 @@ final class LongHistoriesTest {
         HistoryWriter.jsonLines(History.of(operations), out);
       }
       try (Writer out = Files.newBufferedWriter(Path.of(folder, name + ".edn"))) {
-        HistoryWriter.edn(History.of(operations), out);
+        HistoryWriter.write(HistoryFormat.EDN, History.of(operations), HistoryValue.NIL, out);
       }
     }
   }

@@ -65,7 +65,7 @@ final class PictureTest {
   }
 
   @Test
-  void aValueThatNobodyWroteAndARenameThatLostAFile() throws InterruptedException {
+  void aRenameThatLostAFile() throws InterruptedException {
     assertThat(
             picture(
                 """

@@ -20,12 +20,12 @@ import sandstore.lab.history.SavedHistory;
  * Histories that others recorded from real systems, with known verdicts. {@code -Dhistories=DIR}
  * takes another folder of the same shape.
  */
-final class SharedHistoriesTest {
+final class PublishedHistoriesTest {
   private static Path folder() throws URISyntaxException {
     String other = System.getProperty("histories", "");
     return other.isEmpty()
         ? Path.of(
-            Objects.requireNonNull(SharedHistoriesTest.class.getResource("/histories")).toURI())
+            Objects.requireNonNull(PublishedHistoriesTest.class.getResource("/histories")).toURI())
         : Path.of(other);
   }
 

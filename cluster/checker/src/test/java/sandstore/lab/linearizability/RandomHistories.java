@@ -22,7 +22,7 @@ final class RandomHistories {
   }
 
   /** An operation under way. */
-  private record Underway(
+  private record Pending(
       int number,
       int client,
       OperationType operationType,
@@ -39,30 +39,30 @@ final class RandomHistories {
    */
   List<Operation> register(
       int count, int clients, boolean unique, boolean appends, double wrong, double lost) {
-    HistoryValue historyValue = appends ? HistoryValue.text("") : HistoryValue.NIL;
+    HistoryValue value = appends ? HistoryValue.text("") : HistoryValue.NIL;
     int begun = 0;
     int names = clients;
     int[] name = new int[clients];
     for (int c = 0; c < clients; c++) {
       name[c] = c;
     }
-    Underway[] underway = new Underway[clients];
+    Pending[] pending = new Pending[clients];
     Effect[] effects = new Effect[clients];
     int open = 0;
     while (begun < count || open > 0) {
       int c = random.nextInt(clients);
-      Underway u = underway[c];
+      Pending u = pending[c];
       moment++;
       if (u == null) {
         if (begun < count) {
           begun++;
           open++;
-          underway[c] = invoke(begun, name[c], unique, appends, random.nextDouble() < lost);
+          pending[c] = invoke(begun, name[c], unique, appends, random.nextDouble() < lost);
         }
       } else if (effects[c] == null) {
         if (!u.lost || random.nextBoolean()) {
-          effects[c] = effect(historyValue, u, wrong);
-          historyValue = after(historyValue, u, effects[c]);
+          effects[c] = effect(value, u, wrong);
+          value = after(value, u, effects[c]);
         } else {
           effects[c] = new Effect(Outcome.UNKNOWN, List.of());
         }
@@ -71,7 +71,7 @@ final class RandomHistories {
         if (u.lost) {
           name[c] = names++;
         }
-        underway[c] = null;
+        pending[c] = null;
         effects[c] = null;
         open--;
       }
@@ -80,14 +80,14 @@ final class RandomHistories {
     return operations;
   }
 
-  private Underway invoke(int n, int client, boolean unique, boolean appends, boolean lost) {
+  private Pending invoke(int n, int client, boolean unique, boolean appends, boolean lost) {
     int what = random.nextInt(10);
     HistoryValue fresh = fresh(n, unique, appends);
     if (what < 4) {
-      return new Underway(n, client, OperationType.READ, List.of(), moment, lost);
+      return new Pending(n, client, OperationType.READ, List.of(), moment, lost);
     }
     if (appends) {
-      return new Underway(
+      return new Pending(
           n,
           client,
           what < 9 ? OperationType.APPEND : OperationType.WRITE,
@@ -96,8 +96,8 @@ final class RandomHistories {
           lost);
     }
     return what < 8
-        ? new Underway(n, client, OperationType.WRITE, List.of(fresh), moment, lost)
-        : new Underway(n, client, OperationType.CAS, List.of(old(n, unique), fresh), moment, lost);
+        ? new Pending(n, client, OperationType.WRITE, List.of(fresh), moment, lost)
+        : new Pending(n, client, OperationType.CAS, List.of(old(n, unique), fresh), moment, lost);
   }
 
   private HistoryValue fresh(int n, boolean unique, boolean appends) {
@@ -112,40 +112,36 @@ final class RandomHistories {
     return HistoryValue.number(Integer.toString(v));
   }
 
-  private Effect effect(HistoryValue historyValue, Underway u, double wrong) {
+  private Effect effect(HistoryValue value, Pending u, double wrong) {
     if (u.operationType == OperationType.READ) {
       boolean lies = random.nextDouble() < wrong;
-      return new Effect(Outcome.OK, List.of(lies ? other(historyValue) : historyValue));
+      return new Effect(Outcome.OK, List.of(lies ? other(value) : value));
     }
-    boolean matches =
-        u.operationType != OperationType.CAS || u.arguments.get(0).equals(historyValue);
+    boolean matches = u.operationType != OperationType.CAS || u.arguments.get(0).equals(value);
     return new Effect(matches ? Outcome.OK : Outcome.MISMATCH, List.of());
   }
 
-  private HistoryValue other(HistoryValue historyValue) {
+  private HistoryValue other(HistoryValue value) {
     List<HistoryValue> written =
-        operations.stream()
-            .map(HistoryPruning::written)
-            .filter(java.util.Objects::nonNull)
-            .toList();
+        operations.stream().map(Operation::written).filter(java.util.Objects::nonNull).toList();
     return written.isEmpty()
         ? HistoryValue.number("99")
         : written.get(random.nextInt(written.size()));
   }
 
-  private static HistoryValue after(HistoryValue historyValue, Underway u, Effect effect) {
+  private static HistoryValue after(HistoryValue value, Pending u, Effect effect) {
     if (effect.outcome != Outcome.OK) {
-      return historyValue;
+      return value;
     }
     return switch (u.operationType) {
       case WRITE -> u.arguments.get(0);
       case CAS -> u.arguments.get(1);
-      case APPEND -> HistoryValue.text(historyValue.text() + u.arguments.get(0).text());
-      default -> historyValue;
+      case APPEND -> HistoryValue.text(value.text() + u.arguments.get(0).text());
+      default -> value;
     };
   }
 
-  private Operation done(Underway u, Effect effect) {
+  private Operation done(Pending u, Effect effect) {
     return new Operation(
         u.number,
         Integer.toString(u.client),
