@@ -16,15 +16,15 @@ final class EdnFormat {
 
   static HistoryEntry entry(String file, int line, Map<?, ?> map) {
     if (!(map.get("process") instanceof HistoryValue p)) {
-      throw new HistoryException(file, line, "this map says no :process");
+      throw new HistoryException(file, line, "this map has no :process");
     }
     if (!(map.get("f") instanceof HistoryValue f)) {
-      throw new HistoryException(file, line, "this map says no :f, what was asked for");
+      throw new HistoryException(file, line, "this map has no :f (the operation)");
     }
     HistoryEntry.Type type =
         map.get("type") instanceof HistoryValue t ? HistoryEntry.type(t.text()) : null;
     if (type == null) {
-      throw new HistoryException(file, line, "this map says no :type of invoke, ok, fail, info");
+      throw new HistoryException(file, line, "this map has no :type of invoke, ok, fail, info");
     }
     BigDecimal index = number(map.get("index"));
     return new HistoryEntry(

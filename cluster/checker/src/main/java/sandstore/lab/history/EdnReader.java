@@ -106,7 +106,7 @@ final class EdnReader {
   /** Reads the next value. */
   @Nullable Object next() {
     if (++depth > MAX_DEPTH) {
-      throw invalid("brackets within brackets, more than " + MAX_DEPTH + " deep");
+      throw invalid("brackets are nested more than " + MAX_DEPTH + " deep");
     }
     if (!more()) {
       throw invalid("the file ends in the middle of a value");
@@ -257,6 +257,6 @@ final class EdnReader {
     if (SYMBOL.matcher(token).matches()) {
       return HistoryValue.word(token);
     }
-    throw invalid("this is no EDN: " + excerpt(token));
+    throw invalid("this is not EDN: " + excerpt(token));
   }
 }

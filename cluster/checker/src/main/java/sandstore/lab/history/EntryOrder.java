@@ -57,8 +57,7 @@ final class EntryOrder {
         return new EntryOrder(sorted(lines, false), false);
       }
       if (untimed != null) {
-        String problem =
-            "index " + twice.index() + " stands on another line, too: which one came first?";
+        String problem = "index " + twice.index() + " occurs twice, so the order is ambiguous";
         throw new HistoryException(file, twice.line(), problem);
       }
     }
@@ -68,8 +67,7 @@ final class EntryOrder {
       return new EntryOrder(lines, false);
     }
     if (untimed != null) {
-      String problem =
-          "no time stands here, and the other lines are not in the order of their times";
+      String problem = "this entry has no time, and the other entries are not sorted by time";
       throw new HistoryException(file, untimed.line(), problem);
     }
     return new EntryOrder(sorted(lines, true), true);

@@ -36,7 +36,7 @@ final class FaultPeriods {
         } else if (e.getFaultSet().hasHoldRule()) {
           begin(held(e.getFaultSet().getHoldRule()), moment);
         } else {
-          begin(e.getFaultSet().getNodeRule().getNode() + " is ailing", moment);
+          begin(e.getFaultSet().getNodeRule().getNode() + " has a fault", moment);
         }
       }
       case FAULT_CLEARED -> {
@@ -48,7 +48,7 @@ final class FaultPeriods {
         } else if (e.getFaultCleared().hasHoldRule()) {
           end(held(e.getFaultCleared().getHoldRule()), moment);
         } else {
-          end(e.getFaultCleared().getNodeRule().getNode() + " is ailing", moment);
+          end(e.getFaultCleared().getNodeRule().getNode() + " has a fault", moment);
         }
       }
       default -> {}

@@ -114,7 +114,7 @@ final class JepsenLog {
 
   private HistoryException noOperation(long number) {
     String expected = "process :invoke|:ok|:fail|:info :verb value";
-    return new HistoryException(file, number, "this is no line of a Jepsen log: " + expected);
+    return new HistoryException(file, number, "this is not a line of a Jepsen log: " + expected);
   }
 
   private void operation(long number, Matcher m) {
@@ -122,7 +122,7 @@ final class JepsenLog {
     String verb = m.group(3);
     boolean nemesis = m.group(1).equals("nemesis");
     if (m.group(4) == null && type == HistoryEntry.Type.OK && verb.equals("read")) {
-      throw new HistoryException(file, number, "this read was answered, but no value stands here");
+      throw new HistoryException(file, number, "this read was answered, but has no value");
     }
     String valueText = m.group(4) == null ? "nil" : m.group(4);
     Object value = null;
@@ -132,7 +132,7 @@ final class JepsenLog {
       value = typed(reader.next());
       String rest = reader.rest();
       if (!rest.isEmpty() && (type == HistoryEntry.Type.INVOKE || SECOND.matcher(rest).find())) {
-        throw new HistoryException(file, number, "after the value stands " + excerpt(rest));
+        throw new HistoryException(file, number, "text after the value: " + excerpt(rest));
       }
       error = !rest.isEmpty() || (type != HistoryEntry.Type.INVOKE && valueText.startsWith(":"));
     }

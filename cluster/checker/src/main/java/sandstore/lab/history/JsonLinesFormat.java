@@ -68,11 +68,11 @@ final class JsonLinesFormat {
       throw invalid("the file ends in the middle of what begins here");
     } catch (StreamConstraintsException e) {
       throw invalid(
-          "brackets within brackets, more than " + MAX_DEPTH + " deep; or a number too long");
+          "brackets are nested more than " + MAX_DEPTH + " deep, or a number is too long");
     } catch (JsonProcessingException e) {
       long where = e.getLocation() == null ? line : e.getLocation().getLineNr();
       throw new HistoryException(
-          file, where, "this is no JSON: " + excerpt(e.getOriginalMessage(), 120));
+          file, where, "this is not JSON: " + excerpt(e.getOriginalMessage(), 120));
     } catch (IOException e) {
       throw new IllegalStateException("failed to read a string", e);
     }
@@ -108,7 +108,7 @@ final class JsonLinesFormat {
   private String word(JsonNode node, String name) {
     JsonNode value = node.path(name);
     if (!value.isTextual() && !value.canConvertToExactIntegral()) {
-      throw invalid("this object says no \"" + name + "\"");
+      throw invalid("this object has no \"" + name + "\"");
     }
     String word = value.isTextual() ? value.asText() : number(value);
     return word.startsWith(":") ? word.substring(1) : word;

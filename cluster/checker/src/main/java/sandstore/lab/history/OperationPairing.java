@@ -60,14 +60,14 @@ final class OperationPairing {
       if (call != null) {
         throw invalid(
             entry,
-            "process %s asks again before its request of line %s was answered"
+            "process %s has a second call before the answer to line %s"
                 .formatted(entry.process(), call.entry.line()));
       }
       invoke(entry, client, moment);
     } else if (call != null) {
       answer(call, entry, client, moment);
     } else if (entry.type() != HistoryEntry.Type.INFO) {
-      throw invalid(entry, "process " + entry.process() + " is answered, but asked nothing");
+      throw invalid(entry, "process " + entry.process() + " has an answer without a call");
     }
   }
 
@@ -125,7 +125,7 @@ final class OperationPairing {
       Pending call, HistoryEntry entry, String request, String found) {
     return invalid(
         entry,
-        "process %s asked %s in line %s, and is answered about %s"
+        "process %s asked %s in line %s, but the answer is for %s"
             .formatted(entry.process(), request, call.entry.line(), excerpt(found)));
   }
 
@@ -154,13 +154,13 @@ final class OperationPairing {
       case CAS:
         List<HistoryValue> two = entry.several();
         if (two == null || two.size() != 2) {
-          throw invalid(entry, "a cas wants two values, [FROM TO]");
+          throw invalid(entry, "a cas needs two values, [FROM TO]");
         }
         return two;
       case RENAME:
         HistoryValue other = entry.single();
         if (other == null || other.text().isEmpty()) {
-          throw invalid(entry, "a rename wants the other key as its value");
+          throw invalid(entry, "a rename needs the target key as its value");
         }
         return List.of(other);
       default:
@@ -171,8 +171,7 @@ final class OperationPairing {
   private HistoryValue one(HistoryEntry entry) {
     HistoryValue value = entry.single();
     if (value == null) {
-      throw invalid(
-          entry, "a " + excerpt(entry.verb()) + " has one value; here stands a list or a map");
+      throw invalid(entry, "a " + excerpt(entry.verb()) + " needs one value, not a list or a map");
     }
     return value;
   }
@@ -183,12 +182,11 @@ final class OperationPairing {
     }
     if (end.value() instanceof HistoryValue v && !v.isNil()) {
       throw invalid(
-          end,
-          "add is answered by a read of one number: this is a history of a counter; " + SUPPORTED);
+          end, "a read after add returns one number: this is a history of a counter; " + SUPPORTED);
     }
     List<HistoryValue> members = end.value() instanceof List<?> ? end.several() : List.of();
     if (members == null) {
-      throw invalid(end, "the elements of a set are numbers or text; here stands something else");
+      throw invalid(end, "the elements of a set must be numbers or text");
     }
     return members;
   }
@@ -209,7 +207,7 @@ final class OperationPairing {
     activeFaults.forEach((what, from) -> faults.add(new FaultPeriod(what, from, Operation.NEVER)));
     operations.sort(Comparator.comparingInt(Operation::number));
     String reads = wildcards + (wildcards == 1 ? " read" : " reads");
-    String remark = reads + " of nil left out: in this format that says nothing";
+    String remark = reads + " of nil left out: in this format, nil matches any value";
     return new History(operations, faults, wildcards == 0 ? List.of() : List.of(remark));
   }
 }

@@ -60,7 +60,7 @@ public record SavedHistory(History history, HistoryFormat format, HistoryValue s
       throw new HistoryException(
           file,
           1,
-          "this begins like no history; --format says what it is: " + HistoryFormat.names());
+          "this is not a known history format; name one with --format: " + HistoryFormat.names());
     }
     List<HistoryEntry> read = new ArrayList<>();
     FailedCas usual = FailedCas.NOT_DONE;

@@ -85,7 +85,10 @@ record HistoryPartition(HistoryValue start, boolean startKnown) {
     for (OperationType type : types) {
       if (!allowed.contains(type)) {
         throw new IllegalArgumentException(
-            what + " is not something to " + type.word() + ", but this history does both");
+            what
+                + " does not support "
+                + type.word()
+                + ", but this history uses it on the same key");
       }
     }
   }

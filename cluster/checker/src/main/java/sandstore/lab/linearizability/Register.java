@@ -7,7 +7,7 @@ import sandstore.lab.history.Operation;
 /** One value with read, write, compare-and-set and append. */
 record Register() implements Model {
   /** The lookahead models use this state for all values that no client reads. */
-  static final HistoryValue UNREAD = HistoryValue.word("something that nobody read");
+  static final HistoryValue UNREAD = HistoryValue.word("a value that no client read");
 
   @Override
   public String name() {

@@ -78,8 +78,7 @@ public final class TextPicture {
     example.sentences().forEach(s -> lines.addAll(wrapped(Style.harmless(s))));
     if (example.operations().stream().anyMatch(Operation::open)) {
       lines.addAll(
-          wrapped(
-              "A bar without an end: nobody knows its outcome; it may take effect at any time."));
+          wrapped("A bar without an end has an unknown outcome: it may take effect at any time."));
     }
     return lines;
   }

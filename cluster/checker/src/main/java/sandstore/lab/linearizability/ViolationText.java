@@ -35,10 +35,10 @@ record ViolationText(SubHistory whole, SubHistory small, Operation culprit, Set<
       case MEMBERS -> who + " read " + HistoryValue.shown(culprit.answer()) + of;
       case CAS ->
           who
-              + (culprit.mismatch() ? "'s cas was told that it did not find " : "'s cas found ")
+              + (culprit.mismatch() ? "'s cas did not find " : "'s cas found ")
               + culprit.argument();
-      case ACQUIRE -> who + " was given the lock";
-      case RELEASE -> who + " gave the lock back";
+      case ACQUIRE -> who + " acquired the lock";
+      case RELEASE -> who + " released the lock";
       case RENAME -> who + " renamed " + culprit.key();
       default -> who + " did " + culprit.shown();
     };
@@ -49,11 +49,7 @@ record ViolationText(SubHistory whole, SubHistory small, Operation culprit, Set<
       return ", which no order of the operations explains.";
     }
     if (possible.stream().anyMatch(s -> small.model().after(s, culprit) != null)) {
-      return small.model() instanceof Mutex
-          ? ", but whenever it could have been, another client needed that moment for an operation"
-              + " that was answered too."
-          : ". There were moments at which that could be, but then something else that was answered"
-              + " could not.";
+      return ". That alone is possible, but not together with the other answers.";
     }
     List<String> values =
         possible.stream().map(s -> small.model().answer(s, culprit)).distinct().sorted().toList();
@@ -62,7 +58,7 @@ record ViolationText(SubHistory whole, SubHistory small, Operation culprit, Set<
     }
     String some = String.join(" or ", values.subList(0, Math.min(MAX_VALUES, values.size())));
     String more = values.size() > MAX_VALUES ? " or " + (values.size() - MAX_VALUES) + " more" : "";
-    String was = values.size() == 1 ? "the only value there was is " : "the value was one of ";
+    String was = values.size() == 1 ? "the only possible value was " : "the value was one of ";
     return ", but between its call and its answer " + was + some + more + ".";
   }
 
@@ -78,10 +74,10 @@ record ViolationText(SubHistory whole, SubHistory small, Operation culprit, Set<
         whole.filter(o -> o.number() != culprit.number() && seen.equals(o.written())).operations();
     boolean start = whole.starts().contains(seen);
     if (writers.isEmpty() && !start) {
-      return "Nobody wrote " + seen + ".";
+      return "No client wrote " + seen + ".";
     }
     if (!start && writers.stream().allMatch(culprit::precedes)) {
-      return seen + " was asked to be written only after that.";
+      return seen + " was written only after that.";
     }
     return small.operations().stream()
         .filter(o -> o.precedes(culprit) && o.outcome() == Outcome.OK)
@@ -101,7 +97,7 @@ record ViolationText(SubHistory whole, SubHistory small, Operation culprit, Set<
     String common = texts.stream().reduce(Strings::commonPrefix).orElse("");
     if (common.length() > seen.length() && common.startsWith(seen)) {
       HistoryValue added = HistoryValue.text(common.substring(seen.length()));
-      return "What it read is too old: by then at least " + added + " had been added to it.";
+      return "The read is stale: by then at least " + added + " had been appended.";
     }
     int same = texts.stream().mapToInt(t -> Strings.commonPrefix(seen, t).length()).max().orElse(0);
     return same == 0 || same == seen.length()
@@ -110,7 +106,7 @@ record ViolationText(SubHistory whole, SubHistory small, Operation culprit, Set<
   }
 
   private static String overwritten(HistoryValue seen, Operation last) {
-    return "%s was gone by then: %s of client %s had been answered before this was asked, and nothing brought %s back."
+    return "%s was gone by then: %s of client %s returned before this call, and no write restored %s."
         .formatted(seen, last.shown(), last.client(), seen);
   }
 }

@@ -124,16 +124,16 @@ final class FormatsTest {
   @CsvSource(
       delimiter = '~',
       value = {
-        "hello~h:1: this begins like no history",
-        "[{:process 0}]~h:1: this map says no :f",
-        "[{:process 0, :type :ok, :f :read}]~h:1: process 0 is answered, but asked nothing",
+        "hello~h:1: this is not a known history format",
+        "[{:process 0}]~h:1: this map has no :f",
+        "[{:process 0, :type :ok, :f :read}]~h:1: process 0 has an answer without a call",
         "[{:process 0, :type :invoke, :f :fly}]~h:1: check does not know the operation fly",
         "[{:process 0, :type :invoke, :f :read}~h:1: the file ends before the history does",
-        "[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[~h:1: brackets within brackets",
+        "[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[[~h:1: brackets are nested",
         "{\"process\": 0~h:1: the file ends in the middle of what begins here",
-        "{\"process\": 0]~h:1: this is no JSON",
+        "{\"process\": 0]~h:1: this is not JSON",
         "{\"process\": 0, \"type\": \"go\", \"f\": \"read\"}~h:1: \"type\" is one of",
-        "[{:process 0, :type :invoke, :f :cas, :value 1}]~h:1: a cas wants two values",
+        "[{:process 0, :type :invoke, :f :cas, :value 1}]~h:1: a cas needs two values",
       })
   void whatIsNoHistoryIsRefusedWithItsLine(String text, String refusal) {
     assertThatThrownBy(() -> read(text))

@@ -35,9 +35,8 @@ final class PictureTest {
               client 1             |-read 1-|  impossible
                         time ->
 
-            Client 1 read 1, but between its call and its answer the only value there was is 2.
-            1 was gone by then: write 2 of client 0 had been answered before this was asked, and nothing brought
-            1 back.\
+            Client 1 read 1, but between its call and its answer the only possible value was 2.
+            1 was gone by then: write 2 of client 0 returned before this call, and no write restored 1.\
             """);
   }
 
@@ -60,7 +59,7 @@ final class PictureTest {
               client 1              |-acquire-|  impossible
                         time ->
 
-            Client 1 was given the lock, but it was held all the time.\
+            Client 1 acquired the lock, but it was held all the time.\
             """);
   }
 
@@ -85,8 +84,22 @@ final class PictureTest {
               client 2                      |-read nil-|  impossible
                         time ->
 
-            Client 2 found nothing at /b, but between its call and its answer the only value there was is "one".\
+            Client 2 found nothing at /b, but between its call and its answer the only possible value was "one".\
             """);
+  }
+
+  @Test
+  void theValueOfAnUnknownWriteIsPossible() throws InterruptedException {
+    String history =
+        """
+        {:process 0, :type :invoke, :f :write, :value 3}
+        {:process 0, :type :ok, :f :write, :value 3}
+        {:process 1, :type :invoke, :f :write, :value 4}
+        {:process 1, :type :info, :f :write, :value 4}
+        {:process 2, :type :invoke, :f :read, :value nil}
+        {:process 2, :type :ok, :f :read, :value 5}
+        """;
+    assertThat(picture(history)).contains("the value was one of 3 or 4.", "No client wrote 5.");
   }
 
   private static String picture(String history) throws InterruptedException {
