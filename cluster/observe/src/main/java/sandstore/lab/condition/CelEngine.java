@@ -1,8 +1,6 @@
 package sandstore.lab.condition;
 
-import com.google.common.collect.ImmutableCollection;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelBuilder;
 import dev.cel.bundle.CelFactory;
@@ -11,27 +9,25 @@ import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.CelType;
-import dev.cel.common.types.CelTypeProvider;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.MapType;
 import dev.cel.common.types.SimpleType;
-import dev.cel.common.types.StructType;
 import dev.cel.common.types.StructTypeReference;
 import dev.cel.parser.CelStandardMacro;
-import java.util.List;
-import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
- * CEL with the names of {@link ConditionNames} declared. Structs have types when a condition is
- * compiled, so that a mistyped field is found then, and are plain maps when it is evaluated.
+ * Sets up CEL with the names of {@link ConditionNames}. Structs are typed at compile time, so the
+ * compiler finds a mistyped field. At run time they are plain maps.
  */
 final class CelEngine {
-  /** A condition may be so long, and its macros may go round so often. */
-  private static final int LONGEST = 4_000;
+  /** The maximum length of a condition, in code points. */
+  private static final int MAX_LENGTH = 4_000;
 
-  private static final int MOST_ITERATIONS = 20_000;
+  private static final int MAX_ITERATIONS = 20_000;
 
-  /** Made with the first condition: a person who types none does not wait for it. */
+  /** Created for the first condition, so a session without conditions does not wait for it. */
   static final Cel CEL = make();
 
   private CelEngine() {}
@@ -39,8 +35,8 @@ final class CelEngine {
   private static Cel make() {
     CelOptions options =
         CelOptions.current()
-            .maxExpressionCodePointSize(LONGEST)
-            .comprehensionMaxIterations(MOST_ITERATIONS)
+            .maxExpressionCodePointSize(MAX_LENGTH)
+            .comprehensionMaxIterations(MAX_ITERATIONS)
             .build();
     CelBuilder builder =
         CelFactory.standardCelBuilder()
@@ -50,7 +46,7 @@ final class CelEngine {
             .setStandardFunctions(ConditionEquality.others())
             .addFunctionBindings(ConditionEquality.bindings(options))
             .setStandardMacros(CelStandardMacro.STANDARD_MACROS)
-            .setTypeProvider(new Structs());
+            .setTypeProvider(structs());
     ConditionNames.VARIABLES.forEach(v -> builder.addVar(v.name(), type(v.type())));
     builder.addVar(ConditionNames.START.name(), type(ConditionNames.START.type()));
     for (ConditionNames.Name f : ConditionNames.FUNCTIONS) {
@@ -68,7 +64,7 @@ final class CelEngine {
     return function + "_of";
   }
 
-  /** {@code list(string)} and its like as CEL's types. */
+  /** Parses a type such as {@code list(string)}. */
   private static CelType type(String written) {
     if (written.startsWith("list(")) {
       return ListType.create(type(inner(written)));
@@ -88,30 +84,13 @@ final class CelEngine {
     return written.substring(written.indexOf('(') + 1, written.length() - 1);
   }
 
-  private static final class Structs implements CelTypeProvider {
-    private final ImmutableMap<String, CelType> types;
-
-    Structs() {
-      ImmutableMap.Builder<String, CelType> all = ImmutableMap.builder();
-      ConditionNames.STRUCTS.forEach((name, fields) -> all.put(name, struct(name, fields)));
-      types = all.buildOrThrow();
+  private static StructTypes structs() {
+    ImmutableList.Builder<CelType> all = ImmutableList.builder();
+    for (var struct : ConditionNames.STRUCTS.entrySet()) {
+      Map<String, CelType> fields = new LinkedHashMap<>();
+      struct.getValue().forEach(f -> fields.put(f.name(), type(f.type())));
+      all.add(StructTypes.struct(struct.getKey(), fields));
     }
-
-    private static CelType struct(String name, List<ConditionNames.Name> fields) {
-      ImmutableMap<String, CelType> byName =
-          fields.stream()
-              .collect(ImmutableMap.toImmutableMap(ConditionNames.Name::name, f -> type(f.type())));
-      return StructType.create(name, byName.keySet(), f -> Optional.ofNullable(byName.get(f)));
-    }
-
-    @Override
-    public ImmutableCollection<CelType> types() {
-      return ImmutableList.copyOf(types.values());
-    }
-
-    @Override
-    public Optional<CelType> findType(String name) {
-      return Optional.ofNullable(types.get(name));
-    }
+    return new StructTypes(all.build());
   }
 }

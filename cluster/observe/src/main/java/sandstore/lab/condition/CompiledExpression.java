@@ -16,37 +16,34 @@ import sandstore.lab.text.TypographicCharacters;
 import sandstore.lab.view.ClusterView;
 
 /**
- * An expression over {@link ConditionNames}, of whatever type. Immutable; may be evaluated by any
- * thread.
+ * An expression of any type over {@link ConditionNames}. Immutable and thread-safe.
  *
- * @param text as it was typed, with ASCII quotes and operators
- * @param uses names that it reads
- * @param sightings events that it looks back on
+ * @param text the source, with ASCII quotes and operators
+ * @param uses the names that it reads
+ * @param seenCalls its calls of {@code seen}
  */
 record CompiledExpression(
     String text,
     CelType type,
     CelRuntime.Program program,
     List<UsedName> uses,
-    List<SeenExpression> sightings) {
+    List<SeenExpression> seenCalls) {
 
   /**
-   * @throws ConditionException if it is no expression
+   * Compiles the text.
+   *
+   * @throws ConditionException if it is not a valid expression
    */
   static CompiledExpression of(String typed) throws ConditionException {
     String text = TypographicCharacters.condition(typed);
-    SeenExpressions seenExpressions = SeenExpressions.in(text);
+    SeenExpressions seen = SeenExpressions.in(text);
     try {
-      CelAbstractSyntaxTree tree = CelEngine.CEL.compile(seenExpressions.text()).getAst();
+      CelAbstractSyntaxTree tree = CelEngine.CEL.compile(seen.text()).getAst();
       List<UsedName> uses = UsedName.in(tree);
-      ConditionErrorText.ofNodesNamedIn(tree);
-      ConditionErrorText.ofDepthOf(tree);
-      return new CompiledExpression(
-          text,
-          tree.getResultType(),
-          CelEngine.CEL.createProgram(tree),
-          uses,
-          seenExpressions.all());
+      ConditionErrorText.checkNodeNames(tree);
+      ConditionErrorText.checkDepth(tree);
+      CelRuntime.Program program = CelEngine.CEL.createProgram(tree);
+      return new CompiledExpression(text, tree.getResultType(), program, uses, seen.all());
     } catch (CelValidationException e) {
       throw ConditionErrorText.of(text, e.getErrors());
     } catch (CelEvaluationException e) {
@@ -64,14 +61,16 @@ record CompiledExpression(
   }
 
   /**
-   * Its value; empty if that hangs on something that is not known yet.
+   * Returns the value; empty if it depends on something that is not known yet.
    *
    * @throws CelEvaluationException if it has no value, as when an index is out of range
    */
   Optional<Object> evaluate(Map<String, Object> values, CelLateFunctionBindings functions)
       throws CelEvaluationException {
+    Map<String, Object> guarded = GuardedValue.of(values);
+    CelVariableResolver resolver = name -> Optional.ofNullable(guarded.get(name));
     try {
-      return Optional.of(program.eval(resolver(values), functions));
+      return Optional.of(program.eval(resolver, functions));
     } catch (CelEvaluationException e) {
       if (GuardedValue.isNotKnown(e)) {
         return Optional.empty();
@@ -80,22 +79,16 @@ record CompiledExpression(
     }
   }
 
-  private static CelVariableResolver resolver(Map<String, Object> values) {
-    Map<String, Object> guarded = GuardedValue.of(values);
-    return name -> Optional.ofNullable(guarded.get(name));
-  }
-
-  /** Bound for one evaluation, during which the view stands and a job may move. */
+  /** Binds the functions for one evaluation. The view is fixed, but a job may make progress. */
   @SuppressWarnings("Immutable")
-  static CelLateFunctionBindings functions(
-      ClusterView view, JobStates jobStates, Condition.Past past) {
+  static CelLateFunctionBindings functions(ClusterView view, JobStates jobs, Condition.Past past) {
     return CelLateFunctionBindings.from(
         CelFunctionBinding.from(
             CelEngine.overload("node"),
             String.class,
             n -> GuardedValue.of(ConditionValues.node(view, n))),
         CelFunctionBinding.from(
-            CelEngine.overload("job"), Long.class, n -> ConditionValues.job(jobStates.job(n))),
+            CelEngine.overload("job"), Long.class, n -> ConditionValues.job(jobs.job(n))),
         CelFunctionBinding.from(
             CelEngine.overload(SeenExpressions.FUNCTION), Long.class, n -> past.seen().test(n)));
   }

@@ -9,16 +9,16 @@ import java.util.function.LongPredicate;
 import sandstore.lab.condition.ConditionResult.Truth;
 import sandstore.lab.view.ClusterView;
 
-/** A compiled condition. Immutable; may be evaluated by any thread, as often as there are views. */
+/** A compiled condition. Immutable and thread-safe. */
 public final class Condition {
   private final CompiledExpression compiled;
 
   /**
-   * What a condition looks back on.
+   * The history that a condition can refer to.
    *
-   * @param start what the name {@code start} stands for
+   * @param start the view behind the name {@code start}
    * @param afterTerm elections up to this term do not count
-   * @param seen whether the condition's n-th sighting was made
+   * @param seen whether an event has matched the n-th call of {@code seen}
    */
   record Past(ClusterView start, long afterTerm, LongPredicate seen) {}
 
@@ -27,14 +27,15 @@ public final class Condition {
   }
 
   /**
-   * @param text an expression over {@link ConditionNames}
-   * @throws ConditionException if it is none, or is neither true nor false
+   * Compiles an expression over {@link ConditionNames}.
+   *
+   * @throws ConditionException if it is invalid, is not a boolean, or uses {@code seen}
    */
   public static Condition compile(String text) throws ConditionException {
     Condition condition = compileWatched(text);
-    if (!condition.sightings().isEmpty()) {
+    if (!condition.seenCalls().isEmpty()) {
       throw new ConditionException(
-          "seen(..) is for lessons, which have a beginning since when something was seen",
+          "seen(..) is for lessons: it checks the events since a screen began",
           text.indexOf(SeenExpressions.FUNCTION),
           ConditionErrorText.KNOWN);
     }
@@ -42,9 +43,9 @@ public final class Condition {
   }
 
   /**
-   * The same for a {@link ConditionWatch}, with {@code seen(KIND, CONDITION)}.
+   * Compiles a condition for a {@link ConditionWatch}. It may use {@code seen(KIND, CONDITION)}.
    *
-   * @throws ConditionException if it is none, or is neither true nor false
+   * @throws ConditionException if it is invalid or is not a boolean
    */
   public static Condition compileWatched(String typed) throws ConditionException {
     CompiledExpression compiled = CompiledExpression.of(typed);
@@ -57,43 +58,43 @@ public final class Condition {
     return new Condition(compiled);
   }
 
-  /** As it was typed, with ASCII quotes and operators. */
+  /** The source, with ASCII quotes and operators. */
   public String text() {
     return compiled.text();
   }
 
-  /** What it says of the view; {@code start} is then the view itself. */
-  public ConditionResult evaluate(ClusterView view, JobStates jobStates) {
-    return evaluate(view, jobStates, view);
+  /** Evaluates the condition. The name {@code start} stands for the same view. */
+  public ConditionResult evaluate(ClusterView view, JobStates jobs) {
+    return evaluate(view, jobs, view);
   }
 
-  List<SeenExpression> sightings() {
-    return compiled.sightings();
+  List<SeenExpression> seenCalls() {
+    return compiled.seenCalls();
   }
 
   /**
-   * What it says of the view.
+   * Evaluates the condition.
    *
    * @param start what the name {@code start} stands for: the view as a lesson's step began
    */
-  public ConditionResult evaluate(ClusterView view, JobStates jobStates, ClusterView start) {
-    return evaluate(view, jobStates, new Past(start, -1, n -> false));
+  public ConditionResult evaluate(ClusterView view, JobStates jobs, ClusterView start) {
+    return evaluate(view, jobs, new Past(start, -1, n -> false));
   }
 
-  ConditionResult evaluate(ClusterView view, JobStates jobStates, Past past) {
+  ConditionResult evaluate(ClusterView view, JobStates jobs, Past past) {
     Map<String, Object> values = CompiledExpression.values(view, past);
-    String saw = UsedName.saw(compiled.uses(), view, jobStates, values);
+    String saw = UsedName.saw(compiled.uses(), view, jobs, values);
     try {
       return new ConditionResult(
-          judge(values, CompiledExpression.functions(view, jobStates, past)), saw);
+          judge(values, CompiledExpression.functions(view, jobs, past)), saw);
     } catch (CelEvaluationException e) {
-      String why = "not to be told: " + e.getMessage();
+      String why = "cannot be evaluated: " + e.getMessage();
       return new ConditionResult(Truth.UNKNOWN, saw.isEmpty() ? why : saw + "; " + why);
     }
   }
 
   /**
-   * What it says of these values, some of which may be {@link ConditionValues#UNKNOWN}.
+   * Evaluates the condition on values, which may be {@link ConditionValues#UNKNOWN}.
    *
    * @throws CelEvaluationException if it has no value, as when an index is out of range
    */

@@ -5,7 +5,6 @@ import dev.cel.common.CelIssue;
 import dev.cel.common.ast.CelConstant;
 import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
-import dev.cel.common.navigation.CelNavigableAst;
 import dev.cel.common.navigation.CelNavigableExpr;
 import java.util.Comparator;
 import java.util.List;
@@ -18,17 +17,14 @@ import java.util.stream.Stream;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.wire.NodeId;
 
-/** Says what is wrong with a condition in words that help to mend it. */
+/** Explains what is wrong with a condition, and how to correct it. */
 final class ConditionErrorText {
   /** All names that are known everywhere, for the hint. */
   static final String KNOWN =
-      "known names: "
-          + Stream.concat(
-                  ConditionNames.VARIABLES.stream().map(ConditionNames.Name::name),
-                  ConditionNames.FUNCTIONS.stream()
-                      .filter(f -> !f.name().equals(SeenExpressions.FUNCTION))
-                      .map(f -> f.name() + "(..)"))
-              .collect(Collectors.joining(", "));
+      names()
+          .filter(n -> !n.name().equals(SeenExpressions.FUNCTION))
+          .map(n -> n.name() + (ConditionNames.FUNCTIONS.contains(n) ? "(..)" : ""))
+          .collect(Collectors.joining(", ", "known names: ", ""));
 
   private static final Pattern UNDECLARED = Pattern.compile("undeclared reference to '([^']*)'.*");
   private static final Pattern NO_FIELD =
@@ -42,7 +38,7 @@ final class ConditionErrorText {
           "(?:mismatched input|extraneous input|token recognition error at:"
               + "|no viable alternative at input) ('.+?')(?: expecting|$)");
 
-  private static final int DEEPEST = 3;
+  private static final int MAX_DEPTH = 3;
 
   private ConditionErrorText() {}
 
@@ -58,10 +54,9 @@ final class ConditionErrorText {
     }
     Matcher noField = NO_FIELD.matcher(first.getMessage());
     if (noField.matches()) {
+      String name = noField.group(1);
       return new ConditionException(
-          "there is no field " + noField.group(1),
-          position,
-          fields(text, position, noField.group(1)));
+          "there is no field " + name, position, fields(text, position, name));
     }
     if (first.getMessage().startsWith("token recognition error at: '=")) {
       return new ConditionException("equality is written ==", position, "as in leader == 'node1'");
@@ -71,26 +66,20 @@ final class ConditionErrorText {
     }
     if (first.getMessage().startsWith("found no matching overload for '_")) {
       return new ConditionException(
-          "two things of different kinds cannot be compared or reckoned together",
+          "values of different types cannot be compared or combined",
           position,
           "texts stand in quotes: leader == 'node1'; numbers do not: term == 3");
     }
     String said = first.getMessage().lines().findFirst().orElse("not an expression");
     Matcher misplaced = MISPLACED.matcher(said);
-    return new ConditionException(
-        misplaced.lookingAt() ? misplaced.group(1) + " does not belong here" : said,
-        position,
-        KNOWN);
+    String problem = misplaced.lookingAt() ? misplaced.group(1) + " does not belong here" : said;
+    return new ConditionException(problem, position, KNOWN);
   }
 
-  /**
-   * @throws ConditionException if a name given to {@code node()} is no node's
-   */
-  static void ofNodesNamedIn(CelAbstractSyntaxTree tree) throws ConditionException {
+  /** Refuses a constant argument of {@code node()} that is not a node name. */
+  static void checkNodeNames(CelAbstractSyntaxTree tree) throws ConditionException {
     Optional<CelExpr> wrong =
-        CelNavigableAst.fromAst(tree)
-            .getRoot()
-            .allNodes()
+        UsedName.parts(tree)
             .map(n -> n.expr())
             .filter(e -> e.getKind() == Kind.CALL && e.call().function().equals("node"))
             .map(e -> e.call().args().get(0))
@@ -99,43 +88,33 @@ final class ConditionErrorText {
             .filter(a -> !new NodeId(a.constant().stringValue()).isNode())
             .findFirst();
     if (wrong.isPresent()) {
-      Integer position = tree.getSource().getPositionsMap().get(wrong.get().id());
       throw new ConditionException(
           "no node is called '" + wrong.get().constant().stringValue() + "'",
-          position == null ? 0 : position,
+          tree.getSource().getPositionsMap().getOrDefault(wrong.get().id(), 0),
           "nodes are node1, node2, ..; the leader's name is the variable leader");
     }
   }
 
-  /**
-   * One macro inside another multiplies: all nodes, for each node, for each node ..
-   *
-   * @throws ConditionException if that goes deeper than any question needs
-   */
-  static void ofDepthOf(CelAbstractSyntaxTree tree) throws ConditionException {
+  /** Refuses deeply nested macros, because each level multiplies the work. */
+  static void checkDepth(CelAbstractSyntaxTree tree) throws ConditionException {
     Optional<CelNavigableExpr> deep =
-        CelNavigableAst.fromAst(tree)
-            .getRoot()
-            .allNodes()
-            .filter(n -> n.getKind() == Kind.COMPREHENSION && around(n) >= DEEPEST)
-            .findFirst();
+        UsedName.parts(tree).filter(n -> depth(n) > MAX_DEPTH).findFirst();
     if (deep.isPresent()) {
-      Integer position = tree.getSource().getPositionsMap().get(deep.get().id());
       throw new ConditionException(
-          "all, exists, filter and map go at most " + DEEPEST + " deep into each other",
-          position == null ? 0 : position,
-          "ask for less at once: two conditions, each simple");
+          "all, exists, filter and map go at most " + MAX_DEPTH + " deep into each other",
+          tree.getSource().getPositionsMap().getOrDefault(deep.get().id(), 0),
+          "split it into two simpler conditions");
     }
   }
 
-  private static int around(CelNavigableExpr inner) {
-    int many = 0;
-    Optional<CelNavigableExpr> at = inner.parent();
-    while (at.isPresent()) {
-      many += at.get().getKind() == Kind.COMPREHENSION ? 1 : 0;
-      at = at.get().parent();
-    }
-    return many;
+  /** The number of macros from the root down to and including this part. */
+  private static int depth(CelNavigableExpr part) {
+    int own = part.getKind() == Kind.COMPREHENSION ? 1 : 0;
+    return own + part.parent().map(ConditionErrorText::depth).orElse(0);
+  }
+
+  private static Stream<ConditionNames.Name> names() {
+    return Stream.concat(ConditionNames.VARIABLES.stream(), ConditionNames.FUNCTIONS.stream());
   }
 
   private static int position(String text, CelIssue issue) {
@@ -148,23 +127,17 @@ final class ConditionErrorText {
   }
 
   private static String closest(String typed) {
-    List<String> known =
-        Stream.concat(ConditionNames.VARIABLES.stream(), ConditionNames.FUNCTIONS.stream())
-            .map(ConditionNames.Name::name)
-            .toList();
-    return SpellingSuggestion.to(typed, known).stream()
-        .limit(1)
-        .map(n -> "did you mean " + n + "? ")
-        .collect(Collectors.joining());
+    var close = SpellingSuggestion.to(typed, names().map(ConditionNames.Name::name).toList());
+    return close.isEmpty() ? "" : "did you mean " + close.get(0) + "? ";
   }
 
-  /** All fields of what was asked for one that it does not have. */
+  /** The hint for an unknown field: the fields that the struct has. */
   private static String fields(String text, int dot, String typed) {
     String struct = structBefore(text, dot).orElseGet(() -> structWith(typed));
     return struct.toLowerCase(Locale.ROOT) + " has " + String.join(", ", fieldsOf(struct));
   }
 
-  /** Of which kind the thing is that stands before the dot: a name, or what a macro calls one. */
+  /** The struct type of the name or macro variable before the dot. */
   private static Optional<String> structBefore(String text, int dot) {
     Matcher before = NAME_BEFORE.matcher(text.substring(0, dot));
     if (!before.find()) {
@@ -179,13 +152,10 @@ final class ConditionErrorText {
   }
 
   private static Optional<String> type(String name) {
-    return Stream.concat(ConditionNames.VARIABLES.stream(), ConditionNames.FUNCTIONS.stream())
-        .filter(n -> n.name().equals(name))
-        .map(ConditionNames.Name::type)
-        .findFirst();
+    return names().filter(n -> n.name().equals(name)).map(ConditionNames.Name::type).findFirst();
   }
 
-  /** The one that has a field like it; a node, if none has. */
+  /** A struct that has a similar field; by default, a node. */
   private static String structWith(String typed) {
     return ConditionNames.STRUCTS.keySet().stream()
         .filter(s -> !s.equals("View"))

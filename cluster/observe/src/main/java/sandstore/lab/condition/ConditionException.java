@@ -1,6 +1,6 @@
 package sandstore.lab.condition;
 
-/** A condition that does not compile. The person's mistake. */
+/** The text of a condition does not compile. */
 public final class ConditionException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -13,12 +13,12 @@ public final class ConditionException extends Exception {
     this.hint = hint;
   }
 
-  /** Where in the text, in characters from 0. */
+  /** The position of the mistake, in characters from 0. */
   public int position() {
     return position;
   }
 
-  /** What to do about it; the known names among it. */
+  /** How to correct the mistake. It often lists the known names. */
   public String hint() {
     return hint;
   }

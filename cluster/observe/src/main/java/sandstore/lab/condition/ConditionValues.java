@@ -1,5 +1,7 @@
 package sandstore.lab.condition;
 
+import com.google.common.collect.ImmutableMap;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -48,23 +50,19 @@ final class ConditionValues {
     values.put("leaders", names(view.leaders().stream().map(NodeView::id).toList()));
     values.put("term", view.term());
     values.put("nodes", view.nodes().values().stream().map(n -> node(view, n)).toList());
-    values.put(
-        "faults",
-        Stream.concat(
-                view.faults().stream().map(ConditionValues::fault),
-                view.nodeFaults().stream().map(ConditionValues::fault))
-            .toList());
+    var linkFaults = view.faults().stream().map(ConditionValues::fault);
+    var nodeFaults = view.nodeFaults().stream().map(ConditionValues::fault);
+    values.put("faults", Stream.concat(linkFaults, nodeFaults).toList());
     values.put("files", count(view.files()));
     values.put("chunks", count(view.chunks()));
     values.put("underReplicated", count(view.underReplicated()));
     values.put("corrupt", corrupt(view));
     values.put("orphans", orphans(view));
-    values.put("draining", names(List.copyOf(view.repairState().draining())));
-    values.put("drained", names(List.copyOf(view.repairState().drained())));
-    values.put(
-        "awaited",
-        names(view.repairState().awaited().map(RepairState.Awaited::nodes).orElse(List.of())));
-    values.put("quorum", view.voters().isEmpty() ? ABSENT : view.voters().size() / 2 + 1L);
+    RepairState repair = view.repairState();
+    values.put("draining", names(repair.draining()));
+    values.put("drained", names(repair.drained()));
+    values.put("awaited", repair.awaited().map(a -> names(a.nodes())).orElse(List.of()));
+    values.put("quorum", view.voters().isEmpty() ? ABSENT : (long) view.majority());
     values.put("voters", names(view.voters()));
     values.put("learners", names(view.leader().map(NodeView::learners).orElse(List.of())));
     values.put("elections", elections(view, -1));
@@ -75,39 +73,35 @@ final class ConditionValues {
     return values;
   }
 
-  /** The node under that name; one that does not exist has everything absent. */
+  /** The fields of a node. If it does not exist, all fields except its id are absent. */
   static Map<String, Object> node(ClusterView view, String name) {
-    return view.node(new NodeId(name)).map(n -> node(view, n)).orElseGet(() -> nobody(name));
+    return view.node(new NodeId(name)).map(n -> node(view, n)).orElseGet(() -> absentNode(name));
   }
 
   static Map<String, Object> job(JobState job) {
-    Map<String, Object> values = new LinkedHashMap<>();
-    values.put("bytes", job.bytes());
-    values.put("done", job.done());
-    values.put("status", job.status());
-    return values;
+    return ImmutableMap.of("bytes", job.bytes(), "done", job.done(), "status", job.status());
   }
 
   private static Map<String, Object> node(ClusterView view, NodeView n) {
     boolean gone = n.process() == Process.EXITED;
-    boolean told = n.known() || gone;
+    boolean known = n.known() || gone;
     Map<String, Object> values = new LinkedHashMap<>();
     values.put("id", n.id().name());
     values.put("pid", gone || n.pid() == 0 ? ABSENT : n.pid());
     values.put("zone", n.zone());
-    values.put("role", told ? role(n.role()) : UNKNOWN);
+    values.put("role", known ? role(n.role()) : UNKNOWN);
     values.put("alive", n.alive());
     values.put("process", n.process().name().toLowerCase(Locale.ROOT));
-    values.put("term", told ? n.term() : UNKNOWN);
-    values.put("firstIndex", told ? n.firstIndex() : UNKNOWN);
-    values.put("lastIndex", told ? n.lastIndex() : UNKNOWN);
-    values.put("commitIndex", told ? n.commitIndex() : UNKNOWN);
-    values.put("appliedIndex", told ? n.appliedIndex() : UNKNOWN);
-    values.put("votedFor", told ? name(n.votedFor()) : UNKNOWN);
-    values.put("leader", told ? name(n.leader()) : UNKNOWN);
+    values.put("term", known ? n.term() : UNKNOWN);
+    values.put("firstIndex", known ? n.firstIndex() : UNKNOWN);
+    values.put("lastIndex", known ? n.lastIndex() : UNKNOWN);
+    values.put("commitIndex", known ? n.commitIndex() : UNKNOWN);
+    values.put("appliedIndex", known ? n.appliedIndex() : UNKNOWN);
+    values.put("votedFor", known ? name(n.votedFor()) : UNKNOWN);
+    values.put("leader", known ? name(n.leader()) : UNKNOWN);
     values.put("matchIndex", matchIndex(view, n));
-    values.put("files", told ? n.files() : UNKNOWN);
-    values.put("chunks", told ? n.chunks() : UNKNOWN);
+    values.put("files", known ? n.files() : UNKNOWN);
+    values.put("chunks", known ? n.chunks() : UNKNOWN);
     NodeRule wrong = view.nodeFault(n.id()).orElse(NodeRule.getDefaultInstance());
     values.put("disk", NodeFault.disk(wrong));
     values.put("skewMillis", wrong.getSkewMillis());
@@ -117,7 +111,7 @@ final class ConditionValues {
     return values;
   }
 
-  private static Map<String, Object> nobody(String name) {
+  private static Map<String, Object> absentNode(String name) {
     Map<String, Object> values = new LinkedHashMap<>();
     for (ConditionNames.Name field : ConditionNames.STRUCTS.getOrDefault("Node", List.of())) {
       Object absent =
@@ -174,7 +168,7 @@ final class ConditionValues {
     return values;
   }
 
-  /** Of a node, which has no other end. */
+  /** A fault of a node, in the form of a link fault without {@code to}. */
   private static Map<String, Object> fault(NodeRule rule) {
     Map<String, Object> values = fault(LinkRule.newBuilder().setFrom(rule.getNode()).build());
     values.put("effect", NodeFault.effects(rule));
@@ -194,9 +188,9 @@ final class ConditionValues {
     return values;
   }
 
-  /** Those of later terms than this. */
+  /** The elections after a term. */
   static List<Map<String, Object>> elections(ClusterView view, long afterTerm) {
-    int needed = view.voters().size() / 2 + 1;
+    int needed = view.majority();
     return view.elections().stream()
         .filter(e -> e.term() > afterTerm)
         .map(e -> election(e, needed))
@@ -204,48 +198,37 @@ final class ConditionValues {
   }
 
   /**
-   * Who won had enough votes. As long as fewer were heard of, the others' news of theirs are still
-   * on their way, and how many it had is not known yet.
+   * A winner had a majority. While the lab has seen fewer votes, more reports are on their way, and
+   * the winner's count is unknown.
    */
   private static Map<String, Object> election(Election e, int needed) {
     Map<String, Object> tally = new TreeMap<>();
     e.leader().ifPresent(l -> tally.put(l.name(), UNKNOWN));
-    e.tally()
-        .forEach(
-            (candidate, voters) -> {
-              boolean all = !e.leader().equals(Optional.of(candidate)) || voters.size() >= needed;
-              tally.put(candidate.name(), all ? (Object) (long) voters.size() : UNKNOWN);
-            });
-    Map<String, Object> values = new LinkedHashMap<>();
-    values.put("term", e.term());
-    values.put("tally", tally);
-    values.put("leader", name(e.leader()));
-    values.put("outcome", e.outcome());
-    return values;
+    for (var votes : e.tally().entrySet()) {
+      long count = votes.getValue().size();
+      if (count >= needed || !e.leader().equals(Optional.of(votes.getKey()))) {
+        tally.put(votes.getKey().name(), count);
+      }
+    }
+    return ImmutableMap.of(
+        "term", e.term(), "tally", tally, "leader", name(e.leader()), "outcome", e.outcome());
   }
 
   private static Map<String, Object> operations(ClusterView.Operations o) {
-    Map<String, Object> values = new LinkedHashMap<>();
-    values.put("invoked", o.invoked());
-    values.put("ok", o.ok());
-    values.put("failed", o.failed());
-    values.put("unknown", o.unknown());
-    return values;
+    return ImmutableMap.of(
+        "invoked", o.invoked(), "ok", o.ok(), "failed", o.failed(), "unknown", o.unknown());
   }
 
   private static Map<String, Object> health(ClusterView view) {
     Map<String, Object> by = new LinkedHashMap<>();
-    for (NodeView judge : view.nodes().values()) {
+    for (NodeView observer : view.nodes().values()) {
       Map<String, Object> of = new LinkedHashMap<>();
       for (NodeId other : view.nodes().keySet()) {
-        Health health = judge.health().getOrDefault(other, Health.HEALTH_UNKNOWN);
-        of.put(
-            other.name(),
-            health == Health.HEALTH_UNKNOWN || health == Health.UNRECOGNIZED
-                ? ""
-                : health.name().toLowerCase(Locale.ROOT));
+        Health health = observer.health().getOrDefault(other, Health.HEALTH_UNKNOWN);
+        boolean unknown = health == Health.HEALTH_UNKNOWN || health == Health.UNRECOGNIZED;
+        of.put(other.name(), unknown ? "" : health.name().toLowerCase(Locale.ROOT));
       }
-      by.put(judge.id().name(), of);
+      by.put(observer.id().name(), of);
     }
     return by;
   }
@@ -259,7 +242,7 @@ final class ConditionValues {
     return of;
   }
 
-  private static List<String> names(List<NodeId> ids) {
+  private static List<String> names(Collection<NodeId> ids) {
     return ids.stream().map(NodeId::name).toList();
   }
 

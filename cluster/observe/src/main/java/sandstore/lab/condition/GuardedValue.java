@@ -1,5 +1,6 @@
 package sandstore.lab.condition;
 
+import com.google.common.base.Throwables;
 import java.util.AbstractMap;
 import java.util.List;
 import java.util.Map;
@@ -8,9 +9,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values as CEL gets them: whoever reads one that is not known yet gets an error instead. CEL's
- * errors are just what is wanted: {@code error && false} is false, {@code error || true} is true,
- * and all else that hangs on an error is an error, from which the verdict is made.
+ * The values that CEL reads. Reading an unknown value throws. CEL's errors then give three-valued
+ * logic: {@code error && false} is false, {@code error || true} is true, and anything else that
+ * depends on an error is an error. That error becomes the result "unknown".
  */
 final class GuardedValue extends AbstractMap<String, Object> {
   private final Map<String, Object> values;
@@ -39,7 +40,7 @@ final class GuardedValue extends AbstractMap<String, Object> {
    */
   static void read(@Nullable Object value) {
     if (value == ConditionValues.UNKNOWN) {
-      throw new NotKnownYet("a value is not known yet");
+      throw new UnknownValueException("a value is not known yet");
     }
     if (value instanceof Map<?, ?> map) {
       map.keySet().forEach(key -> read(map.get(key)));
@@ -48,21 +49,17 @@ final class GuardedValue extends AbstractMap<String, Object> {
     }
   }
 
-  /** Whether this is why an evaluation failed. */
+  /** Whether an evaluation failed because it read an unknown value. */
   static boolean isNotKnown(Throwable failure) {
-    for (Throwable t = failure; t != null; t = t.getCause()) {
-      if (t instanceof NotKnownYet) {
-        return true;
-      }
-    }
-    return false;
+    return Throwables.getCausalChain(failure).stream()
+        .anyMatch(t -> t instanceof UnknownValueException);
   }
 
   @Override
   public @Nullable Object get(@Nullable Object name) {
     Object value = values.get(name);
     if (value == ConditionValues.UNKNOWN) {
-      throw new NotKnownYet(name + " is not known yet");
+      throw new UnknownValueException(name + " is not known yet");
     }
     return value;
   }
@@ -77,10 +74,10 @@ final class GuardedValue extends AbstractMap<String, Object> {
     return values.entrySet();
   }
 
-  private static final class NotKnownYet extends RuntimeException {
+  private static final class UnknownValueException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    NotKnownYet(String message) {
+    UnknownValueException(String message) {
       super(message);
     }
   }

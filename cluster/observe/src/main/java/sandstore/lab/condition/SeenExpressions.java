@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The {@code seen(KIND, CONDITION)} in a condition's text, taken out of it: what is left asks for
- * them by number, and every other character stands where it stood.
+ * Replaces each {@code seen(KIND, CONDITION)} in a condition by a numbered call. All other
+ * characters keep their positions, so errors point to the right place.
  *
  * @param text with {@code seen(0)}, {@code seen(1)} .. in their places
  */
 record SeenExpressions(String text, List<SeenExpression> all) {
   static final String FUNCTION = "seen";
-  private static final int MOST = 8;
+  private static final int MAX_CALLS = 8;
 
   static SeenExpressions in(String text) throws ConditionException {
     StringBuilder left = new StringBuilder(text);
@@ -24,12 +24,12 @@ record SeenExpressions(String text, List<SeenExpression> all) {
       String kind = comma < 0 ? "" : unquoted(text.substring(open + 1, comma).strip());
       if (kind.isEmpty() || close < comma) {
         throw new ConditionException(
-            "seen is asked for a kind of event and a condition on it",
+            "seen takes a kind of event and a condition on it",
             at,
             "seen('EntriesTruncated', event.node == 'node1')");
       }
-      if (all.size() == MOST) {
-        throw new ConditionException("a condition has at most " + MOST + " seen", at, "");
+      if (all.size() == MAX_CALLS) {
+        throw new ConditionException("a condition has at most " + MAX_CALLS + " seen", at, "");
       }
       all.add(SeenExpression.compile(kind, text.substring(comma + 1, close), comma + 1));
       blank(left, open + 1, close, String.valueOf(all.size() - 1));
@@ -51,7 +51,7 @@ record SeenExpressions(String text, List<SeenExpression> all) {
     return -1;
   }
 
-  /** Where this character stands outside of quotes and inner brackets; -1 if nowhere. */
+  /** Finds a character outside of quotes and inner brackets; -1 if there is none. */
   private static int end(String text, int from, char wanted) {
     int depth = 0;
     char quote = 0;

@@ -1,16 +1,14 @@
 package sandstore.lab.condition;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.view.ClusterView;
 
 /**
- * What {@code status --json} says: a part of what conditions see, under the same names. Numbers
- * that are absent or not known yet are null; so are strings that are not known yet.
+ * The output of {@code status --json}: a subset of the values of conditions, with the same names.
+ * Unknown values and absent numbers are null.
  */
 public final class StatusDocument {
   private static final List<String> FIELDS =
@@ -50,7 +48,7 @@ public final class StatusDocument {
 
   /** The elections that were seen, by term, as {@code votes --json} lists them. */
   public static Object elections(ClusterView view) {
-    return Objects.requireNonNull(ConditionValues.of(view).get("elections"));
+    return ConditionValues.elections(view, -1);
   }
 
   private static Map<String, @Nullable Object> part(Map<?, ?> values, List<String> fields) {
@@ -68,12 +66,6 @@ public final class StatusDocument {
     if (!field.equals("nodes") || !(value instanceof List<?> nodes)) {
       return value;
     }
-    List<Object> parts = new ArrayList<>();
-    for (Object node : nodes) {
-      if (node instanceof Map<?, ?> fields) {
-        parts.add(part(fields, NODE_FIELDS));
-      }
-    }
-    return parts;
+    return nodes.stream().map(node -> part((Map<?, ?>) node, NODE_FIELDS)).toList();
   }
 }

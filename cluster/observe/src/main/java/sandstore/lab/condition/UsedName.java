@@ -6,13 +6,13 @@ import dev.cel.common.ast.CelExpr;
 import dev.cel.common.ast.CelExpr.ExprKind.Kind;
 import dev.cel.common.navigation.CelNavigableAst;
 import dev.cel.common.navigation.CelNavigableExpr;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
 
 /**
@@ -29,19 +29,19 @@ record UsedName(String of, String argument, String field) {
   /** In the order of the text, each once. */
   static List<UsedName> in(CelAbstractSyntaxTree tree) {
     Set<UsedName> uses = new LinkedHashSet<>();
-    CelNavigableAst.fromAst(tree).getRoot().allNodes().forEach(n -> add(n, uses));
+    parts(tree).forEach(n -> add(n, uses));
     return List.copyOf(uses);
+  }
+
+  /** All subexpressions, each before its children. */
+  static Stream<CelNavigableExpr> parts(CelAbstractSyntaxTree tree) {
+    return CelNavigableAst.fromAst(tree).getRoot().allNodes();
   }
 
   private static void add(CelNavigableExpr place, Set<UsedName> uses) {
     CelExpr expr = place.expr();
-    String field =
-        place
-            .parent()
-            .map(CelNavigableExpr::expr)
-            .filter(p -> p.getKind() == Kind.SELECT)
-            .map(p -> p.select().field())
-            .orElse("");
+    var select = place.parent().filter(p -> p.getKind() == Kind.SELECT);
+    String field = select.map(p -> p.expr().select().field()).orElse("");
     if (expr.getKind() == Kind.IDENT) {
       String name = expr.ident().name();
       if (ConditionNames.VARIABLES.stream().anyMatch(v -> v.name().equals(name))
@@ -69,14 +69,11 @@ record UsedName(String of, String argument, String field) {
 
   /** {@code leader='node2', term=3}. */
   static String saw(
-      List<UsedName> uses, ClusterView view, JobStates jobStates, Map<String, Object> values) {
-    List<String> seen = new ArrayList<>();
-    for (UsedName use : uses) {
-      if (!(use.of.equals(ConditionNames.START.name()) && use.field.isEmpty())) {
-        seen.add(use.written() + "=" + shown(use.value(view, jobStates, values)));
-      }
-    }
-    return String.join(", ", seen);
+      List<UsedName> uses, ClusterView view, JobStates jobs, Map<String, Object> values) {
+    return uses.stream()
+        .filter(use -> !use.written().equals(ConditionNames.START.name()))
+        .map(use -> use.written() + "=" + shown(use.value(view, jobs, values)))
+        .collect(Collectors.joining(", "));
   }
 
   private String written() {
@@ -84,11 +81,11 @@ record UsedName(String of, String argument, String field) {
     return field.isEmpty() ? base : base + "." + field;
   }
 
-  private Object value(ClusterView view, JobStates jobStates, Map<String, Object> values) {
+  private Object value(ClusterView view, JobStates jobs, Map<String, Object> values) {
     Object base =
         switch (of) {
           case "node" -> ConditionValues.node(view, argument.substring(1, argument.length() - 1));
-          case "job" -> ConditionValues.job(jobStates.job(Long.parseLong(argument)));
+          case "job" -> ConditionValues.job(jobs.job(Long.parseLong(argument)));
           default -> values.getOrDefault(of, ConditionValues.UNKNOWN);
         };
     if (field.isEmpty() || !(base instanceof Map<?, ?> fields)) {
@@ -98,7 +95,7 @@ record UsedName(String of, String argument, String field) {
     return value == null ? ConditionValues.UNKNOWN : value;
   }
 
-  /** Values on one line: of a node its name, role and process; of a list its elements. */
+  /** Prints a value on one line. A node shows only its name, process and role. */
   private static String shown(Object value) {
     if (value instanceof String s) {
       return "'" + s + "'";

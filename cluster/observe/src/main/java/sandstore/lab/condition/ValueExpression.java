@@ -21,8 +21,9 @@ public final class ValueExpression {
   }
 
   /**
-   * @throws ConditionException if it is no expression, or has no value that can be read in a
-   *     sentence
+   * Compiles the text.
+   *
+   * @throws ConditionException if it is invalid, or its type cannot be shown in a sentence
    */
   public static ValueExpression compile(String typed) throws ConditionException {
     CompiledExpression compiled = CompiledExpression.of(typed);
@@ -38,16 +39,16 @@ public final class ValueExpression {
     return new ValueExpression(compiled);
   }
 
-  List<SeenExpression> sightings() {
-    return compiled.sightings();
+  List<SeenExpression> seenCalls() {
+    return compiled.seenCalls();
   }
 
   /** Its value in words; empty if it is absent, not known yet, or cannot be computed. */
-  Optional<String> evaluate(ClusterView view, JobStates jobStates, Condition.Past past) {
+  Optional<String> evaluate(ClusterView view, JobStates jobs, Condition.Past past) {
     Map<String, Object> values = CompiledExpression.values(view, past);
     try {
       return compiled
-          .evaluate(values, CompiledExpression.functions(view, jobStates, past))
+          .evaluate(values, CompiledExpression.functions(view, jobs, past))
           .map(ValueExpression::words)
           .filter(words -> !words.isBlank());
     } catch (CelEvaluationException e) {

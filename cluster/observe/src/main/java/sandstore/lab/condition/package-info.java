@@ -1,17 +1,19 @@
 /**
- * Conditions: what {@code wait} and {@code expect} are given, and what lessons check.
+ * The conditions of {@code wait}, {@code expect} and lessons.
  *
- * <p>A condition is an expression of CEL (the Common Expression Language: typed, without loops or
- * side effects, safe to take from anyone) over the names in {@link
- * sandstore.lab.condition.ConditionNames}. It is compiled once, with mistyped names and fields
- * found then, and evaluated on each new view. There are three verdicts: what is not known yet (how
- * many chunks lack a copy, right after a kill) is unknown, an expression that hangs on it is
- * unknown too, and unknown is not true. A comparison of lists or maps is unknown while any value in
- * them is ({@link sandstore.lab.condition.ConditionEquality}).
+ * <p>A condition is an expression in CEL, the Common Expression Language, over the names in {@link
+ * sandstore.lab.condition.ConditionNames}. CEL is typed and has no unbounded loops or side effects,
+ * so untrusted text is safe. A condition is compiled once, which finds mistyped names, and is
+ * evaluated on each new view.
  *
- * <p>{@link sandstore.lab.condition.ConditionValues} turns a view into plain values; {@code status
- * --json} shows a part of the same values, so that what a program reads and what a condition sees
- * cannot differ. CEL's classes are loaded with the first condition and not before.
+ * <p>The result is true, false or unknown. For example, the number of under-replicated chunks is
+ * unknown right after a kill. An expression that depends on it is unknown too, and does not count
+ * as true. A comparison of lists or maps is unknown while any value in them is unknown ({@link
+ * sandstore.lab.condition.ConditionEquality}).
+ *
+ * <p>{@link sandstore.lab.condition.ConditionValues} turns a view into plain values. {@code status
+ * --json} prints some of the same values, so programs and conditions always agree. CEL's classes
+ * are not loaded before the first condition.
  */
 @NullMarked
 package sandstore.lab.condition;

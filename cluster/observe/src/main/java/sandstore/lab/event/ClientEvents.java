@@ -16,16 +16,14 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 
 /**
- * Makes events of what the lab's own client does, and of what link rules keep it from sending. Its
- * other RPCs are told by the nodes that received them.
+ * Reports the operations of the lab's client, and its held and dropped messages. The receiving
+ * nodes report its other RPCs.
  */
 public final class ClientEvents implements Listener, RpcTap {
   private final LocalEvents client;
   private final AtomicLong unknown;
 
-  /**
-   * @param unknown counts outcomes that nobody knows
-   */
+  /** Reports to {@code client}, and counts unknown outcomes in {@code unknown}. */
   public ClientEvents(LocalEvents client, AtomicLong unknown) {
     this.client = client;
     this.unknown = unknown;
@@ -33,52 +31,28 @@ public final class ClientEvents implements Listener, RpcTap {
 
   @Override
   public void invoked(long id, String kind, String path) {
-    client.tell(
-        Event.newBuilder()
-            .setOperationInvoked(
-                OperationInvoked.newBuilder().setId(id).setKind(kind).setPath(path)));
+    var invoked = OperationInvoked.newBuilder().setId(id).setKind(kind).setPath(path);
+    client.tell(Event.newBuilder().setOperationInvoked(invoked));
   }
 
   @Override
   public void ok(long id, String kind, String path, long index, Content seen) {
-    client.tell(
-        Event.newBuilder()
-            .setOperationOk(
-                OperationOk.newBuilder()
-                    .setId(id)
-                    .setKind(kind)
-                    .setPath(path)
-                    .setIndex(index)
-                    .setValue(seen.value())
-                    .setEtag(seen.etag())
-                    .setShown(seen.shown())
-                    .setStale(seen.stale())));
+    var ok = OperationOk.newBuilder().setId(id).setKind(kind).setPath(path).setIndex(index);
+    ok.setValue(seen.value()).setEtag(seen.etag()).setShown(seen.shown()).setStale(seen.stale());
+    client.tell(Event.newBuilder().setOperationOk(ok));
   }
 
   @Override
   public void failed(long id, String kind, String path, Content meant, StoreException e) {
     if (e.failure().getDefinite()) {
-      client.tell(
-          Event.newBuilder()
-              .setOperationFailed(
-                  OperationFailed.newBuilder()
-                      .setId(id)
-                      .setKind(kind)
-                      .setPath(path)
-                      .setStale(meant.stale())
-                      .setFailure(e.failure())));
+      var failed = OperationFailed.newBuilder().setId(id).setKind(kind).setPath(path);
+      failed.setStale(meant.stale()).setFailure(e.failure());
+      client.tell(Event.newBuilder().setOperationFailed(failed));
     } else {
       unknown.incrementAndGet();
-      client.tell(
-          Event.newBuilder()
-              .setOperationUnknown(
-                  OperationUnknown.newBuilder()
-                      .setId(id)
-                      .setKind(kind)
-                      .setPath(path)
-                      .setValue(meant.value())
-                      .setShown(meant.shown())
-                      .setFailure(e.failure())));
+      var outcome = OperationUnknown.newBuilder().setId(id).setKind(kind).setPath(path);
+      outcome.setValue(meant.value()).setShown(meant.shown()).setFailure(e.failure());
+      client.tell(Event.newBuilder().setOperationUnknown(outcome));
     }
   }
 
@@ -89,23 +63,14 @@ public final class ClientEvents implements Listener, RpcTap {
 
   @Override
   public void released(HeldRpc held, HeldFate fate, String reason) {
-    client.tell(
-        Event.newBuilder()
-            .setRpcReleased(
-                RpcReleased.newBuilder().setMessage(held.told()).setFate(fate).setReason(reason)));
+    var released = RpcReleased.newBuilder().setMessage(held.told()).setFate(fate);
+    client.tell(Event.newBuilder().setRpcReleased(released.setReason(reason)));
   }
 
   @Override
   public void dropped(Rpc rpc, boolean reply, String rule) {
-    client.tell(
-        Event.newBuilder()
-            .setRpcDropped(
-                RpcDropped.newBuilder()
-                    .setId(rpc.id())
-                    .setFrom(rpc.from().name())
-                    .setTo(rpc.to().name())
-                    .setKind(rpc.kind())
-                    .setReply(reply)
-                    .setRule(rule)));
+    var dropped = RpcDropped.newBuilder().setId(rpc.id()).setKind(rpc.kind()).setReply(reply);
+    dropped.setFrom(rpc.from().name()).setTo(rpc.to().name()).setRule(rule);
+    client.tell(Event.newBuilder().setRpcDropped(dropped));
   }
 }

@@ -1,5 +1,6 @@
 package sandstore.lab.event;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +16,11 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * Where all events of one cluster come together: one thread numbers them in the order in which they
- * arrived, which is the canonical one, folds each into the view, keeps the last of them, tells the
- * listeners and wakes who waits for the view.
+ * Puts all events of a cluster in one order: the order of arrival. One thread numbers each event,
+ * folds it into the view, adds it to the log, notifies the listeners and wakes waiting threads.
  *
- * <p>What waits here is bounded: a node's stream is asked for more only after its events were
- * folded, and whoever else submits waits while the queue is full.
+ * <p>The queue is bounded. A node's stream gets credit for more events only after its events were
+ * folded. Other callers wait while the queue is full.
  */
 public final class EventFeed {
   private static final int QUEUE = 1 << 16;
@@ -32,26 +32,24 @@ public final class EventFeed {
     ClusterView fold(ClusterView before, Event event);
   }
 
-  /**
-   * @param kept whether nobody is to know of it
-   */
-  private record Item(Event event, Runnable folded, boolean kept, boolean last) {}
+  /** An entry of the queue. A hidden event is not folded, but its callback runs. */
+  private record Item(Event event, Runnable folded, boolean hidden, boolean last) {}
 
   private final BlockingQueue<Item> queue = new LinkedBlockingQueue<>(QUEUE);
   private final EventLog log;
   private final Object changed = new Object();
   private final Folding folding;
-  private final ViewListeners viewListeners;
+  private final ViewListeners listeners;
   private final EventFilter eventFilter = new EventFilter();
   private final Thread thread;
   private volatile ClusterView view;
   private volatile @Nullable RuntimeException broken;
 
-  public EventFeed(ClusterView start, Folding folding, ViewListeners viewListeners) {
+  public EventFeed(ClusterView start, Folding folding, ViewListeners listeners) {
     this.view = start;
     this.log = new EventLog(EventLog.CAPACITY, start);
     this.folding = folding;
-    this.viewListeners = viewListeners;
+    this.listeners = listeners;
     this.thread = new Thread(this::run, "event-feed");
     thread.setDaemon(true);
     thread.start();
@@ -61,7 +59,7 @@ public final class EventFeed {
     return view;
   }
 
-  /** What keeps events back, before anybody sees them. */
+  /** The filter that hides events from the view, the log and the listeners. */
   public EventFilter eventFilter() {
     return eventFilter;
   }
@@ -70,7 +68,7 @@ public final class EventFeed {
     return log;
   }
 
-  /** Takes an event, in any thread. Waits only while thousands wait before it. */
+  /** Queues an event from any thread. Blocks only while the queue is full. */
   public void submit(Event event) {
     submit(event, NOTHING);
   }
@@ -79,25 +77,11 @@ public final class EventFeed {
    * @param folded runs on the feed's thread once the view has the event; must not block
    */
   void submit(Event event, Runnable folded) {
-    put(new Item(event, folded, eventFilter.keepsBack(event), false));
+    put(new Item(event, folded, eventFilter.hides(event), false));
   }
 
   private void put(Item item) {
-    boolean interrupted = false;
-    try {
-      while (true) {
-        try {
-          queue.put(item);
-          return;
-        } catch (InterruptedException e) {
-          interrupted = true; // an event that happened is never left out
-        }
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    Uninterruptibles.putUninterruptibly(queue, item); // an interrupt must not lose an event
   }
 
   private void run() {
@@ -110,7 +94,7 @@ public final class EventFeed {
         for (Item item : batch) {
           if (item.last()) {
             open = false;
-          } else if (item.kept()) {
+          } else if (item.hidden()) {
             item.folded().run();
           } else {
             fold(item);
@@ -120,7 +104,7 @@ public final class EventFeed {
         wake();
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // nobody interrupts this thread but a shutdown
+      Thread.currentThread().interrupt(); // only a shutdown interrupts this thread
     } catch (RuntimeException e) {
       broken = e;
       wake();
@@ -133,7 +117,7 @@ public final class EventFeed {
     ClusterView after = folding.fold(view, item.event());
     log.add(event, after);
     view = after;
-    viewListeners.tell(event, after);
+    listeners.tell(event, after);
     item.folded().run();
   }
 
@@ -144,10 +128,10 @@ public final class EventFeed {
   }
 
   /**
-   * Waits for what must come.
+   * Like {@link #await}, but throws on a timeout.
    *
-   * @param otherwise what to say if it does not, e.g. {@code node2 has not ended}
-   * @throws DefiniteFailure TIMEOUT: it did not come in time
+   * @param otherwise the start of the error message, such as {@code node2 has not ended}
+   * @throws DefiniteFailure TIMEOUT if the condition did not hold in time
    */
   public void must(Predicate<ClusterView> condition, Duration within, String otherwise)
       throws InterruptedException {
@@ -187,8 +171,8 @@ public final class EventFeed {
   }
 
   /**
-   * Waits until the view has what was submitted before: who did something and looks at once shall
-   * find it there. In a flood it is waited for so long only, and not once the feed has ended.
+   * Waits until the view includes all events submitted so far, so a caller sees its own changes.
+   * Returns early after {@code atMost}, if the queue is full, or if the feed has ended.
    */
   public void settle(Duration atMost) {
     CountDownLatch folded = new CountDownLatch(1);
@@ -199,7 +183,7 @@ public final class EventFeed {
     try {
       var unused = folded.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // who is in a hurry looks at what there is
+      Thread.currentThread().interrupt(); // the caller gets the view as it is
     }
   }
 

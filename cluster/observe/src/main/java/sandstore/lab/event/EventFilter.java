@@ -4,24 +4,24 @@ import java.util.function.Predicate;
 import sandstore.proto.Event;
 
 /**
- * Keeps events back that would say what somebody is to find out. What is kept back is in no view,
- * no log and no recording; it is lost. Threads may share it.
+ * Hides the events that would reveal the cause of an incident. A hidden event is lost: it appears
+ * in no view, log or recording. Thread-safe.
  */
 public final class EventFilter {
   private static final Predicate<Event> NOTHING = event -> false;
 
-  private volatile Predicate<Event> secret = NOTHING;
+  private volatile Predicate<Event> hidden = NOTHING;
 
-  boolean keepsBack(Event event) {
-    return secret.test(event);
+  boolean hides(Event event) {
+    return hidden.test(event);
   }
 
-  /** From now on these and no others. */
+  /** Hides exactly these events from now on. */
   public void on(Predicate<Event> events) {
-    secret = events;
+    hidden = events;
   }
 
   public void off() {
-    secret = NOTHING;
+    hidden = NOTHING;
   }
 }

@@ -8,12 +8,12 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
 
 /**
- * The last events in the lab's order, in a ring, and now and then the view after one, so that the
- * view after any of them can be had again. Safe for use by several threads.
+ * A ring buffer of the latest events. It also keeps every 256th view, from which it computes the
+ * views in between. Thread-safe.
  */
 public final class EventLog implements EventTimeline {
   static final int CAPACITY = 100_000;
-  private static final int EVENTS_A_VIEW = 256;
+  private static final int EVENTS_PER_VIEW = 256;
 
   private final @Nullable LabEvent[] ring;
   private final @Nullable ClusterView[] views;
@@ -22,29 +22,17 @@ public final class EventLog implements EventTimeline {
   private long begin = 1;
   private long last;
 
-  EventLog(int capacity) {
-    this(capacity, ClusterView.EMPTY);
-  }
-
   /**
    * @param start the view before the first event
    */
   public EventLog(int capacity, ClusterView start) {
     ring = new LabEvent[capacity];
-    views = new ClusterView[capacity / EVENTS_A_VIEW + 1];
+    views = new ClusterView[capacity / EVENTS_PER_VIEW + 1];
     this.start = start;
     this.newest = start;
   }
 
-  /** The order must be one more than the last one's. */
-  synchronized void add(LabEvent event) {
-    add(event, EventFold.fold(newest, event.event()));
-  }
-
-  /**
-   * An event, and the view after it. After a gap in the order, what was before it is forgotten:
-   * nobody knows what happened in between.
-   */
+  /** Adds an event and the view after it. A gap in the order discards all earlier events. */
   public synchronized void add(LabEvent event, ClusterView after) {
     if (event.order() != last + 1) {
       begin = event.order();
@@ -53,7 +41,7 @@ public final class EventLog implements EventTimeline {
     last = event.order();
     ring[slot(last)] = event;
     newest = after;
-    if (last % EVENTS_A_VIEW == 0 || last == begin) {
+    if (last % EVENTS_PER_VIEW == 0 || last == begin) {
       views[viewSlot(last)] = after;
     }
     notifyAll();
@@ -64,22 +52,19 @@ public final class EventLog implements EventTimeline {
   }
 
   private int viewSlot(long order) {
-    return (int) (order / EVENTS_A_VIEW % views.length);
+    return (int) (order / EVENTS_PER_VIEW % views.length);
   }
 
-  /** Order of the newest event; 0 when there is none. */
   @Override
   public synchronized long last() {
     return last;
   }
 
-  /** Order of the oldest event that is still here; {@code last() + 1} when there is none. */
   @Override
   public synchronized long first() {
     return Math.max(begin, last - ring.length + 1);
   }
 
-  /** Empty if it has not come, or is no longer kept. */
   @Override
   public synchronized Optional<LabEvent> event(long order) {
     return order < first() || order > last
@@ -98,12 +83,12 @@ public final class EventLog implements EventTimeline {
       long from = Math.max(order, first() - 1);
       ClusterView known = null;
       while (known == null && from >= first()) {
-        boolean kept = from % EVENTS_A_VIEW == 0 || from == begin;
+        boolean kept = from % EVENTS_PER_VIEW == 0 || from == begin;
         known = kept ? views[viewSlot(from)] : null;
         from -= known == null ? 1 : 0;
       }
       if (known == null && first() > begin) {
-        return ClusterView.EMPTY; // what led to the first one kept is gone
+        return ClusterView.EMPTY; // the ring no longer has a view to start from
       }
       view = known == null ? start : known;
       after = order > from ? after(from, (int) (order - from)) : List.of();

@@ -4,22 +4,22 @@ import java.util.Optional;
 import sandstore.lab.view.ClusterView;
 
 /**
- * Events in the lab's order, and the view after each: of the cluster that is up, or of a recording.
- * Whatever is read from it may be read again, by any thread.
+ * The ordered events of a running cluster or a recording, and the view after each. Any thread may
+ * read any part, repeatedly.
  */
 public interface EventTimeline {
-  /** Order of the oldest event that can be had; {@code last() + 1} when there is none. */
+  /** The order of the oldest available event; {@code last() + 1} if there is none. */
   long first();
 
   /** Order of the newest event; 0 when there is none. */
   long last();
 
-  /** Empty if it has not come, or is no longer kept. */
+  /** Returns the event; empty if it has not arrived or is no longer kept. */
   Optional<LabEvent> event(long order);
 
   /**
-   * The view after that event: the newest one for an order that has not come, an empty one for an
-   * order so old that it cannot be made any more.
+   * Returns the view after an event. A future order gives the newest view. An order that is too old
+   * gives the empty view.
    */
   ClusterView viewAt(long order);
 }

@@ -3,24 +3,22 @@ package sandstore.lab.event;
 import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 
-/** Numbers and stamps what this process itself saw, as {@code lab} or as {@code client}. */
+/** Reports the events of this process, as {@code lab} or as {@code client}. */
 public final class LocalEvents {
-  private final NodeId teller;
+  private final NodeId source;
   private final EventFeed feed;
   private long sequence;
 
-  public LocalEvents(NodeId teller, EventFeed feed) {
-    this.teller = teller;
+  public LocalEvents(NodeId source, EventFeed feed) {
+    this.source = source;
     this.feed = feed;
   }
 
-  /**
-   * @param event with its kind set; the rest is filled in
-   */
+  /** Adds source, sequence and times to the event, and submits it. Set only its kind. */
   public synchronized void tell(Event.Builder event) {
     feed.submit(
         event
-            .setNode(teller.name())
+            .setNode(source.name())
             .setIncarnation(1)
             .setSequence(++sequence)
             .setNanos(System.nanoTime())

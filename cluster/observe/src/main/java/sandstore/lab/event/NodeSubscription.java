@@ -5,6 +5,7 @@ import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -19,11 +20,11 @@ import sandstore.proto.PositionResponse;
 import sandstore.proto.SubscribeRequest;
 
 /**
- * The stream of events of one node process, from its first event on. When it breaks while the
- * process runs, it is taken up again after the last event that came.
+ * Receives the events of one node process, from its first event on. If the stream breaks while the
+ * process runs, it resumes after the last received event.
  */
 public final class NodeSubscription {
-  /** Events of one node that may be on their way to the view. */
+  /** The maximum number of events of one node that are received but not yet folded. */
   private static final int WINDOW = 512;
 
   private static final long PAUSE_MILLIS = 20;
@@ -35,7 +36,7 @@ public final class NodeSubscription {
   private final ScheduledExecutorService timer;
   private final CompletableFuture<NodeSubscription> ended = new CompletableFuture<>();
 
-  /** Who waits for an event, by its sequence. */
+  /** Futures that complete when the event with that sequence arrives. */
   private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> awaited =
       new ConcurrentSkipListMap<>();
 
@@ -57,7 +58,7 @@ public final class NodeSubscription {
     this.timer = timer;
   }
 
-  /** Sequence of the newest event that came. */
+  /** The sequence of the newest received event. */
   public long last() {
     return last;
   }
@@ -72,8 +73,8 @@ public final class NodeSubscription {
   }
 
   /**
-   * Completes once all that the node had told when it was asked has been submitted, or once it is
-   * known that it does not answer.
+   * Asks the node for its latest sequence. Completes when all events up to it are submitted, or
+   * when the node fails to answer within {@code atMost}.
    */
   public CompletableFuture<Void> caughtUp(Duration atMost) {
     CompletableFuture<Void> caughtUp = new CompletableFuture<>();
@@ -92,7 +93,7 @@ public final class NodeSubscription {
             new StreamObserver<PositionResponse>() {
               @Override
               public void onNext(PositionResponse position) {
-                var unused = whenCome(position).thenRun(() -> caughtUp.complete(null));
+                var unused = whenReceived(position).thenRun(() -> caughtUp.complete(null));
               }
 
               @Override
@@ -105,17 +106,17 @@ public final class NodeSubscription {
             });
   }
 
-  private CompletableFuture<Void> whenCome(PositionResponse position) {
+  private CompletableFuture<Void> whenReceived(PositionResponse position) {
     if (position.getIncarnation() != incarnation) {
       return CompletableFuture.completedFuture(null);
     }
     long sequence = position.getSequence();
-    CompletableFuture<Void> come =
+    CompletableFuture<Void> received =
         awaited.computeIfAbsent(sequence, s -> new CompletableFuture<>());
-    if (sequence <= last) { // looked at only now, since it may have come meanwhile
-      come.complete(null);
+    if (sequence <= last) { // checked last, because the event may have just arrived
+      received.complete(null);
     }
-    return come;
+    return received;
   }
 
   public void open() {
@@ -124,7 +125,7 @@ public final class NodeSubscription {
     node.subscribe(from, new Stream());
   }
 
-  private void broke() {
+  private void retryOrEnd() {
     if (alive.getAsBoolean()) {
       var unused = timer.schedule(this::reopen, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     } else {
@@ -136,7 +137,7 @@ public final class NodeSubscription {
     try {
       open();
     } catch (RuntimeException e) {
-      broke(); // the node has no address now
+      retryOrEnd(); // the node has no address now
     }
   }
 
@@ -151,28 +152,22 @@ public final class NodeSubscription {
 
     @Override
     public void onNext(Event event) {
-      ClientCallStreamObserver<SubscribeRequest> open = call;
-      feed.submit(event, () -> more(open));
+      ClientCallStreamObserver<SubscribeRequest> open = Objects.requireNonNull(call);
+      feed.submit(event, () -> open.request(1));
       last = Math.max(last, event.getSequence());
-      Map<Long, CompletableFuture<Void>> come = awaited.headMap(last, true);
-      come.values().forEach(future -> future.complete(null));
-      come.clear();
-    }
-
-    private static void more(@Nullable ClientCallStreamObserver<SubscribeRequest> call) {
-      if (call != null) {
-        call.request(1);
-      }
+      Map<Long, CompletableFuture<Void>> received = awaited.headMap(last, true);
+      received.values().forEach(future -> future.complete(null));
+      received.clear();
     }
 
     @Override
     public void onError(Throwable t) {
-      broke();
+      retryOrEnd();
     }
 
     @Override
     public void onCompleted() {
-      broke();
+      retryOrEnd();
     }
   }
 }

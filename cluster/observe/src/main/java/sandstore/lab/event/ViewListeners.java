@@ -8,20 +8,20 @@ import java.util.function.BiConsumer;
 import sandstore.lab.view.ClusterView;
 
 /**
- * Those who want to hear each event and see the view after it. Each has a bounded queue and a
- * thread of its own, so that a slow one delays nobody: what does not fit into its queue it never
- * hears of. It can tell by the gap in {@link LabEvent#order}.
+ * Delivers each event, with the view after it, to listeners. Each listener has its own thread and
+ * bounded queue, so a slow one delays no other. It misses the events that do not fit its queue, and
+ * sees that as a gap in {@link LabEvent#order}.
  */
 public final class ViewListeners {
   private static final int QUEUE = 10_000;
 
-  private record Told(LabEvent event, ClusterView after) {}
+  private record Update(LabEvent event, ClusterView after) {}
 
-  private final List<BlockingQueue<Told>> queues = new CopyOnWriteArrayList<>();
+  private final List<BlockingQueue<Update>> queues = new CopyOnWriteArrayList<>();
 
-  /** Until the returned handle is closed. */
+  /** Adds a listener. Close the returned handle to remove it. */
   public AutoCloseable add(BiConsumer<LabEvent, ClusterView> listener) {
-    BlockingQueue<Told> queue = new ArrayBlockingQueue<>(QUEUE);
+    BlockingQueue<Update> queue = new ArrayBlockingQueue<>(QUEUE);
     Thread thread = new Thread(() -> deliver(queue, listener), "listener");
     thread.setDaemon(true);
     thread.start();
@@ -33,22 +33,22 @@ public final class ViewListeners {
   }
 
   private static void deliver(
-      BlockingQueue<Told> queue, BiConsumer<LabEvent, ClusterView> listener) {
+      BlockingQueue<Update> queue, BiConsumer<LabEvent, ClusterView> listener) {
     try {
       while (true) {
-        Told told = queue.take();
-        listener.accept(told.event(), told.after());
+        Update update = queue.take();
+        listener.accept(update.event(), update.after());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // closed: the thread ends here
     }
   }
 
-  /** Never waits. */
+  /** Queues the event for all listeners. Never blocks. */
   public void tell(LabEvent event, ClusterView after) {
-    Told told = new Told(event, after);
-    for (BlockingQueue<Told> queue : queues) {
-      var unused = queue.offer(told); // refused when full, by design
+    Update update = new Update(event, after);
+    for (BlockingQueue<Update> queue : queues) {
+      var unused = queue.offer(update); // refused when full, by design
     }
   }
 }

@@ -7,21 +7,19 @@ import sandstore.lab.view.ViewInvariants;
 import sandstore.proto.Event;
 import sandstore.proto.Role;
 
-/** What must not be, found as soon as the view shows it. */
+/** Finds safety violations as soon as the view shows them. */
 public final class Alarm {
   private Alarm() {}
 
-  /** Broken invariants, and a second primary; mostly none. */
+  /** Returns a sentence for each broken invariant, and one for a second primary. */
   public static List<String> of(ClusterView before, Event event, ClusterView after) {
     List<String> alarms = new ArrayList<>();
     for (String broken : ViewInvariants.check(before, event, after)) {
       alarms.add("this must never happen: " + broken);
     }
     if (primaries(after).size() > 1 && primaries(after).size() > primaries(before).size()) {
-      alarms.add(
-          "two primaries, "
-              + String.join(" and ", primaries(after))
-              + ": whatever each acknowledges now, one of the two will be lost");
+      String names = String.join(" and ", primaries(after));
+      alarms.add("two primaries, " + names + ": what one of them acknowledges now will be lost");
     }
     return alarms;
   }

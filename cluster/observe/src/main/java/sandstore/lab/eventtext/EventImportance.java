@@ -3,16 +3,15 @@ package sandstore.lab.eventtext;
 import sandstore.proto.Event;
 import sandstore.proto.Role;
 
-/** Whether a person at the prompt should be told unasked. */
+/** Whether the prompt prints an event without being asked. */
 public enum EventImportance {
-  /** Part of normal running, or the consequence of what the person has just typed. */
+  /** Normal operation, or the direct result of a command. It is not printed. */
   ROUTINE,
-  /** Something changed: gathered, and told when there is room. */
+  /** Something changed. Notes are collected and printed together. */
   NOTE,
-  /** Something is wrong: told first. */
+  /** Something is wrong. It is printed first. */
   LOUD;
 
-  /** Whether a person should be told unasked. */
   public static EventImportance of(Event event) {
     return switch (event.getKindCase()) {
       case REPLICA_CORRUPT, CHUNK_LOST, DISK_FAILED, QUARANTINED -> LOUD;

@@ -16,29 +16,29 @@ import sandstore.proto.Health;
 import sandstore.wire.NodeId;
 
 /**
- * Decides what is printed above the prompt while a person types: at most one line a second. What is
- * loud goes first, one by one; notes that came together are one line, the weightiest in full and
- * the others counted.
+ * Decides what is printed above the prompt: at most one line a second. Alarms come first, one by
+ * one. Notes that arrive together share a line, which shows the most important one and counts the
+ * others.
  *
- * <p>Pure but for its own memory: the caller brings the time. For one thread.
+ * <p>The caller passes in the time. Not thread-safe.
  */
 public final class EventNotifier {
   /** A line to print. */
   public record Line(String text, EventImportance eventImportance) {}
 
   private static final long GAP_MILLIS = 1_000;
-  private static final int MOST_ALARMS = 20;
+  private static final int MAX_ALARMS = 20;
 
-  /** Kinds of notes, the weightiest first, and what several of them are called. */
+  /** Kinds of notes, the most important first, with singular and plural. */
   private enum Topic {
     LEADERSHIP("change of leader", "changes of leader"),
-    LOST("log cut back", "logs cut back"),
+    LOST("log truncated", "logs truncated"),
     UNKNOWN("unknown outcome", "unknown outcomes"),
     DEATH("node considered dead", "nodes considered dead"),
-    REPAIR("copy mended", "copies mended"),
+    REPAIR("copy repaired", "copies repaired"),
     STREAM("gap in the stream", "gaps in the stream"),
     RETURN("node heard again", "nodes heard again"),
-    CAMPAIGN("campaign", "campaigns"),
+    ELECTION("election", "elections"),
     SUSPICION("heartbeat missed", "heartbeats missed"),
     HELD("message waits", "messages wait"),
     OTHER("other event", "other events");
@@ -64,7 +64,7 @@ public final class EventNotifier {
         case REPAIR_DONE, REPLICA_REPAIRED -> REPAIR;
         case EVENTS_LOST -> STREAM;
         case PEER_ALIVE -> RETURN;
-        case ELECTION_STARTED -> CAMPAIGN;
+        case ELECTION_STARTED -> ELECTION;
         case PEER_SUSPECTED -> SUSPICION;
         case RPC_HELD -> HELD;
         default -> OTHER;
@@ -74,17 +74,15 @@ public final class EventNotifier {
 
   private final Deque<String> alarms = new ArrayDeque<>();
 
-  /** Of what, a topic: events, or the nodes that several events speak of. */
+  /** The distinct subjects of each topic: events, or nodes that several events name. */
   private final Map<Topic, Set<String>> counted = new EnumMap<>(Topic.class);
 
   private final Map<Topic, String> latest = new EnumMap<>(Topic.class);
   private ClusterView before;
   private long nextMillis = Long.MIN_VALUE;
-  private int unsaid;
+  private int droppedAlarms;
 
-  /**
-   * @param view what is known already, and no news
-   */
+  /** Starts at this view. Nothing in it is printed. */
   public EventNotifier(ClusterView view) {
     before = view;
   }
@@ -100,17 +98,14 @@ public final class EventNotifier {
     return take(event, after, nowMillis, true);
   }
 
-  /**
-   * The same for an event that is no news by itself, because a command tells of it: only what must
-   * not be is told.
-   */
+  /** Like {@link #take}, for an event that a command reports itself. Only alarms are printed. */
   public Optional<Line> takeQuietly(Event event, ClusterView after, long nowMillis) {
     return take(event, after, nowMillis, EventImportance.of(event) == EventImportance.LOUD);
   }
 
-  private Optional<Line> take(Event event, ClusterView after, long nowMillis, boolean told) {
+  private Optional<Line> take(Event event, ClusterView after, long nowMillis, boolean notify) {
     Alarm.of(before, event, after).forEach(this::alarm);
-    if (told && isNews(event, after)) {
+    if (notify && isNews(event, after)) {
       if (EventImportance.of(event) == EventImportance.LOUD) {
         alarm(EventSentence.of(event));
       } else {
@@ -145,7 +140,7 @@ public final class EventNotifier {
     };
   }
 
-  /** Whether some other node considers the same one dead already. */
+  /** Whether another node already considers the same peer dead. */
   private boolean foundDeadBefore(Event event) {
     return event.hasPeerDead()
         && before.running().stream()
@@ -154,10 +149,10 @@ public final class EventNotifier {
   }
 
   private void alarm(String text) {
-    if (alarms.size() < MOST_ALARMS) {
+    if (alarms.size() < MAX_ALARMS) {
       alarms.add(text);
     } else {
-      unsaid++;
+      droppedAlarms++;
     }
   }
 
@@ -178,11 +173,11 @@ public final class EventNotifier {
 
   private String alarms() {
     String text = alarms.remove();
-    if (!alarms.isEmpty() || unsaid == 0) {
+    if (!alarms.isEmpty() || droppedAlarms == 0) {
       return text;
     }
-    int more = unsaid;
-    unsaid = 0;
+    int more = droppedAlarms;
+    droppedAlarms = 0;
     return text + " (and " + more + " more alarms: see events)";
   }
 

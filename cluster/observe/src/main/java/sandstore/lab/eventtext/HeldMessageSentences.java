@@ -1,49 +1,38 @@
 package sandstore.lab.eventtext;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.proto.Event;
-import sandstore.proto.Event.KindCase;
 import sandstore.proto.HoldRule;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
 import sandstore.proto.RpcReleased;
 
-/** What waits for the lab's word, and why. */
+/** Describes held messages and the rules that hold them. */
 public final class HeldMessageSentences {
   private HeldMessageSentences() {}
 
-  static void addTo(Map<KindCase, Function<Event, String>> all) {
-    all.put(KindCase.RPC_HELD, HeldMessageSentences::held);
-    all.put(KindCase.RPC_RELEASED, HeldMessageSentences::released);
-  }
-
-  private static String held(Event e) {
+  static String held(Event e) {
     RpcHeld message = e.getRpcHeld();
     String copy =
         message.getCopyOf() == 0 ? "" : ", a copy of " + e.getNode() + "." + message.getCopyOf();
     return HeldMessagesView.Held.id(e.getNode(), message) + copy + " waits: " + message(message);
   }
 
-  private static String released(Event e) {
+  static String released(Event e) {
     RpcReleased released = e.getRpcReleased();
-    String became =
+    String fate =
         switch (released.getFate()) {
-          case DELIVERED -> " goes on its way, ";
+          case DELIVERED -> " was released, ";
           case DROPPED -> " was dropped, ";
-          default -> " waits no more, ";
+          default -> " no longer waits, ";
         };
-    return HeldMessagesView.Held.id(e.getNode(), released.getMessage())
-        + became
-        + released.getReason()
-        + ": "
-        + message(released.getMessage());
+    String id = HeldMessagesView.Held.id(e.getNode(), released.getMessage());
+    return id + fate + released.getReason() + ": " + message(released.getMessage());
   }
 
   /**
@@ -51,63 +40,50 @@ public final class HeldMessageSentences {
    * -> node1, term 2, yes}: a reply goes from the callee to the caller.
    */
   public static String message(RpcHeld message) {
-    String way =
-        message.getReply()
-            ? message.getTo() + " -> " + message.getFrom()
-            : message.getFrom() + " -> " + message.getTo();
-    return (message.getReply() ? "the reply to " : "")
-        + message.getKind()
-        + " "
-        + way
-        + says(message);
+    String from = message.getFrom();
+    String to = message.getTo();
+    return message.getReply()
+        ? "the reply to " + message.getKind() + " " + to + " -> " + from + details(message)
+        : message.getKind() + " " + from + " -> " + to + details(message);
   }
 
-  private static String says(RpcHeld message) {
+  private static String details(RpcHeld message) {
     RpcDetail detail = message.getDetail();
     if (detail.getTerm() == 0) {
       return "";
     }
     String term = ", term " + detail.getTerm();
+    String answer = detail.getSuccess() ? ", accepted" : ", refused";
+    String vote = detail.getGranted() ? ", yes" : ", no";
     return switch (message.getKind()) {
-      case "AppendEntries", "Replicate" ->
-          term
-              + (message.getReply()
-                  ? detail.getSuccess() ? ", accepted" : ", refused"
-                  : ", " + entries(detail));
-      case "RequestVote", "PreVote" ->
-          term + (message.getReply() ? detail.getGranted() ? ", yes" : ", no" : "");
+      case "AppendEntries", "Replicate" -> term + (message.getReply() ? answer : entries(detail));
+      case "RequestVote", "PreVote" -> term + (message.getReply() ? vote : "");
       default -> term;
     };
   }
 
   private static String entries(RpcDetail detail) {
-    long first = detail.getPreviousIndex() + 1;
-    long last = detail.getPreviousIndex() + detail.getEntries();
-    return switch (detail.getEntries()) {
-      case 0 -> "no entry: does it have " + detail.getPreviousIndex() + "?";
-      case 1 -> "entry " + first;
-      default -> "entries " + EventSentence.range(first, last);
-    };
+    long previous = detail.getPreviousIndex();
+    return detail.getEntries() == 0
+        ? ", no entry: does it have " + previous + "?"
+        : ", " + RaftSentences.entries(previous + 1, previous + detail.getEntries());
   }
 
-  /** Rules that differ in the kind only, together. */
+  /** Describes the rules. Rules that differ only in the message kind share a line. */
   public static List<String> rules(Collection<HoldRule> rules) {
-    Map<HoldRule, List<String>> kinds = new LinkedHashMap<>();
-    rules.forEach(
-        r ->
-            kinds
-                .computeIfAbsent(r.toBuilder().clearKind().build(), k -> new ArrayList<>())
-                .add(r.getKind()));
-    List<String> told = new ArrayList<>();
-    kinds.forEach(
-        (bare, all) -> told.add(rule(bare.toBuilder().setKind(String.join(", ", all)).build())));
-    return told;
+    Map<HoldRule, String> kinds = new LinkedHashMap<>();
+    for (HoldRule rule : rules) {
+      kinds.merge(rule.toBuilder().clearKind().build(), rule.getKind(), (a, b) -> a + ", " + b);
+    }
+    return kinds.keySet().stream()
+        .map(bare -> rule(bare.toBuilder().setKind(kinds.get(bare)).build()))
+        .toList();
   }
 
   /** {@code AppendEntries node1 -> node2 where index >= 7}. */
   public static String rule(HoldRule rule) {
-    String from = rule.getFrom().isEmpty() ? "anybody" : rule.getFrom();
-    String to = rule.getTo().isEmpty() ? "anybody" : rule.getTo();
+    String from = rule.getFrom().isEmpty() ? "any" : rule.getFrom();
+    String to = rule.getTo().isEmpty() ? "any" : rule.getTo();
     boolean everywhere = rule.getFrom().isEmpty() && rule.getTo().isEmpty();
     String where =
         rule.getWhereList().stream()

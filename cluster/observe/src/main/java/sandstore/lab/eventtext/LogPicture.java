@@ -1,10 +1,13 @@
 package sandstore.lab.eventtext;
 
+import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
@@ -12,9 +15,10 @@ import sandstore.proto.Role;
 import sandstore.proto.TermRun;
 
 /**
- * Every node's log side by side: a row a node, a column a range of indexes in which no log changes
- * its term, begins, ends, or passes from committed to not. What a node does not know to be
- * committed is in parentheses; what only its snapshot holds is {@code snap}.
+ * Draws the logs of all nodes side by side. A row is a node. A column is a range of indexes in
+ * which no log begins, ends, changes its term or passes its commit index. Entries that a node does
+ * not know to be committed are in parentheses. Entries that only its snapshot holds are {@code
+ * snap}.
  */
 public final class LogPicture {
   private static final String GAP = "  ";
@@ -22,28 +26,40 @@ public final class LogPicture {
   private LogPicture() {}
 
   /**
-   * Lines of at most {@code width} characters where that can be; the oldest columns go first, and
-   * {@code ..} stands for them.
+   * Returns lines of at most {@code width} characters, if possible. {@code ..} replaces the oldest
+   * columns when they do not fit.
    */
   public static List<String> draw(ClusterView view, int width) {
     List<NodeView> nodes = List.copyOf(view.nodes().values());
     if (nodes.isEmpty()) {
       return List.of("no nodes");
     }
-    Table table = new Table();
-    List<long[]> columns = columns(nodes);
-    table.add("index", columns.stream().map(c -> EventSentence.range(c[0], c[1])).toList(), "");
-    for (NodeView n : nodes) {
-      table.add(n.id().name(), columns.stream().map(c -> cell(n, c[0])).toList(), says(n));
+    List<Long> starts = columnStarts(nodes);
+    List<List<String>> columns = new ArrayList<>();
+    for (int i = 0; i + 1 < starts.size(); i++) {
+      long first = starts.get(i);
+      String range = EventSentence.range(first, starts.get(i + 1) - 1);
+      columns.add(column(range, nodes, n -> cell(n, first)));
     }
-    List<String> lines = new ArrayList<>(table.lines(width));
+    List<String> names = column("index", nodes, n -> n.id().name());
+    List<String> remarks = column("", nodes, LogPicture::remark);
+    int room = width - names.get(0).length() - remarks.get(0).length() - "..".length();
+    int first = firstThatFits(columns, room);
+    List<String> lines = new ArrayList<>();
+    for (int row = 0; row < names.size(); row++) {
+      StringBuilder line = new StringBuilder(names.get(row)).append(first > 0 ? ".." + GAP : "");
+      for (List<String> column : columns.subList(first, columns.size())) {
+        line.append(column.get(row));
+      }
+      lines.add(line.append(remarks.get(row)).toString().stripTrailing());
+    }
     if (lines.stream().anyMatch(l -> l.contains("(t"))) {
       lines.add("(t..) not known to be committed there");
     }
     return List.copyOf(lines);
   }
 
-  private static List<long[]> columns(List<NodeView> nodes) {
+  private static List<Long> columnStarts(List<NodeView> nodes) {
     SortedSet<Long> starts = new TreeSet<>();
     for (NodeView n : nodes) {
       boolean empty = n.lastIndex() < n.firstIndex();
@@ -59,12 +75,7 @@ public final class LogPicture {
         starts.add(n.commitIndex() + 1);
       }
     }
-    List<long[]> columns = new ArrayList<>();
-    List<Long> sorted = List.copyOf(starts);
-    for (int i = 0; i + 1 < sorted.size(); i++) {
-      columns.add(new long[] {sorted.get(i), sorted.get(i + 1) - 1});
-    }
-    return columns;
+    return List.copyOf(starts);
   }
 
   private static String cell(NodeView n, long index) {
@@ -78,7 +89,7 @@ public final class LogPicture {
     return index > n.commitIndex() ? "(" + term + ")" : term;
   }
 
-  private static String says(NodeView n) {
+  private static String remark(NodeView n) {
     String who =
         n.alive() && n.role() != Role.ROLE_UNKNOWN
             ? n.role().name().toLowerCase(Locale.ROOT)
@@ -86,55 +97,21 @@ public final class LogPicture {
     return who + ", committed " + n.commitIndex() + ", applied " + n.appliedIndex();
   }
 
-  /** Rows of equal columns between a name and a remark. */
-  private static final class Table {
-    private final List<String> names = new ArrayList<>();
-    private final List<List<String>> cells = new ArrayList<>();
-    private final List<String> remarks = new ArrayList<>();
+  /** A heading and a cell for each node. All have the same width and end in the gap. */
+  private static List<String> column(
+      String heading, List<NodeView> nodes, Function<NodeView, String> cell) {
+    List<String> cells = Stream.concat(Stream.of(heading), nodes.stream().map(cell)).toList();
+    int width = cells.stream().mapToInt(String::length).max().orElse(0);
+    return cells.stream().map(text -> Strings.padEnd(text, width, ' ') + GAP).toList();
+  }
 
-    void add(String name, List<String> row, String remark) {
-      names.add(name);
-      cells.add(row);
-      remarks.add(remark);
+  /** The newest column is always shown. */
+  private static int firstThatFits(List<List<String>> columns, int room) {
+    int width = columns.stream().mapToInt(column -> column.get(0).length()).sum();
+    int first = 0;
+    while (width > room && first < columns.size() - 1) {
+      width -= columns.get(first++).get(0).length();
     }
-
-    List<String> lines(int width) {
-      int first = firstThatFits(width);
-      List<String> lines = new ArrayList<>();
-      for (int row = 0; row < names.size(); row++) {
-        StringBuilder line = new StringBuilder(padded(names.get(row), longest(names)));
-        if (first > 0) {
-          line.append(GAP).append("..");
-        }
-        for (int c = first; c < cells.get(row).size(); c++) {
-          line.append(GAP).append(padded(cells.get(row).get(c), columnWidth(c)));
-        }
-        line.append(GAP).append(remarks.get(row));
-        lines.add(line.toString().stripTrailing());
-      }
-      return lines;
-    }
-
-    private int firstThatFits(int width) {
-      int left = width - longest(names) - longest(remarks) - 2 * GAP.length() - "..".length();
-      int c = cells.get(0).size();
-      while (c > 0 && left - columnWidth(c - 1) - GAP.length() >= 0) {
-        c--;
-        left -= columnWidth(c) + GAP.length();
-      }
-      return Math.min(c, Math.max(0, cells.get(0).size() - 1)); // the newest is always shown
-    }
-
-    private int columnWidth(int c) {
-      return cells.stream().mapToInt(r -> r.get(c).length()).max().orElse(0);
-    }
-
-    private static int longest(List<String> texts) {
-      return texts.stream().mapToInt(String::length).max().orElse(0);
-    }
-
-    private static String padded(String text, int width) {
-      return text + " ".repeat(width - text.length());
-    }
+    return first;
   }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
@@ -14,8 +13,8 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
 /**
- * Which copy of which chunk lies on which node: a row a chunk (neighbours that lie alike are one
- * row), a column a node.
+ * Draws which nodes have a copy of each chunk. A column is a node. A row is a chunk, or a run of
+ * chunks with the same placement.
  */
 public final class PlacementPicture {
   private enum Mark {
@@ -43,27 +42,21 @@ public final class PlacementPicture {
   }
 
   private record Row(int first, int last, long length, List<Mark> marks) {
-    boolean goesOnWith(Row next) {
+    boolean continuesWith(Row next) {
       return next.first == last + 1 && next.length == length && next.marks.equals(marks);
     }
   }
 
   private PlacementPicture() {}
 
-  /** With symbols beyond ASCII. */
-  public static List<String> draw(
-      List<ChunkRef> chunks,
-      List<NodeId> nodes,
-      Map<NodeId, Map<ChunkKey, ChunkState.Condition>> stored) {
-    return draw(chunks, nodes, stored, false);
-  }
-
   /**
-   * @param chunks as the manifest lists them
+   * Draws the table and its legend.
+   *
+   * @param chunks in the order of the manifest
    * @param nodes the columns
-   * @param stored what each node says of each chunk; a node that is absent was not asked, a chunk
-   *     that is absent is missing there
-   * @param plain only ASCII
+   * @param stored what each node reports about each chunk. An absent node was not asked. An absent
+   *     chunk is missing on that node
+   * @param plain whether to use only ASCII
    */
   public static List<String> draw(
       List<ChunkRef> chunks,
@@ -77,18 +70,13 @@ public final class PlacementPicture {
     Set<Mark> used = EnumSet.noneOf(Mark.class);
     for (Row row : rows) {
       used.addAll(row.marks);
-      lines.add(
-          line(
-              EventSentence.range(row.first, row.last),
-              String.valueOf(row.length),
-              row.marks.stream().map(m -> m.drawn(plain)).toList(),
-              names));
+      String range = EventSentence.range(row.first, row.last);
+      List<String> cells = row.marks.stream().map(m -> m.drawn(plain)).toList();
+      lines.add(line(range, String.valueOf(row.length), cells, names));
     }
     if (!used.isEmpty()) {
-      lines.add(
-          used.stream()
-              .map(m -> m.drawn(plain) + " " + m.meaning)
-              .collect(Collectors.joining(", ")));
+      List<String> legend = used.stream().map(m -> m.drawn(plain) + " " + m.meaning).toList();
+      lines.add(String.join(", ", legend));
     }
     return List.copyOf(lines);
   }
@@ -113,12 +101,8 @@ public final class PlacementPicture {
         words.add(mark.meaning + ": " + String.join(", ", there));
       }
     }
-    return "chunk "
-        + EventSentence.range(row.first, row.last)
-        + ", "
-        + row.length
-        + (row.length == 1 ? " byte, " : " bytes, ")
-        + words;
+    String range = EventSentence.range(row.first, row.last);
+    return "chunk " + range + ", " + EventSentence.count(row.length, "byte") + ", " + words;
   }
 
   private static List<Row> rows(
@@ -131,7 +115,7 @@ public final class PlacementPicture {
       List<Mark> marks = nodes.stream().map(n -> mark(chunk, n, stored.get(n))).toList();
       Row row = new Row(index, index, chunk.getLength(), marks);
       Row above = rows.isEmpty() ? row : rows.get(rows.size() - 1);
-      if (above.goesOnWith(row)) {
+      if (above.continuesWith(row)) {
         rows.set(rows.size() - 1, new Row(above.first, index, above.length, above.marks));
       } else {
         rows.add(row);

@@ -8,32 +8,25 @@ import sandstore.lab.view.ClusterView.Election;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
-/** The elections that were seen, with who voted for whom, and each node's vote in its term. */
+/** Lists the observed elections with their votes, and the current vote of each node. */
 public final class VotesPicture {
   private VotesPicture() {}
 
-  /** Oldest election first; then a line a node. */
+  /** Returns the elections, oldest first, then one line for each node. */
   public static List<String> draw(ClusterView view) {
     List<String> lines = new ArrayList<>();
-    int needed = view.voters().size() / 2 + 1;
+    int needed = view.majority();
     for (Election e : view.elections()) {
       lines.add("term " + e.term() + ": " + outcome(e, needed));
-      e.tally()
-          .forEach(
-              (candidate, voters) ->
-                  lines.add(
-                      "  " + candidate + " has " + votes(voters, view.voters().size(), needed)));
+      e.tally().forEach((node, voters) -> lines.add("  " + node + " has " + votes(voters, view)));
     }
     if (lines.isEmpty()) {
       lines.add(
-          view.voters().isEmpty() ? "nobody votes in this topology" : "no election was seen yet");
+          view.voters().isEmpty() ? "this topology has no elections" : "no election was seen yet");
     }
     for (NodeView n : view.nodes().values()) {
-      lines.add(
-          n.id()
-              + " term "
-              + n.term()
-              + n.votedFor().map(c -> ", voted for " + c).orElse(", has not voted in it"));
+      String vote = n.votedFor().map(c -> ", voted for " + c).orElse(", has not voted in it");
+      lines.add(n.id() + " term " + n.term() + vote);
     }
     return List.copyOf(lines);
   }
@@ -50,11 +43,10 @@ public final class VotesPicture {
     };
   }
 
-  private static String votes(List<NodeId> voters, int of, int needed) {
+  private static String votes(List<NodeId> voters, ClusterView view) {
     String names = voters.stream().map(NodeId::name).collect(Collectors.joining(" "));
-    return EventSentence.count(voters.size(), "vote")
-        + (of == 0 ? "" : " (" + needed + " of " + of + " needed)")
-        + ": "
-        + names;
+    int all = view.voters().size();
+    String needed = all == 0 ? "" : " (" + view.majority() + " of " + all + " needed)";
+    return EventSentence.count(voters.size(), "vote") + needed + ": " + names;
   }
 }

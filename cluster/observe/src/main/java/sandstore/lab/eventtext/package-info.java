@@ -1,15 +1,16 @@
 /**
- * The stream told to people: an event as one English sentence, which of them are worth a line above
- * the prompt, and pictures of logs, votes and placement drawn as text.
+ * Turns events into text: one sentence for each event, notices above the prompt, and tables of
+ * logs, votes and placement. Nothing here uses a clock or I/O.
  *
- * <p>All of it is pure. A sentence says who did what, in the past tense, with figures and units;
- * what came from outside (paths, causes, file names) is stripped of control characters first. Most
- * events are routine, since a heartbeat is no news; {@link sandstore.lab.eventtext.EventNotifier}
- * gathers the rest and says at most one line a second. {@link sandstore.lab.eventtext.Alarm} is for
- * what must not be: two leaders in a term, two primaries, a commit taken back.
+ * <p>{@link sandstore.lab.eventtext.EventSentence} lists all sentences. A sentence says which node
+ * did what, with numbers and units. Control characters in paths and causes are removed.
  *
- * <p>Pictures are text with few symbols, each with an ASCII stand-in, so that a screen reader and a
- * test can read them too.
+ * <p>Most events are routine. {@link sandstore.lab.eventtext.EventNotifier} collects the others and
+ * prints at most one line a second. {@link sandstore.lab.eventtext.Alarm} finds safety violations:
+ * two leaders in a term, two primaries, a commit index that moves back.
+ *
+ * <p>The tables use few symbols, and each has an ASCII form, so screen readers and tests can read
+ * them.
  */
 @NullMarked
 package sandstore.lab.eventtext;

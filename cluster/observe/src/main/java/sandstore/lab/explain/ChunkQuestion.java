@@ -4,8 +4,8 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.lab.event.EventTimeline;
@@ -17,7 +17,7 @@ import sandstore.proto.Event;
 import sandstore.proto.FileCommitted;
 import sandstore.wire.NodeId;
 
-/** What became of the copies of one chunk: where they were stored, and why some are not there. */
+/** Explains where the copies of a chunk are, and why some are missing. */
 @AutoService(Question.class)
 public final class ChunkQuestion implements Question {
   private static final Pattern NUMBER = Pattern.compile("c?([0-9]{1,6})");
@@ -35,38 +35,31 @@ public final class ChunkQuestion implements Question {
   }
 
   @Override
-  public Explanation answer(List<String> words, EventTimeline eventTimeline) {
+  public Explanation answer(List<String> words, EventTimeline timeline) {
     List<String> left = new ArrayList<>(words);
     left.remove("missing");
     if (left.isEmpty() || left.size() > 2) {
       throw new UsageException("which chunk?", USAGE);
     }
-    Matcher number = NUMBER.matcher(left.get(left.size() - 1));
+    String word = left.get(left.size() - 1);
+    Matcher number = NUMBER.matcher(word);
     if (!number.matches()) {
-      throw new UsageException(
-          "\"" + Style.harmless(left.get(left.size() - 1)) + "\" is no number of a chunk", USAGE);
+      throw new UsageException("\"" + Style.harmless(word) + "\" is not a chunk number", USAGE);
     }
     int index = Integer.parseInt(number.group(1));
-    EventStory eventStory = new EventStory(eventTimeline);
-    LabEvent file = file(eventStory, left.size() == 2 ? left.get(0) : "", index);
-    return about(eventStory, file, index);
+    EventStory story = new EventStory(timeline);
+    LabEvent file = file(story, left.size() == 2 ? left.get(0) : "", index);
+    return about(story, file, index);
   }
 
-  /** The newest version of the file that is meant. */
-  private static LabEvent file(EventStory eventStory, String path, int index) {
-    Optional<LabEvent> file =
-        eventStory.newest(
-            e ->
-                e.hasFileCommitted()
-                    && (path.isEmpty()
-                        ? e.getFileCommitted().getChunks() > index
-                        : e.getFileCommitted().getPath().equals(path)));
+  /** The newest commit of the file. Without a path: of any file that has such a chunk. */
+  private static LabEvent file(EventStory story, String path, int index) {
+    Predicate<FileCommitted> meant =
+        f -> path.isEmpty() ? f.getChunks() > index : f.getPath().equals(path);
+    var file = story.newest(e -> e.hasFileCommitted() && meant.test(e.getFileCommitted()));
     if (file.isEmpty()) {
-      throw new UsageException(
-          path.isEmpty()
-              ? "no file with a chunk " + index + " was seen to be committed"
-              : "no file " + Style.harmless(path) + " was seen to be committed",
-          USAGE);
+      String what = path.isEmpty() ? "a file with a chunk " + index : Style.harmless(path);
+      throw new UsageException("the lab saw no commit of " + what, USAGE);
     }
     long chunks = file.get().event().getFileCommitted().getChunks();
     if (chunks <= index) {
@@ -77,37 +70,35 @@ public final class ChunkQuestion implements Question {
     return file.get();
   }
 
-  private static Explanation about(EventStory eventStory, LabEvent file, int index) {
+  private static Explanation about(EventStory story, LabEvent file, int index) {
     FileCommitted committed = file.event().getFileCommitted();
-    eventStory.cite(file);
+    story.cite(file);
     List<String> uploads = committed.getUploadsList();
     Map<NodeId, LabEvent> latest = new TreeMap<>();
-    for (LabEvent e : eventStory.all(e -> isOf(e, uploads, index))) {
+    for (LabEvent e : story.all(e -> isOf(e, uploads, index))) {
       latest.put(new NodeId(e.event().getNode()), e);
-      eventStory.cite(e);
+      story.cite(e);
     }
-    List<String> sound = new ArrayList<>();
+    List<String> intact = new ArrayList<>();
     List<String> gone = new ArrayList<>();
     latest.forEach(
         (node, event) -> {
           String lost = lost(event.event());
-          String trouble = lost.isEmpty() ? eventStory.trouble(node, NodeId.CLIENT) : "";
+          String trouble = lost.isEmpty() ? story.whyUnreachable(node, NodeId.CLIENT) : "";
           if (lost.isEmpty() && trouble.isEmpty()) {
-            sound.add(node.name());
+            intact.add(node.name());
           } else {
             gone.add(node + (lost.isEmpty() ? ", which has it, " + trouble : lost));
           }
         });
     String what = "chunk " + index + " of " + committed.getPath();
     if (latest.isEmpty()) {
-      return eventStory.answer(what + ": where it was stored was not seen");
+      return story.answer(what + ": the lab did not see where it was stored");
     }
     String there =
-        sound.isEmpty() ? what + " cannot be had now" : what + " is on " + String.join(", ", sound);
-    return eventStory.answer(
-        gone.isEmpty()
-            ? there + ", and no copy is missing"
-            : there + "; " + String.join("; ", gone));
+        intact.isEmpty() ? what + " is unavailable" : what + " is on " + String.join(", ", intact);
+    String missing = gone.isEmpty() ? ", and no copy is missing" : "; " + String.join("; ", gone);
+    return story.answer(there + missing);
   }
 
   private static boolean isOf(Event e, List<String> uploads, int index) {
@@ -115,7 +106,7 @@ public final class ChunkQuestion implements Question {
     return id.getIndex() == index && uploads.contains(id.getUpload());
   }
 
-  /** Of an event that tells of a copy on its own node. */
+  /** The chunk of an event in which a node reports on its own copy. */
   private static ChunkId id(Event e) {
     return switch (e.getKindCase()) {
       case CHUNK_STORED -> e.getChunkStored().getId();
@@ -126,11 +117,11 @@ public final class ChunkQuestion implements Question {
     };
   }
 
-  /** Why the copy that this told of last is none; empty if it is one. */
+  /** Why the copy is unusable after this event; empty if it is intact. */
   private static String lost(Event e) {
     return switch (e.getKindCase()) {
       case REPLICA_CORRUPT -> "'s copy is damaged: " + e.getReplicaCorrupt().getReason();
-      case CHUNK_TRASHED -> " put its copy away: " + e.getChunkTrashed().getReason();
+      case CHUNK_TRASHED -> " put its copy into the trash: " + e.getChunkTrashed().getReason();
       default -> "";
     };
   }

@@ -1,5 +1,7 @@
 package sandstore.lab.explain;
 
+import static sandstore.lab.explain.EventStory.by;
+
 import com.google.auto.service.AutoService;
 import java.util.List;
 import java.util.Optional;
@@ -14,10 +16,7 @@ import sandstore.proto.Event;
 import sandstore.proto.Role;
 import sandstore.wire.NodeId;
 
-/**
- * Why an entry is not committed: who has it, who else is to have it, and what keeps it away from
- * each of those.
- */
+/** Explains why an entry is not committed: which nodes have it, and why the others do not. */
 @AutoService(Question.class)
 public final class CommitQuestion implements Question {
   @Override
@@ -31,96 +30,75 @@ public final class CommitQuestion implements Question {
   }
 
   @Override
-  public Explanation answer(List<String> words, EventTimeline eventTimeline) {
+  public Explanation answer(List<String> words, EventTimeline timeline) {
     long index = index(words);
-    EventStory eventStory = new EventStory(eventTimeline);
-    ClusterView view = eventStory.view();
+    EventStory story = new EventStory(timeline);
+    ClusterView view = story.view();
     Optional<NodeView> leader = view.leader();
     boolean backups = leader.filter(n -> n.role() == Role.PRIMARY).isPresent();
-    EntryHolders entryHolders =
-        new EntryHolders(eventStory, index, backups ? "Replicate" : "AppendEntries");
-    // A backup applies, and calls committed, what its primary may not have acknowledged.
+    EntryHolders entry = new EntryHolders(story, index, backups ? "Replicate" : "AppendEntries");
+    // A backup applies an entry and calls it committed before its primary has acknowledged it.
     List<NodeView> know =
         view.nodes().values().stream().filter(n -> !backups || n.leads()).toList();
     if (know.stream().anyMatch(n -> n.commitIndex() >= index)) {
       List<String> names = know.stream().map(n -> n.id().name()).toList();
-      committed(eventStory, index, e -> names.contains(e.getNode())).ifPresent(eventStory::cite);
-      entryHolders.cite(entryHolders.holders(members(view), 0));
-      return eventStory.answer("entry " + index + " is committed");
+      committed(story, index, e -> names.contains(e.getNode())).ifPresent(story::cite);
+      entry.cite(entry.holders(members(view), 0));
+      return story.answer("entry " + index + " is committed");
     }
     if (leader.isEmpty()) {
-      eventStory
-          .newest(
-              e ->
-                  e.hasLeaderStepped()
-                      || e.hasNodeExited()
-                      || e.hasNodePaused()
-                      || e.hasElectionStarted())
-          .ifPresent(eventStory::cite);
-      return eventStory.answer("nobody leads, and only a leader commits");
+      story.citeNewest(CommitQuestion::interruptsLeadership);
+      return story.answer("there is no leader, and only a leader commits");
     }
     if (leader.get().lastIndex() < index) {
-      return notInTheLog(entryHolders, leader.get());
+      return notInTheLog(entry, leader.get());
     }
     return backups
-        ? ReplicatedCommitAnswer.missed(entryHolders, leader.get())
-        : RaftCommitAnswer.missed(entryHolders, leader.get());
+        ? ReplicatedCommitAnswer.explain(entry, leader.get())
+        : RaftCommitAnswer.explain(entry, leader.get());
+  }
+
+  private static boolean interruptsLeadership(Event e) {
+    return e.hasLeaderStepped() || e.hasNodeExited() || e.hasNodePaused() || e.hasElectionStarted();
   }
 
   private static long index(List<String> words) {
-    boolean sound =
-        words.size() == 2
-            && words.get(0).equals("committed")
-            && words.get(1).matches("[1-9][0-9]{0,14}");
-    if (!sound) {
+    if (words.size() != 2 || !String.join(" ", words).matches("committed [1-9][0-9]{0,14}")) {
       throw new UsageException(
-          "\"" + Style.harmless("not " + String.join(" ", words)) + "\" is no question",
+          "\"" + Style.harmless("not " + String.join(" ", words)) + "\" is not a question",
           "like this: why not committed 17");
     }
     return Long.parseLong(words.get(1));
   }
 
-  /** Who keeps a log that counts: the voters; all where nobody votes. */
+  /** The nodes whose logs count: the voters, or all nodes in a topology without votes. */
   private static List<NodeId> members(ClusterView view) {
     return view.voters().isEmpty() ? List.copyOf(view.nodes().keySet()) : view.voters();
   }
 
-  /** The first that told so; else the newest from which one can see it. */
+  /** The first event that reported the commit, or else the newest state that shows it. */
   private static Optional<LabEvent> committed(
-      EventStory eventStory, long index, Predicate<Event> byThem) {
-    return eventStory.all(byThem.and(e -> e.getCommitAdvanced().getTo() >= index)).stream()
+      EventStory story, long index, Predicate<Event> byThem) {
+    return story.all(byThem.and(e -> e.getCommitAdvanced().getTo() >= index)).stream()
         .findFirst()
-        .or(() -> eventStory.newest(byThem.and(e -> e.getNodeState().getCommitIndex() >= index)));
+        .or(() -> story.newest(byThem.and(e -> e.getNodeState().getCommitIndex() >= index)));
   }
 
-  private static Explanation notInTheLog(EntryHolders entryHolders, NodeView leader) {
-    EventStory eventStory = entryHolders.eventStory();
-    long index = entryHolders.index();
-    eventStory
-        .newest(e -> e.getNode().equals(leader.id().name()) && e.hasEntriesAppended())
-        .ifPresent(eventStory::cite);
-    String struck = "";
-    Optional<LabEvent> cut =
-        eventStory.newest(
-            e ->
-                e.hasEntriesTruncated()
-                    && e.getEntriesTruncated().getFirst() <= index
-                    && e.getEntriesTruncated().getLast() >= index);
-    if (cut.isPresent()) {
-      eventStory.cite(cut.get());
-      struck = "; " + cut.get().event().getNode() + " had one, and struck it out";
+  private static Explanation notInTheLog(EntryHolders entry, NodeView leader) {
+    EventStory story = entry.story();
+    long index = entry.index();
+    story.citeNewest(by(leader.id(), Event::hasEntriesAppended));
+    String answer = leader.id() + " leads, and its log ends at " + leader.lastIndex();
+    answer += ": it has no entry " + index;
+    Optional<LabEvent> truncation = story.citeNewest(entry::truncates);
+    if (truncation.isPresent()) {
+      answer += "; " + truncation.get().event().getNode() + " had one, and struck it out";
     }
-    List<NodeId> others = entryHolders.holders(members(eventStory.view()), 0);
-    entryHolders.cite(others);
-    String elsewhere =
-        others.isEmpty()
-            ? ""
-            : "; "
-                + String.join(", ", others.stream().map(NodeId::name).toList())
-                + " had it from a leader whose time is over";
-    return eventStory.answer(
-        leader.id()
-            + (" leads, and its log ends at " + leader.lastIndex() + ": it has no entry " + index)
-            + (struck + elsewhere));
+    List<NodeId> others = entry.holders(members(story.view()), 0);
+    entry.cite(others);
+    if (!others.isEmpty()) {
+      answer += "; " + EntryHolders.names(others) + " had it from an earlier leader";
+    }
+    return story.answer(answer);
   }
 }

@@ -1,122 +1,96 @@
 package sandstore.lab.explain;
 
+import static sandstore.lab.explain.EventStory.by;
+
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.Event;
 import sandstore.proto.RpcDetail;
-import sandstore.proto.TermRun;
 import sandstore.wire.NodeId;
 
 /**
- * Who has an entry in its log, at the end of a story, and what keeps others from it.
+ * Finds the nodes that have a log entry, and explains why others do not.
  *
- * @param kind of the requests that bring entries
+ * @param kind the RPC that replicates entries in this topology
  */
-record EntryHolders(EventStory eventStory, long index, String kind) {
-  /** Those among these that have it, of this term; 0 = of whichever. */
+record EntryHolders(EventStory story, long index, String kind) {
+  /** The given nodes that have the entry with this term, in order. Term 0 matches any term. */
   List<NodeId> holders(Collection<NodeId> among, long term) {
-    return among.stream()
-        .filter(
-            v ->
-                eventStory
-                    .view()
-                    .node(v)
-                    .filter(n -> n.lastIndex() >= index)
-                    .filter(n -> term == 0 || termAt(n) == term)
-                    .isPresent())
-        .sorted(EventStory.byName())
+    return story.view().nodes().values().stream()
+        .filter(n -> among.contains(n.id()) && n.lastIndex() >= index)
+        .filter(n -> term == 0 || termAt(n) == term)
+        .map(NodeView::id)
         .toList();
   }
 
-  /** Of which term the node's entry of this index is. */
+  /** The term of the entry in the node's log. */
   long termAt(NodeView node) {
-    long term = 0;
-    for (TermRun run : node.terms()) {
-      term = run.getFirst() <= index ? run.getTerm() : term;
-    }
-    return term;
+    return LogTerms.termAt(node.terms(), index);
   }
 
-  /** How we know that they have it. */
+  /** Cites the events that show that these nodes have the entry. */
   void cite(Collection<NodeId> holders) {
-    holders.forEach(this::cite);
+    for (NodeId node : holders) {
+      if (story.citeNewest(by(node, this::appends)).isEmpty()) {
+        story.citeNewest(by(node, e -> e.getNodeState().getLastIndex() >= index));
+      }
+    }
   }
 
-  private void cite(NodeId node) {
-    eventStory
-        .newest(
-            e ->
-                e.getNode().equals(node.name())
-                    && e.getEntriesAppended().getFirst() <= index
-                    && e.getEntriesAppended().getLast() >= index)
-        .or(
-            () ->
-                eventStory.newest(
-                    e ->
-                        e.getNode().equals(node.name())
-                            && e.getNodeState().getLastIndex() >= index))
-        .ifPresent(eventStory::cite);
+  private boolean appends(Event e) {
+    return e.getEntriesAppended().getFirst() <= index && index <= e.getEntriesAppended().getLast();
   }
 
-  /** What keeps the entry from a node that is to have it, as a clause. Cites it. */
-  String keptAway(NodeId node, NodeId leader) {
-    String trouble = eventStory.trouble(node, leader);
+  boolean truncates(Event e) {
+    var range = e.getEntriesTruncated();
+    return range.getFirst() <= index && index <= range.getLast();
+  }
+
+  /** Explains in a clause why the node lacks the entry, and cites the cause. */
+  String whyMissing(NodeId node, NodeId leader) {
+    String trouble = story.whyUnreachable(node, leader);
     if (!trouble.isEmpty()) {
       return trouble;
     }
-    List<Held> onTheWay =
-        eventStory.view().heldMessagesView().held().stream()
-            .filter(h -> !h.message().getReply() && h.from().equals(leader) && h.to().equals(node))
-            .filter(h -> h.message().getKind().equals(kind))
-            .toList();
-    Optional<Held> held =
-        onTheWay.stream()
-            .filter(h -> carries(h.message().getDetail()))
-            .findFirst()
-            .or(() -> onTheWay.stream().findFirst());
-    if (held.isPresent()) {
-      eventStory.cited(held.get().order());
-      return carries(held.get().message().getDetail())
-          ? "would get it by " + held.get().id() + ", which waits"
-          : "waits for " + held.get().id() + ", which comes before it";
+    var requests = story.held(kind).filter(h -> !h.message().getReply());
+    List<Held> held = requests.filter(h -> h.from().equals(leader) && h.to().equals(node)).toList();
+    if (!held.isEmpty()) {
+      Held first = held.stream().filter(this::carries).findFirst().orElse(held.get(0));
+      story.citeHeld(first);
+      return carries(first)
+          ? "would get it by " + first.id() + ", which waits"
+          : "waits for " + first.id() + ", which comes before it";
     }
-    Optional<LabEvent> failed =
-        eventStory.newest(
-            e ->
-                e.getNode().equals(leader.name())
-                    && (e.getRpcFailed().getTo().equals(node.name())
-                        && e.getRpcFailed().getKind().equals(kind)));
-    failed.ifPresent(eventStory::cite);
-    return failed.isPresent() ? "did not answer" : "has not told that it has it";
+    var failedCall = by(leader, e -> e.getRpcFailed().getTo().equals(node.name()));
+    var failure = story.citeNewest(failedCall.and(e -> e.getRpcFailed().getKind().equals(kind)));
+    return failure.isPresent() ? "did not answer" : "has not reported that it has it";
   }
 
-  private boolean carries(RpcDetail detail) {
+  private boolean carries(Held request) {
+    RpcDetail detail = request.message().getDetail();
     return detail.getPreviousIndex() < index
         && index <= detail.getPreviousIndex() + detail.getEntries();
   }
 
-  /** Why the leader does not count what all have, as a clause. Cites the answers that wait. */
-  String unheard(NodeId leader) {
-    List<Held> answers =
-        eventStory.view().heldMessagesView().held().stream()
-            .filter(h -> h.message().getReply() && h.to().equals(leader))
-            .filter(h -> h.message().getKind().equals(kind))
-            .toList();
-    answers.forEach(h -> eventStory.cited(h.order()));
-    return answers.isEmpty()
-        ? leader + " has not heard so yet"
-        : leader + " has not heard so: " + answers.get(0).id() + " waits";
+  /** Explains in a clause why the leader does not count the copies, and cites held replies. */
+  String whyNotCounted(NodeId leader) {
+    List<Held> replies =
+        story.held(kind).filter(h -> h.message().getReply() && h.to().equals(leader)).toList();
+    replies.forEach(story::citeHeld);
+    String cause = replies.isEmpty() ? "" : ": " + replies.get(0).id() + " waits";
+    return leader + " does not know that yet" + cause;
   }
 
   /** {@code node1, node2 have entry 7}. */
   String counted(List<NodeId> holders) {
-    String who =
-        holders.isEmpty()
-            ? "nobody"
-            : String.join(", ", holders.stream().map(NodeId::name).toList());
+    String who = holders.isEmpty() ? "no node" : names(holders);
     return who + (holders.size() <= 1 ? " has" : " have") + " entry " + index;
+  }
+
+  static String names(List<NodeId> nodes) {
+    return String.join(", ", nodes.stream().map(NodeId::name).toList());
   }
 }

@@ -1,96 +1,93 @@
 package sandstore.lab.explain;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.proto.LinkRule;
 import sandstore.wire.NodeId;
 
-/** A timeline up to its newest event when this was made, and the chain that is found in it. */
+/**
+ * Searches a timeline, and collects the events that an answer cites. It ignores events that arrive
+ * after its creation.
+ */
 final class EventStory {
-  private final EventTimeline eventTimeline;
+  private final EventTimeline timeline;
   private final long last;
   private final ClusterView view;
   private final TreeMap<Long, Explanation.Because> chain = new TreeMap<>();
 
-  EventStory(EventTimeline eventTimeline) {
-    this.eventTimeline = eventTimeline;
-    this.last = eventTimeline.last();
-    this.view = eventTimeline.viewAt(last);
+  EventStory(EventTimeline timeline) {
+    this.timeline = timeline;
+    this.last = timeline.last();
+    this.view = timeline.viewAt(last);
   }
 
-  /** In the end. */
+  /** The view after the last event. */
   ClusterView view() {
     return view;
   }
 
-  ClusterView viewBefore(LabEvent event) {
-    return eventTimeline.viewAt(event.order() - 1);
+  /** The messages of one kind that are held after the last event, oldest first. */
+  Stream<Held> held(String kind) {
+    return view.heldMessagesView().held().stream().filter(h -> h.message().getKind().equals(kind));
   }
 
-  /** The newest that is so. */
+  /** Restricts a test to the events that one node reported. */
+  static Predicate<Event> by(NodeId node, Predicate<Event> which) {
+    return e -> e.getNode().equals(node.name()) && which.test(e);
+  }
+
   Optional<LabEvent> newest(Predicate<Event> which) {
-    return newestIn(eventTimeline.first(), last, which);
+    return newestIn(timeline.first(), last, which);
   }
 
   Optional<LabEvent> newestBefore(LabEvent end, Predicate<Event> which) {
-    return newestIn(eventTimeline.first(), end.order() - 1, which);
+    return newestIn(timeline.first(), end.order() - 1, which);
   }
 
-  Optional<LabEvent> newestBetween(LabEvent begin, LabEvent end, Predicate<Event> which) {
-    return newestIn(begin.order() + 1, end.order() - 1, which);
+  /** Both ends of the range are included. */
+  Optional<LabEvent> newestIn(long from, long to, Predicate<Event> which) {
+    return matching(LongStream.iterate(to, n -> n >= from, n -> n - 1), which).findFirst();
   }
 
-  private Optional<LabEvent> newestIn(long from, long to, Predicate<Event> which) {
-    for (long order = to; order >= from; order--) {
-      Optional<LabEvent> event = eventTimeline.event(order).filter(e -> which.test(e.event()));
-      if (event.isPresent()) {
-        return event;
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** The first after it that is so. */
   Optional<LabEvent> firstAfter(LabEvent begin, Predicate<Event> which) {
-    for (long order = begin.order() + 1; order <= last; order++) {
-      Optional<LabEvent> event = eventTimeline.event(order).filter(e -> which.test(e.event()));
-      if (event.isPresent()) {
-        return event;
-      }
-    }
-    return Optional.empty();
+    return matching(LongStream.rangeClosed(begin.order() + 1, last), which).findFirst();
   }
 
   /** Oldest first. */
   List<LabEvent> all(Predicate<Event> which) {
-    List<LabEvent> all = new ArrayList<>();
-    for (long order = eventTimeline.first(); order <= last; order++) {
-      eventTimeline.event(order).filter(e -> which.test(e.event())).ifPresent(all::add);
-    }
-    return all;
+    return matching(LongStream.rangeClosed(timeline.first(), last), which).toList();
   }
 
-  /** That this happened is a step of the chain. */
+  private Stream<LabEvent> matching(LongStream ids, Predicate<Event> which) {
+    Stream<LabEvent> kept = ids.mapToObj(timeline::event).flatMap(Optional::stream);
+    return kept.filter(e -> which.test(e.event()));
+  }
+
+  /** Adds the event to the chain of the answer. */
   void cite(LabEvent event) {
     chain.putIfAbsent(event.order(), new Explanation.Because(event));
   }
 
-  /** The same, said with what it means here. */
-  void cite(LabEvent event, String says) {
-    chain.put(event.order(), new Explanation.Because(event, says));
+  /** Cites the event that reported the held message, if the timeline still has it. */
+  void citeHeld(Held message) {
+    timeline.event(message.order()).ifPresent(this::cite);
   }
 
-  /** The same of the event at that place, if it is still there. */
-  void cited(long order) {
-    eventTimeline.event(order).ifPresent(this::cite);
+  /** Cites and returns the newest matching event. */
+  Optional<LabEvent> citeNewest(Predicate<Event> which) {
+    Optional<LabEvent> event = newest(which);
+    event.ifPresent(this::cite);
+    return event;
   }
 
   Explanation answer(String says) {
@@ -98,31 +95,21 @@ final class EventStory {
   }
 
   /**
-   * Why a node takes no part, or cannot be heard by another, as it is in the end: it has ended, is
-   * paused, or a rule is on the link. Cites it.
+   * Explains why {@code from} cannot reach the node, and cites the cause.
    *
-   * @return a clause such as {@code it has ended}, or empty
+   * @return a clause such as {@code has ended}; empty if the node is reachable
    */
-  String trouble(NodeId node, NodeId from) {
-    return view.node(node)
-        .map(
-            n ->
-                switch (n.process()) {
-                  case EXITED ->
-                      cited(
-                          newest(e -> e.getNodeExited().getNode().equals(node.name())),
-                          "has ended");
-                  case PAUSED ->
-                      cited(
-                          newest(e -> e.getNodePaused().getNode().equals(node.name())),
-                          "is paused");
-                  case QUARANTINED ->
-                      cited(
-                          newest(e -> e.hasQuarantined() && e.getNode().equals(node.name())),
-                          "is quarantined");
-                  default -> link(from, node);
-                })
-        .orElse("is not known");
+  String whyUnreachable(NodeId node, NodeId from) {
+    NodeView known = view.nodes().get(node);
+    if (known == null) {
+      return "is not known";
+    }
+    return switch (known.process()) {
+      case EXITED -> citing(e -> e.getNodeExited().getNode().equals(node.name()), "has ended");
+      case PAUSED -> citing(e -> e.getNodePaused().getNode().equals(node.name()), "is paused");
+      case QUARANTINED -> citing(by(node, Event::hasQuarantined), "is quarantined");
+      default -> link(from, node);
+    };
   }
 
   private String link(NodeId a, NodeId b) {
@@ -130,18 +117,14 @@ final class EventStory {
       boolean there = rule.getFrom().equals(a.name()) && rule.getTo().equals(b.name());
       boolean back = rule.getFrom().equals(b.name()) && rule.getTo().equals(a.name());
       if ((there || back) && rule.getCut()) {
-        return cited(newest(e -> e.getFaultSet().getRule().equals(rule)), "is cut off from " + a);
+        return citing(e -> e.getFaultSet().getRule().equals(rule), "is cut off from " + a);
       }
     }
     return "";
   }
 
-  private String cited(Optional<LabEvent> event, String clause) {
-    event.ifPresent(this::cite);
+  private String citing(Predicate<Event> cause, String clause) {
+    citeNewest(cause);
     return clause;
-  }
-
-  static Comparator<NodeId> byName() {
-    return Comparator.naturalOrder();
   }
 }

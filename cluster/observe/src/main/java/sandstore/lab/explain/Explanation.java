@@ -5,10 +5,10 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 
 /**
- * What is so, and why.
+ * The answer to a question.
  *
- * @param says in a sentence, without a full stop
- * @param chain the events that led there, in the order in which they happened
+ * @param says one sentence, without a full stop
+ * @param chain the events that support the answer, oldest first
  */
 public record Explanation(String says, List<Because> chain) {
   /** One step of the chain. */

@@ -1,5 +1,7 @@
 package sandstore.lab.explain;
 
+import static sandstore.lab.explain.EventStory.by;
+
 import com.google.auto.service.AutoService;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +13,8 @@ import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 /**
- * Why a node leads, or does not: what ended the time of the leader before it, what made it
- * campaign, who voted for it, and what ended its own time.
+ * Explains why a node leads or does not lead: what happened to the previous leader, why the node
+ * started an election, which nodes voted for it, and what ended its leadership.
  */
 @AutoService(Question.class)
 public final class LeaderQuestion implements Question {
@@ -27,38 +29,35 @@ public final class LeaderQuestion implements Question {
   }
 
   @Override
-  public Explanation answer(List<String> words, EventTimeline eventTimeline) {
-    EventStory eventStory = new EventStory(eventTimeline);
-    NodeId node = node(words, eventStory);
-    boolean vote = eventStory.view().topology().equals("raft");
-    Optional<LabEvent> began =
-        eventStory.newest(e -> e.getNode().equals(node.name()) && LeadershipPeriod.begins(e));
+  public Explanation answer(List<String> words, EventTimeline timeline) {
+    EventStory story = new EventStory(timeline);
+    NodeId node = node(words, story);
+    boolean raft = story.view().topology().equals("raft");
+    Optional<LabEvent> began = story.newest(by(node, LeadershipPeriod::begins));
     if (began.isEmpty()) {
-      return vote
-          ? RaftLeaderAnswer.never(eventStory, node)
-          : PrimaryAnswer.never(eventStory, node);
+      return raft ? RaftLeaderAnswer.never(story, node) : PrimaryAnswer.never(story, node);
     }
-    return vote
-        ? RaftLeaderAnswer.won(eventStory, node, began.get())
-        : PrimaryAnswer.began(eventStory, node, began.get());
+    return raft
+        ? RaftLeaderAnswer.won(story, node, began.get())
+        : PrimaryAnswer.began(story, node, began.get());
   }
 
-  private static NodeId node(List<String> words, EventStory eventStory) {
+  private static NodeId node(List<String> words, EventStory story) {
     if (words.size() > 1) {
-      throw new UsageException("of one node at a time", "like this: why leader node3");
+      throw new UsageException("ask about one node at a time", "like this: why leader node3");
     }
     NodeId named =
         words.isEmpty() || words.get(0).equals("leader")
-            ? eventStory.view().leader().map(NodeView::id).orElseThrow(LeaderQuestion::nobody)
+            ? story.view().leader().map(NodeView::id).orElseThrow(LeaderQuestion::noLeader)
             : new NodeId(words.get(0));
-    if (eventStory.view().node(named).isEmpty()) {
+    if (story.view().node(named).isEmpty()) {
       throw new UsageException(
           "there is no node named " + Style.harmless(words.get(0)), "status shows which there are");
     }
     return named;
   }
 
-  private static UsageException nobody() {
-    return new UsageException("nobody leads", "name a node: why leader node3");
+  private static UsageException noLeader() {
+    return new UsageException("there is no leader", "name a node: why leader node3");
   }
 }

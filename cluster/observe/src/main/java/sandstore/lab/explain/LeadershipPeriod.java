@@ -1,5 +1,7 @@
 package sandstore.lab.explain;
 
+import static sandstore.lab.explain.EventStory.by;
+
 import java.util.Optional;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
@@ -8,10 +10,7 @@ import sandstore.proto.Event;
 import sandstore.proto.LinkRule;
 import sandstore.wire.NodeId;
 
-/**
- * The time in which a node led, as leader of a term or as primary of a view: how it begins and
- * ends, whatever made it lead.
- */
+/** Explains how a node's time as leader of a term, or as primary of a view, began and ended. */
 final class LeadershipPeriod {
   private LeadershipPeriod() {}
 
@@ -19,31 +18,20 @@ final class LeadershipPeriod {
     return e.hasRoleChanged() && ClusterView.leads(e.getRoleChanged().getRole());
   }
 
-  /** That somebody led before, whom this node then did not hear any more. */
-  record Before(LabEvent began, Optional<LabEvent> fellSilent) {
-    String leader() {
-      return began.event().getNode();
+  /** Explains in a clause why the node had no leader before an event, and cites the cause. */
+  static String predecessor(EventStory story, NodeId node, LabEvent event) {
+    var began = story.newestBefore(event, e -> begins(e) && !e.getNode().equals(node.name()));
+    if (began.isEmpty()) {
+      return "no leader was known";
     }
-
-    /** Says what silenced it. */
-    Optional<String> clause(NodeId node) {
-      return fellSilent.map(e -> LeadershipPeriod.clause(e.event(), leader(), node.name()));
-    }
-  }
-
-  /** Who led last, of the others, before this happened to the node. Cites it. */
-  static Optional<Before> before(EventStory eventStory, NodeId node, LabEvent happened) {
-    return eventStory
-        .newestBefore(happened, e -> begins(e) && !e.getNode().equals(node.name()))
-        .map(
-            began -> {
-              String leader = began.event().getNode();
-              Optional<LabEvent> silent =
-                  eventStory.newestBetween(began, happened, e -> silences(e, leader, node.name()));
-              eventStory.cite(began);
-              silent.ifPresent(eventStory::cite);
-              return new Before(began, silent);
-            });
+    story.cite(began.get());
+    String leader = began.get().event().getNode();
+    long from = began.get().order() + 1;
+    var cause = story.newestIn(from, event.order() - 1, e -> silences(e, leader, node.name()));
+    cause.ifPresent(story::cite);
+    return cause
+        .map(e -> clause(e.event(), leader, node.name()))
+        .orElse("it heard nothing from " + leader + " for too long (the lab did not see why)");
   }
 
   private static boolean silences(Event e, String leader, String node) {
@@ -64,51 +52,46 @@ final class LeadershipPeriod {
     return switch (e.getKindCase()) {
       case NODE_EXITED -> leader + ", which led, had ended";
       case NODE_PAUSED -> leader + ", which led, was paused";
-      case LEADER_STEPPED -> leader + " did not lead any more";
+      case LEADER_STEPPED -> leader + " had stepped down";
       default -> node + " could not hear " + leader + ", which led";
     };
   }
 
   /**
-   * What ended it, as a clause; empty if it lasts in the end. Cites it.
+   * Completes an answer: "NODE leads HOW", or "NODE led HOW" and what ended the leadership.
    *
-   * @param era what the field calls its number here: term or view
+   * @param era {@code term} or {@code view}
    */
-  static String ending(EventStory eventStory, NodeId node, LabEvent began, String era) {
+  static Explanation answer(EventStory story, NodeId node, LabEvent began, String era, String how) {
+    story.cite(began);
     long term = began.event().getRoleChanged().getTerm();
-    Optional<NodeView> now = eventStory.view().node(node);
-    if (now.filter(n -> n.alive() && n.leads() && n.term() == term).isPresent()) {
-      return "";
-    }
-    Optional<LabEvent> end =
-        eventStory.firstAfter(
-            began,
-            e ->
-                (e.hasNodeExited() && e.getNodeExited().getNode().equals(node.name()))
-                    || (e.hasLeaderStepped() && e.getNode().equals(node.name())));
-    end.ifPresent(eventStory::cite);
-    Optional<LabEvent> next =
-        eventStory.newest(e -> begins(e) && e.getRoleChanged().getTerm() > term);
-    next.ifPresent(eventStory::cite);
-    String ended =
-        end.map(e -> e.event().hasNodeExited() ? "it has ended since" : "it stepped down since")
-            .orElse("how its time ended was not seen");
-    return ended
-        + next.map(
-                e -> ", and " + e.event().getNode() + " leads in " + era + " " + termOf(e.event()))
-            .orElse("");
-  }
-
-  private static long termOf(Event e) {
-    return e.getRoleChanged().getTerm();
-  }
-
-  /** Who leads in the end, as a clause. */
-  static String now(EventStory eventStory, String era) {
-    return eventStory
+    if (story
         .view()
-        .leader()
-        .map(l -> l.id() + " leads in " + era + " " + l.term())
-        .orElse("nobody leads");
+        .node(node)
+        .filter(n -> n.alive() && n.leads() && n.term() == term)
+        .isPresent()) {
+      return story.answer(node + " leads " + how);
+    }
+    var stepsDown = by(node, Event::hasLeaderStepped);
+    Optional<LabEvent> end =
+        story.firstAfter(began, stepsDown.or(e -> e.getNodeExited().getNode().equals(node.name())));
+    end.ifPresent(story::cite);
+    String ended =
+        end.map(e -> e.event().hasNodeExited() ? "it has ended since" : "it stepped down later")
+            .orElse("the lab did not see it step down");
+    var next = story.citeNewest(e -> begins(e) && e.getRoleChanged().getTerm() > term);
+    if (next.isPresent()) {
+      Event won = next.get().event();
+      ended +=
+          ", and " + won.getNode() + " took over in " + era + " " + won.getRoleChanged().getTerm();
+    }
+    return story.answer(node + " led " + how + "; " + ended);
+  }
+
+  /** Names the current leader in a clause, and cites the latest change of leader. */
+  static String now(EventStory story, String era) {
+    story.citeNewest(LeadershipPeriod::begins);
+    Optional<NodeView> leader = story.view().leader();
+    return leader.map(l -> l.id() + " leads in " + era + " " + l.term()).orElse("no node leads");
   }
 }

@@ -5,35 +5,22 @@ import sandstore.proto.Role;
 import sandstore.proto.RoleChanged;
 import sandstore.wire.NodeId;
 
-/** Why a node leads, or does not, where nobody votes: a primary, or one that is alone. */
+/** Explains leadership without elections: a primary, or a single node. */
 final class PrimaryAnswer {
   private PrimaryAnswer() {}
 
-  static Explanation began(EventStory eventStory, NodeId node, LabEvent began) {
+  static Explanation began(EventStory story, NodeId node, LabEvent began) {
     RoleChanged change = began.event().getRoleChanged();
     if (change.getRole() == Role.SINGLE) {
-      String now = LeadershipPeriod.ending(eventStory, node, began, "term");
-      eventStory.cite(began);
-      return eventStory.answer(
-          node
-              + (now.isEmpty() ? " leads" : " led")
-              + " since it is the only node, and asks nobody"
-              + (now.isEmpty() ? "" : "; " + now));
+      return LeadershipPeriod.answer(story, node, began, "term", "because it is the only node");
     }
-    var unused = LeadershipPeriod.before(eventStory, node, began);
-    eventStory.cite(began);
-    String now = LeadershipPeriod.ending(eventStory, node, began, "view");
-    return eventStory.answer(
-        node
-            + (now.isEmpty() ? " leads" : " led")
-            + (" in view " + change.getTerm() + ". Nobody voted: ")
-            + change.getReason()
-            + (now.isEmpty() ? "" : "; " + now));
+    var unused = LeadershipPeriod.predecessor(story, node, began); // only its citations are needed
+    String how = "in view " + change.getTerm() + ", without an election: " + change.getReason();
+    return LeadershipPeriod.answer(story, node, began, "view", how);
   }
 
-  static Explanation never(EventStory eventStory, NodeId node) {
-    eventStory.newest(LeadershipPeriod::begins).ifPresent(eventStory::cite);
-    return eventStory.answer(
-        node + " was not seen to become primary; " + LeadershipPeriod.now(eventStory, "view"));
+  static Explanation never(EventStory story, NodeId node) {
+    String now = LeadershipPeriod.now(story, "view");
+    return story.answer("the lab did not see " + node + " become primary; " + now);
   }
 }

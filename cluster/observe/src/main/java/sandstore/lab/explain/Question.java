@@ -5,15 +5,17 @@ import sandstore.lab.event.EventTimeline;
 
 /** One kind of question. */
 public interface Question {
-  /** The word that it begins with: {@code leader}. */
+  /** The first word of the question: {@code leader}. */
   String name();
 
-  /** An example, behind {@code why}. */
+  /** An example of the words after {@code why}. */
   String example();
 
   /**
-   * @param words what follows its name
-   * @throws sandstore.lab.syntax.UsageException when it makes no sense
+   * Answers the question for the end of the timeline.
+   *
+   * @param words the words after its name
+   * @throws sandstore.lab.syntax.UsageException if the words are not a valid question
    */
-  Explanation answer(List<String> words, EventTimeline story);
+  Explanation answer(List<String> words, EventTimeline timeline);
 }

@@ -11,7 +11,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 
-/** All that can be asked. */
+/** Finds and asks the questions of {@code why}. */
 public final class Questions {
   private Questions() {}
 
@@ -23,44 +23,46 @@ public final class Questions {
   }
 
   /**
-   * @param words behind {@code why}
-   * @throws UsageException for what nobody can answer
+   * Answers a question for the end of the timeline.
+   *
+   * @param words the words after {@code why}
+   * @throws UsageException if the words are not a valid question
    */
-  public static Explanation ask(List<String> words, EventTimeline story) {
+  public static Explanation ask(List<String> words, EventTimeline timeline) {
     return all().stream()
         .filter(q -> !words.isEmpty() && q.name().equals(words.get(0)))
         .findFirst()
         .orElseThrow(() -> noSuchQuestion(words))
-        .answer(words.subList(1, words.size()), story);
+        .answer(words.subList(1, words.size()), timeline);
   }
 
   private static UsageException noSuchQuestion(List<String> words) {
     return new UsageException(
-        "nobody can say why " + Style.harmless(String.join(" ", words)),
+        "the lab cannot explain why " + Style.harmless(String.join(" ", words)),
         "ask why " + String.join(", or why ", all().stream().map(Question::example).toList()));
   }
 
-  /** A story that ends with that event, whatever came later. */
-  public static EventTimeline upTo(EventTimeline story, long order) {
+  /** Returns the timeline up to and including event {@code order}. */
+  public static EventTimeline upTo(EventTimeline timeline, long order) {
     return new EventTimeline() {
       @Override
       public long first() {
-        return story.first();
+        return timeline.first();
       }
 
       @Override
       public long last() {
-        return Math.min(order, story.last());
+        return Math.min(order, timeline.last());
       }
 
       @Override
       public Optional<LabEvent> event(long wanted) {
-        return wanted > order ? Optional.empty() : story.event(wanted);
+        return wanted > order ? Optional.empty() : timeline.event(wanted);
       }
 
       @Override
       public ClusterView viewAt(long wanted) {
-        return story.viewAt(Math.min(wanted, order));
+        return timeline.viewAt(Math.min(wanted, order));
       }
     };
   }

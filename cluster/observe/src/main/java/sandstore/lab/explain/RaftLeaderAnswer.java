@@ -1,132 +1,95 @@
 package sandstore.lab.explain;
 
+import static sandstore.lab.explain.EventStory.by;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 
-/** Why a node leads a Raft group, or does not: what made it campaign, and who voted for it. */
+/** Explains why a node started a Raft election, and which nodes voted for it. */
 final class RaftLeaderAnswer {
   private RaftLeaderAnswer() {}
 
-  static Explanation won(EventStory eventStory, NodeId node, LabEvent won) {
+  static Explanation won(EventStory story, NodeId node, LabEvent won) {
     long term = won.event().getRoleChanged().getTerm();
-    Optional<LabEvent> started =
-        eventStory.newestBefore(
-            won,
-            e ->
-                e.getNode().equals(node.name())
-                    && e.hasElectionStarted()
-                    && e.getElectionStarted().getTerm() == term);
-    String cause =
-        started.map(s -> cause(eventStory, node, s)).orElse("that it campaigned was not seen");
-    Map<String, LabEvent> votes = votes(eventStory, node.name(), term);
-    votes.values().forEach(eventStory::cite);
-    eventStory.cite(won);
-    int needed = eventStory.view().voters().size() / 2 + 1;
-    String elected =
-        votes.size() >= needed
-            ? votes.size() + " votes, of which " + needed + " were needed"
-            : "of the " + needed + " votes that it needed " + votes.size() + " were seen";
-    String now = LeadershipPeriod.ending(eventStory, node, won, "term");
-    return eventStory.answer(
-        node
-            + (now.isEmpty() ? " leads" : " led")
-            + (" in term " + term + ": it campaigned since " + cause)
-            + (", and had " + elected)
-            + (now.isEmpty() ? "" : "; " + now));
+    var starts = by(node, e -> e.getElectionStarted().getTerm() == term);
+    Optional<LabEvent> started = story.newestBefore(won, starts.and(Event::hasElectionStarted));
+    String start =
+        started
+            .map(s -> "it started an election because " + cause(story, node, s))
+            .orElse("the lab did not see its election start");
+    int votes = citeVotes(story, node, term);
+    int needed = story.view().majority();
+    String result =
+        votes >= needed
+            ? "it got " + EventSentence.count(votes, "vote") + " and needed " + needed
+            : "it needed "
+                + EventSentence.count(needed, "vote")
+                + ", of which the lab saw "
+                + votes;
+    String how = "in term " + term + ": " + start + "; " + result;
+    return LeadershipPeriod.answer(story, node, won, "term", how);
   }
 
-  /** The last one of each voter. */
-  private static Map<String, LabEvent> votes(EventStory eventStory, String candidate, long term) {
+  /** Cites the last vote of each voter for the candidate, and returns the number of voters. */
+  private static int citeVotes(EventStory story, NodeId candidate, long term) {
     Map<String, LabEvent> votes = new LinkedHashMap<>();
-    eventStory
-        .all(
-            e ->
-                e.hasVoteCast()
-                    && e.getVoteCast().getTerm() == term
-                    && e.getVoteCast().getCandidate().equals(candidate))
-        .forEach(e -> votes.put(e.event().getNode(), e));
-    return votes;
+    for (LabEvent vote : story.all(e -> isVoteIn(e, term) && isVoteFor(e, candidate))) {
+      votes.put(vote.event().getNode(), vote);
+    }
+    votes.values().forEach(story::cite);
+    return votes.size();
   }
 
-  /** What made it campaign. */
-  private static String cause(EventStory eventStory, NodeId node, LabEvent started) {
-    eventStory.cite(started);
+  private static boolean isVoteIn(Event e, long term) {
+    return e.hasVoteCast() && e.getVoteCast().getTerm() == term;
+  }
+
+  private static boolean isVoteFor(Event e, NodeId candidate) {
+    return e.getVoteCast().getCandidate().equals(candidate.name());
+  }
+
+  /** Explains in a clause why the node started the election, and cites the cause. */
+  private static String cause(EventStory story, NodeId node, LabEvent started) {
+    story.cite(started);
     if (started.event().getElectionStarted().getForced()) {
-      return "it was told to";
+      return "it was asked to";
     }
-    Optional<LabEvent> transfer =
-        eventStory.newestBefore(
-            started,
-            e ->
-                e.getNode().equals(node.name())
-                    && e.getRpcReceived().getKind().equals("TimeoutNow"));
-    Optional<LabEvent> led =
-        eventStory.newestBefore(
-            started, e -> LeadershipPeriod.begins(e) && !e.getNode().equals(node.name()));
-    if (transfer.isPresent() && led.map(b -> b.order() < transfer.get().order()).orElse(true)) {
-      eventStory.cite(transfer.get());
-      return transfer.get().event().getRpcReceived().getFrom() + " handed over to it";
+    // A leadership transfer counts only if no other node became leader after it.
+    var transfer = by(node, e -> e.getRpcReceived().getKind().equals("TimeoutNow"));
+    var either = transfer.or(e -> LeadershipPeriod.begins(e) && !e.getNode().equals(node.name()));
+    Optional<LabEvent> latest = story.newestBefore(started, either);
+    if (latest.isPresent() && transfer.test(latest.get().event())) {
+      story.cite(latest.get());
+      return latest.get().event().getRpcReceived().getFrom() + " handed over to it";
     }
-    eventStory
-        .newestBefore(
-            started,
-            e ->
-                e.getNode().equals(node.name())
-                    && e.hasPreVoteStarted()
-                    && e.getPreVoteStarted().getTerm()
-                        == started.event().getElectionStarted().getTerm())
-        .ifPresent(eventStory::cite);
-    Optional<LeadershipPeriod.Before> before = LeadershipPeriod.before(eventStory, node, started);
-    return before.isEmpty()
-        ? "no leader was known"
-        : before
-            .get()
-            .clause(node)
-            .orElse(
-                ("it had not heard " + before.get().leader())
-                    + " for long enough; why was not seen");
+    long term = started.event().getElectionStarted().getTerm();
+    var preVote = by(node, e -> e.hasPreVoteStarted() && e.getPreVoteStarted().getTerm() == term);
+    story.newestBefore(started, preVote).ifPresent(story::cite);
+    return LeadershipPeriod.predecessor(story, node, started);
   }
 
-  static Explanation never(EventStory eventStory, NodeId node) {
-    Optional<LabEvent> tried =
-        eventStory.newest(e -> e.getNode().equals(node.name()) && e.hasElectionStarted());
-    eventStory.newest(LeadershipPeriod::begins).ifPresent(eventStory::cite);
-    String other = LeadershipPeriod.now(eventStory, "term");
+  static Explanation never(EventStory story, NodeId node) {
+    Optional<LabEvent> tried = story.citeNewest(by(node, Event::hasElectionStarted));
+    String now = LeadershipPeriod.now(story, "term");
     if (tried.isEmpty()) {
-      return eventStory.answer(node + " was not seen to campaign, and so has not won; " + other);
+      return story.answer("the lab did not see " + node + " start an election; " + now);
     }
-    eventStory.cite(tried.get());
     long term = tried.get().event().getElectionStarted().getTerm();
-    Map<String, LabEvent> votes = votes(eventStory, node.name(), term);
-    votes.values().forEach(eventStory::cite);
-    eventStory
-        .all(
-            e ->
-                e.hasVoteCast()
-                    && e.getVoteCast().getTerm() == term
-                    && !e.getVoteCast().getCandidate().equals(node.name()))
-        .forEach(eventStory::cite);
-    eventStory
-        .all(
-            e ->
-                e.getNode().equals(node.name())
-                    && e.getRpcAnswered().getKind().equals("RequestVote")
-                    && !e.getRpcAnswered().getDetail().getGranted())
-        .forEach(eventStory::cite);
-    eventStory.view().heldMessagesView().held().stream()
+    String votes = EventSentence.count(citeVotes(story, node, term), "vote");
+    story.all(e -> isVoteIn(e, term) && !isVoteFor(e, node)).forEach(story::cite);
+    var reply = by(node, e -> e.getRpcAnswered().getKind().equals("RequestVote"));
+    story.all(reply.and(e -> !e.getRpcAnswered().getDetail().getGranted())).forEach(story::cite);
+    story
+        .held("RequestVote")
         .filter(h -> h.message().getFrom().equals(node.name()))
-        .filter(h -> h.message().getKind().equals("RequestVote"))
-        .forEach(h -> eventStory.cited(h.order()));
-    return eventStory.answer(
-        node
-            + (" campaigned for term " + term + " and did not win: it had ")
-            + (votes.size() + (votes.size() == 1 ? " vote" : " votes"))
-            + (" of the "
-                + (eventStory.view().voters().size() / 2 + 1)
-                + " that it needed; "
-                + other));
+        .forEach(story::citeHeld);
+    return story.answer(
+        "%s started an election for term %s and has not won: it got %s and needed %s; %s"
+            .formatted(node, term, votes, story.view().majority(), now));
   }
 }

@@ -1,5 +1,7 @@
 package sandstore.lab.explain;
 
+import static sandstore.lab.explain.EventStory.by;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,30 +10,27 @@ import sandstore.proto.Event;
 import sandstore.proto.ReplicatorMoved;
 import sandstore.wire.NodeId;
 
-/** What an entry of a primary's log lacks: a copy on each backup that is in sync. */
+/** A primary commits an entry when every in-sync backup has it. */
 final class ReplicatedCommitAnswer {
   private ReplicatedCommitAnswer() {}
 
-  /**
-   * @param primary has the entry in its log, and has not told that it is committed
-   */
-  static Explanation missed(EntryHolders entryHolders, NodeView primary) {
-    EventStory eventStory = entryHolders.eventStory();
+  /** Explains an entry that the primary has in its log but has not reported as committed. */
+  static Explanation explain(EntryHolders entry, NodeView primary) {
+    EventStory story = entry.story();
     List<NodeId> inSync = inSync(primary);
-    List<NodeId> have =
-        entryHolders.holders(eventStory.view().nodes().keySet(), entryHolders.termAt(primary));
-    entryHolders.cite(have);
+    List<NodeId> have = entry.holders(story.view().nodes().keySet(), entry.termAt(primary));
+    entry.cite(have);
     List<String> away = new ArrayList<>();
     for (NodeId backup : inSync) {
       if (!have.contains(backup)) {
-        eventStory.newest(e -> tellsInSync(e, primary.id(), backup)).ifPresent(eventStory::cite);
-        away.add(backup + " " + entryHolders.keptAway(backup, primary.id()));
+        story.citeNewest(by(primary.id(), e -> reportsInSync(e, backup)));
+        away.add(backup + " " + entry.whyMissing(backup, primary.id()));
       }
     }
-    return eventStory.answer(
-        entryHolders.counted(have)
+    return story.answer(
+        entry.counted(have)
             + (away.isEmpty()
-                ? ", and nobody else is in sync; " + entryHolders.unheard(primary.id())
+                ? ", and no other node is in sync; " + entry.whyNotCounted(primary.id())
                 : ", and a primary waits for all that are in sync: " + String.join("; ", away)));
   }
 
@@ -39,14 +38,13 @@ final class ReplicatedCommitAnswer {
     return primary.replicators().entrySet().stream()
         .filter(e -> e.getValue().state().equals(NodeView.Replicator.IN_SYNC))
         .map(Map.Entry::getKey)
-        .sorted(EventStory.byName())
+        .sorted()
         .toList();
   }
 
-  private static boolean tellsInSync(Event e, NodeId primary, NodeId backup) {
-    return e.getNode().equals(primary.name())
-        && (isOf(e.getReplicatorMoved(), backup)
-            || e.getNodeState().getReplicatorsList().stream().anyMatch(r -> isOf(r, backup)));
+  private static boolean reportsInSync(Event e, NodeId backup) {
+    return isOf(e.getReplicatorMoved(), backup)
+        || e.getNodeState().getReplicatorsList().stream().anyMatch(r -> isOf(r, backup));
   }
 
   private static boolean isOf(ReplicatorMoved moved, NodeId backup) {

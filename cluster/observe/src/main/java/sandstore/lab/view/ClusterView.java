@@ -3,11 +3,10 @@ package sandstore.lab.view;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import sandstore.proto.Health;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
@@ -15,24 +14,24 @@ import sandstore.proto.Role;
 import sandstore.wire.NodeId;
 
 /**
- * All that the lab has been told about the cluster, at one point of the event stream. Immutable.
+ * What the lab knows about the cluster at one point of the event stream. Immutable.
  *
- * @param order how many events were folded; two views of one stream with the same order are equal
- * @param topology {@code basic}, {@code replicated}, {@code raft}; empty when no cluster is up
- * @param nodes by name, in order
- * @param faults link rules that the lab has given out, whether or not every node has them yet
- * @param nodeFaults likewise, of nodes' disks and clocks; one for each node at most
- * @param ordersVersion version of the newest orders that was heard of
- * @param elections the latest 50, by term
+ * @param order the number of folded events; two views of one stream with the same order are equal
+ * @param topology {@code basic}, {@code replicated} or {@code raft}; empty when no cluster is up
+ * @param nodes sorted by name
+ * @param faults the published link rules; some nodes may not have them yet
+ * @param nodeFaults the published disk and clock faults, at most one rule for each node
+ * @param ordersVersion the newest known version of the fault configuration
+ * @param elections the latest 50, sorted by term
  * @param operations what the lab's clients did since {@code up}
- * @param files in the namespace, as the leader counted last; absent when nobody has since a fault
- * @param chunks that files refer to; likewise
- * @param underReplicated chunks with fewer live copies than wanted; likewise
- * @param namespaceIndex log index of the last operation on files that the present leader applied; a
- *     count of an earlier state is no count of now
- * @param upkeep repair, scrub, garbage, draining
- * @param gate messages that wait for the lab's word
- * @param invariants what must always hold, as far as somebody watches it now, by name ({@code I5})
+ * @param files the leader's last count of files; empty after a fault, until it counts again
+ * @param chunks the chunks of these files, from the same count
+ * @param underReplicated the chunks with too few live copies, from the same count
+ * @param namespaceIndex the log index of the last file operation that the current leader applied; a
+ *     count at a lower index is out of date
+ * @param repairState repair, scrubbing, orphans and draining
+ * @param heldMessagesView messages that wait until the lab releases them
+ * @param invariants the invariants that the lab checks, by name ({@code I5})
  */
 public record ClusterView(
     long order,
@@ -61,7 +60,7 @@ public record ClusterView(
           List.of(),
           0,
           List.of(),
-          Operations.NONE,
+          new Operations(0, 0, 0, 0),
           OptionalLong.empty(),
           OptionalLong.empty(),
           OptionalLong.empty(),
@@ -71,11 +70,10 @@ public record ClusterView(
           Collections.emptySortedMap());
 
   /**
-   * One of the things that must always hold.
+   * An invariant that the lab checks.
    *
-   * @param brokenAt 0: it holds, as far as anybody has seen; else the order of the event that told
-   *     of the first time it was broken
-   * @param sentence what must hold, or how it was broken
+   * @param brokenAt the order of the event that reported its first violation; 0 if none was seen
+   * @param sentence what must hold, or how it was violated
    */
   public record Watched(long brokenAt, String sentence) {
     public boolean broken() {
@@ -84,13 +82,13 @@ public record ClusterView(
   }
 
   /**
-   * One election, as far as it was seen.
+   * One election, as far as the lab saw it.
    *
-   * @param tally who voted for each candidate, the candidate's own vote included
+   * @param tally the voters of each candidate, including the candidate itself
    * @param campaigning candidates that have not given up, moved to another term, or died
-   * @param leader who won
-   * @param outcome {@code open}; {@code won}; or {@code none} once nobody campaigns any more or a
-   *     later term has a leader
+   * @param leader the winner
+   * @param outcome {@code open}, {@code won}, or {@code none} when no candidate is left or a later
+   *     term has a leader
    */
   public record Election(
       long term,
@@ -100,9 +98,7 @@ public record ClusterView(
       String outcome) {}
 
   /** Counts of the lab's own operations. */
-  public record Operations(long invoked, long ok, long failed, long unknown) {
-    public static final Operations NONE = new Operations(0, 0, 0, 0);
-  }
+  public record Operations(long invoked, long ok, long failed, long unknown) {}
 
   /** The running node that believes it leads, in the highest term. */
   public Optional<NodeView> leader() {
@@ -111,9 +107,7 @@ public record ClusterView(
 
   /** All running nodes that believe they lead. */
   public List<NodeView> leaders() {
-    return nodes.values().stream()
-        .filter(n -> n.process() == NodeView.Process.RUNNING && n.leads())
-        .toList();
+    return nodes.values().stream().filter(n -> n.alive() && n.leads()).toList();
   }
 
   public Optional<NodeView> node(NodeId id) {
@@ -124,10 +118,7 @@ public record ClusterView(
     return nodes.values().stream().filter(n -> n.process() == NodeView.Process.RUNNING).toList();
   }
 
-  /**
-   * Running nodes that the leader does not believe alive, or has not heard yet; all of them when
-   * nobody leads.
-   */
+  /** The running nodes that the leader does not believe alive. Without a leader, all of them. */
   public List<NodeId> unheard() {
     Optional<NodeView> leader = leader();
     return running().stream()
@@ -137,32 +128,32 @@ public record ClusterView(
         .toList();
   }
 
-  /** The highest term that any node told of; 0 when none did. */
+  /** The highest term that any node reported; 0 if there is none. */
   public long term() {
     return nodes.values().stream().mapToLong(NodeView::term).max().orElse(0);
   }
 
   /**
-   * Who votes: as the leader has it, else as the node in the highest term has it that knows voters
-   * at all. Empty where nobody votes.
+   * The voters in the leader's configuration. Without a leader, those of the node with the highest
+   * term that knows any. Empty in a topology without elections.
    */
   public List<NodeId> voters() {
-    return leader()
-        .or(
-            () ->
-                nodes.values().stream()
-                    .filter(n -> !n.voters().isEmpty())
-                    .max(Comparator.comparingLong(NodeView::term)))
-        .map(NodeView::voters)
-        .orElse(List.of());
+    var informed = nodes.values().stream().filter(n -> !n.voters().isEmpty());
+    var source = leader().or(() -> informed.max(Comparator.comparingLong(NodeView::term)));
+    return source.map(NodeView::voters).orElse(List.of());
   }
 
-  /** Whether some running node keeps it out of its plans, since clients wait too long for it. */
+  /** The smallest number that is more than half of the voters. */
+  public int majority() {
+    return voters().size() / 2 + 1;
+  }
+
+  /** Whether a running node places no new chunks on this node, because it is slow. */
   public boolean slow(NodeId node) {
     return running().stream().anyMatch(n -> n.slow().contains(node));
   }
 
-  /** Whether orders are on their way to a running node. */
+  /** Whether the node has a process that has not yet applied the newest fault configuration. */
   public boolean pending(NodeView node) {
     return node.process() != NodeView.Process.EXITED && node.ordersVersion() < ordersVersion;
   }
@@ -172,7 +163,7 @@ public record ClusterView(
     return ViewText.view(this);
   }
 
-  /** Whether who has this role decides: as leader, as primary, or alone. */
+  /** Whether the role is leader, primary or single. */
   public static boolean leads(Role role) {
     return role == Role.LEADER || role == Role.PRIMARY || role == Role.SINGLE;
   }
@@ -191,21 +182,7 @@ public record ClusterView(
 
   /** How many links have a fault, one way or both: a partition of 2 and 3 has six. */
   public int badLinks() {
-    return (int)
-        faults.stream()
-            .map(
-                r ->
-                    r.getFrom().compareTo(r.getTo()) < 0
-                        ? r.getFrom() + " " + r.getTo()
-                        : r.getTo() + " " + r.getFrom())
-            .distinct()
-            .count();
-  }
-
-  /** How each node believes each other is: {@code health().get(by).get(of)}. */
-  public Map<NodeId, Map<NodeId, Health>> health() {
-    Map<NodeId, Map<NodeId, Health>> by = new TreeMap<>();
-    nodes.values().forEach(n -> by.put(n.id(), n.health()));
-    return Collections.unmodifiableMap(by);
+    var links = faults.stream().map(r -> Set.copyOf(List.of(r.getFrom(), r.getTo())));
+    return (int) links.distinct().count();
   }
 }

@@ -1,114 +1,106 @@
 package sandstore.lab.view;
 
-import java.util.Collections;
-import java.util.EnumMap;
-import java.util.Map;
+import static sandstore.lab.view.MemberEventCases.setHealth;
+import static sandstore.lab.view.StoreEventCases.namespaceChanged;
+
 import sandstore.proto.Event;
-import sandstore.proto.Event.KindCase;
+import sandstore.proto.Health;
 import sandstore.wire.NodeId;
 
 /**
- * Makes views out of events: {@code view(n + 1) = fold(view(n), event(n + 1))}. Pure, so that a
- * recording folds to the same views again.
+ * Computes views from events: {@code view(n + 1) = fold(view(n), event(n + 1))}. The function is
+ * pure, so a recording always gives the same views.
  *
- * <p>Each kind of event has its case in one of three tables: what a node says of itself, what the
- * lab or its client saw, and kinds that change nothing in the view, with the reason. A kind that is
- * in none of them fails a test.
+ * <p>{@link LabEventCases} handles the events of the lab and its client. The switch here handles
+ * the events of nodes. It lists every kind, and a test fails until a new kind has its case.
  */
 public final class EventFold {
-  /** What one kind changes when a node tells it. */
-  interface ByNode {
-    void fold(ViewDraft view, NodeDraft node, Event event);
-  }
-
-  /** What one kind changes when the lab or its client tells it. */
-  interface ByLab {
-    void fold(ViewDraft view, Event event);
-  }
-
-  static final Map<KindCase, ByNode> BY_NODE = byNode();
-  static final Map<KindCase, ByLab> BY_LAB = byLab();
-  static final Map<KindCase, String> CHANGES_NOTHING = changesNothing();
-
   private EventFold() {}
 
-  /** The view after the event. Events that were folded before (after a resume) change nothing. */
+  /** Returns the view after the event. A node's event that was already folded changes nothing. */
   public static ClusterView fold(ClusterView before, Event event) {
     ViewDraft view = new ViewDraft(before);
-    NodeId teller = new NodeId(event.getNode());
-    if (teller.isNode()) {
-      foldNode(view, teller, event);
-    } else {
-      ByLab one = BY_LAB.get(event.getKindCase());
-      if (one != null) {
-        one.fold(view, event);
+    NodeId source = new NodeId(event.getNode());
+    if (!source.isNode()) {
+      LabEventCases.fold(view, event);
+    } else if (view.node(source).isNew(event)) {
+      NodeDraft node = view.node(source);
+      boolean exited = node.process == NodeView.Process.EXITED;
+      node.observe(event);
+      foldNode(view, node, event);
+      if (exited && node.process == NodeView.Process.EXITED) {
+        node.clearVolatileState(); // a late event of a dead process, read from its disk
       }
     }
     return view.view();
   }
 
-  private static void foldNode(ViewDraft view, NodeId teller, Event event) {
-    ByNode one = BY_NODE.get(event.getKindCase());
-    if (one == null && !CHANGES_NOTHING.containsKey(event.getKindCase())) {
-      return; // the lab's to tell
-    }
-    NodeDraft node = view.node(teller);
-    if (!node.isNews(event)) {
-      return;
-    }
-    boolean exited = node.process == NodeView.Process.EXITED;
-    node.hears(event);
-    if (one != null) {
-      one.fold(view, node, event);
-    }
-    if (exited && node.process == NodeView.Process.EXITED) {
-      node.believesNothing(); // the last words of a dead process, read from its disk
-    }
-  }
+  private static void foldNode(ViewDraft view, NodeDraft node, Event e) {
+    switch (e.getKindCase()) {
+      case TERM_ADVANCED -> RaftEventCases.termAdvanced(view, node, e);
+      case VOTE_CAST -> RaftEventCases.voteCast(view, node, e);
+      case ROLE_CHANGED -> RaftEventCases.roleChanged(view, node, e);
+      case LEADER_ELECTED -> RaftEventCases.leaderElected(view, node, e);
+      case LEADER_STEPPED -> RaftEventCases.leaderStepped(node, e);
+      case ELECTION_STARTED -> RaftEventCases.electionStarted(view, node, e);
+      case ELECTION_TIMER_RESET -> RaftEventCases.electionTimerReset(node, e);
+      case CONFIGURATION_CHANGED -> RaftEventCases.configurationChanged(node, e);
+      case REPLICATOR_MOVED -> RaftEventCases.replicatorMoved(node, e);
 
-  private static Map<KindCase, ByNode> byNode() {
-    Map<KindCase, ByNode> cases = new EnumMap<>(KindCase.class);
-    RaftEventCases.addTo(cases);
-    LogEventCases.addTo(cases);
-    StoreEventCases.addTo(cases);
-    MemberEventCases.addTo(cases);
-    RepairEventCases.addTo(cases);
-    HeldMessageEvents.addTo(cases);
-    return Collections.unmodifiableMap(cases);
-  }
+      case ENTRIES_APPENDED -> LogEventCases.entriesAppended(node, e);
+      case ENTRIES_TRUNCATED -> LogEventCases.entriesTruncated(node, e);
+      case COMMIT_ADVANCED -> node.commitIndex = e.getCommitAdvanced().getTo();
+      case APPLIED -> LogEventCases.applied(node, e);
+      case LOG_COMPACTED -> LogEventCases.logCompacted(node, e);
+      case SNAPSHOT_SAVED -> node.snapshotIndex = e.getSnapshotSaved().getIndex();
+      case SNAPSHOT_INSTALLED -> LogEventCases.snapshotInstalled(node, e);
 
-  private static Map<KindCase, ByLab> byLab() {
-    Map<KindCase, ByLab> cases = new EnumMap<>(KindCase.class);
-    LabEventCases.addTo(cases);
-    HeldMessageEvents.addToLabs(cases);
-    return Collections.unmodifiableMap(cases);
-  }
+      case CHUNK_STORED -> StoreEventCases.counts(node, e.getChunkStored().getCounts());
+      case CHUNK_TRASHED -> StoreEventCases.counts(node, e.getChunkTrashed().getCounts());
+      case REPLICA_CORRUPT -> StoreEventCases.replicaCorrupt(view, node, e);
+      case REPLICA_REPAIRED -> StoreEventCases.replicaRepaired(view, node, e);
+      case FILE_COMMITTED -> namespaceChanged(view, node, e.getFileCommitted().getIndex());
+      case FILE_REMOVED -> namespaceChanged(view, node, e.getFileRemoved().getIndex());
+      case FILE_RENAMED -> namespaceChanged(view, node, e.getFileRenamed().getIndex());
+      case REPLICAS_REPLACED -> namespaceChanged(view, node, e.getReplicasReplaced().getIndex());
+      case REPLICATION_COUNTED -> StoreEventCases.replicationCounted(view, node, e);
 
-  private static Map<KindCase, String> changesNothing() {
-    String rpc = "the view holds what nodes are, not what passes between them";
-    Map<KindCase, String> reasons = new EnumMap<>(KindCase.class);
-    reasons.put(KindCase.RPC_SENT, rpc);
-    reasons.put(KindCase.RPC_RECEIVED, rpc);
-    reasons.put(KindCase.RPC_ANSWERED, rpc);
-    reasons.put(KindCase.RPC_DROPPED, rpc);
-    reasons.put(KindCase.RPC_FAILED, rpc);
-    reasons.put(KindCase.PRE_VOTE_STARTED, "a question before an election: no term, no vote yet");
-    reasons.put(KindCase.CHUNK_STARTED, "a chunk counts once it is whole and named");
-    reasons.put(KindCase.CHUNK_VERIFIED, "it was counted when it was stored");
-    reasons.put(KindCase.CHUNK_DELETED, "it stopped counting when it went to the trash");
-    reasons.put(KindCase.SESSION_OPENED, "the view counts no sessions");
-    reasons.put(KindCase.SESSION_EXPIRED, "the view counts no sessions");
-    String table = "the view asks for the table of members when somebody wants to see it";
-    reasons.put(KindCase.MEMBER_REGISTERED, table);
-    reasons.put(KindCase.MEMBER_ADMITTED, table);
-    reasons.put(KindCase.MEMBER_RETIRED, table);
-    reasons.put(KindCase.REPAIR_QUEUED, "the leader's count has the chunk as under-replicated");
-    reasons.put(KindCase.GARBAGE_MARKED, "what becomes of it is told when it goes to the trash");
-    reasons.put(KindCase.CHUNK_LOST, "its copies were counted when each was found to be bad");
-    reasons.put(KindCase.DISK_FAILED, "what follows from it is told: an exit or a quarantine");
-    reasons.put(KindCase.POWER_LOST, "what is left on that disk its next process will tell");
-    reasons.put(KindCase.BYTES_FLIPPED, "nobody has found it yet");
-    reasons.put(KindCase.KIND_NOT_SET, "an event of a later version of the vocabulary");
-    return Collections.unmodifiableMap(reasons);
+      case PEER_ALIVE -> setHealth(view, node, e.getPeerAlive().getPeer(), Health.ALIVE);
+      case PEER_SUSPECTED -> setHealth(view, node, e.getPeerSuspected().getPeer(), Health.SUSPECT);
+      case PEER_DEAD -> setHealth(view, node, e.getPeerDead().getPeer(), Health.DEAD);
+      case NODE_JUDGED -> MemberEventCases.slowNode(node, e.getNodeJudged());
+      case ORDERS_OBEYED -> MemberEventCases.faultsApplied(view, node, e);
+      case QUARANTINED -> MemberEventCases.quarantined(view, node, e);
+      case NODE_STATE -> MemberEventCases.nodeState(view, node, e);
+      case EVENTS_LOST -> node.clearVolatileState();
+      case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), e);
+
+      case REPAIR_DONE -> view.forgetCounts();
+      case REPAIR_PROGRESS,
+          SCRUB_PROGRESS,
+          ORPHANS_COUNTED,
+          REPAIR_AWAITS,
+          DRAINING_SET,
+          NODE_DRAINED ->
+          view.repair = RepairEventCases.after(view.repair, node.id, e);
+
+      // The view holds the state of nodes, not their messages. A pre-vote changes no state.
+      case RPC_SENT, RPC_RECEIVED, RPC_ANSWERED, RPC_DROPPED, RPC_FAILED, PRE_VOTE_STARTED -> {}
+      // A chunk counts from ChunkStored until ChunkTrashed.
+      case CHUNK_STARTED, CHUNK_VERIFIED, GARBAGE_MARKED, CHUNK_DELETED -> {}
+      // The counts of under-replicated chunks and of damaged copies already include these.
+      case REPAIR_QUEUED, CHUNK_LOST -> {}
+      // The view has no sessions and no member table.
+      case SESSION_OPENED, SESSION_EXPIRED, MEMBER_REGISTERED, MEMBER_ADMITTED, MEMBER_RETIRED -> {}
+      // Later events report the effects.
+      case DISK_FAILED, POWER_LOST, BYTES_FLIPPED -> {}
+      // Only the lab and its client report these.
+      case NODE_SPAWNED, NODE_EXITED, NODE_PAUSED, NODE_RESUMED, NODE_LEFT -> {}
+      case FAULT_SET, FAULT_CLEARED, INVARIANT_JUDGED -> {}
+      case OPERATION_INVOKED, OPERATION_OK, OPERATION_FAILED, OPERATION_UNKNOWN -> {}
+      // An event of a later version.
+      case KIND_NOT_SET -> {}
+      default -> throw new IllegalStateException("the fold has no case for " + e.getKindCase());
+    }
   }
 }

@@ -4,24 +4,25 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import sandstore.proto.Event;
 import sandstore.proto.HoldRule;
 import sandstore.proto.RpcHeld;
 import sandstore.wire.NodeId;
 
 /**
- * Messages that wait for the lab's word, and the rules by which they do. Immutable.
+ * The held messages, and the rules that hold them. Immutable.
  *
- * @param rules as the lab has given them out
- * @param held the longest held first
+ * @param rules the rules that the lab has published
+ * @param held oldest first
  */
 public record HeldMessagesView(List<HoldRule> rules, List<Held> held) {
   public static final HeldMessagesView OPEN = new HeldMessagesView(List.of(), List.of());
 
   /**
-   * A message that waits.
+   * A message that waits until the lab releases it.
    *
-   * @param order of the event by which the lab first heard that it does
-   * @param holder whose process it is in: a request's caller, a reply's callee
+   * @param order the first event that reported it
+   * @param holder the process that holds it: the caller for a request, the callee for a reply
    */
   public record Held(long order, NodeId holder, RpcHeld message) {
     /** Its id for people: {@code node1.3} is the third message that node1 has held. */
@@ -29,17 +30,17 @@ public record HeldMessagesView(List<HoldRule> rules, List<Held> held) {
       return id(holder.name(), message);
     }
 
-    /** The same, as the holder's event tells it. */
+    /** The same id, from the fields of an event. */
     public static String id(String holder, RpcHeld message) {
       return holder + "." + message.getHeld();
     }
 
-    /** Where the message comes from: of a reply, the callee. */
+    /** The sender. For a reply, this is the callee. */
     public NodeId from() {
       return new NodeId(message.getReply() ? message.getTo() : message.getFrom());
     }
 
-    /** Where it would go. */
+    /** The receiver. For a reply, this is the caller. */
     public NodeId to() {
       return new NodeId(message.getReply() ? message.getFrom() : message.getTo());
     }
@@ -58,45 +59,36 @@ public record HeldMessagesView(List<HoldRule> rules, List<Held> held) {
     return new HeldMessagesView(List.copyOf(next), held);
   }
 
-  HeldMessagesView with(long order, NodeId holder, RpcHeld message) {
+  /** Folds an {@code RpcHeld} or {@code RpcReleased} event. */
+  HeldMessagesView after(long order, Event event) {
+    RpcHeld message = event.hasRpcHeld() ? event.getRpcHeld() : event.getRpcReleased().getMessage();
+    NodeId holder = new NodeId(event.getNode());
     List<Held> next = new ArrayList<>(held);
-    next.removeIf(h -> is(h, holder, message.getHeld()));
-    next.add(new Held(order, holder, message));
+    next.removeIf(h -> is(h, holder, message));
+    if (event.hasRpcHeld()) {
+      next.add(new Held(order, holder, message));
+    }
     return new HeldMessagesView(rules, List.copyOf(next));
   }
 
-  HeldMessagesView without(NodeId holder, long number) {
-    return new HeldMessagesView(rules, held.stream().filter(h -> !is(h, holder, number)).toList());
-  }
-
-  /** Its process is gone, and what waited there with it. */
+  /** Removes the messages of a process that has ended. */
   HeldMessagesView without(NodeId holder) {
-    return held.stream().noneMatch(h -> h.holder().equals(holder))
-        ? this
-        : new HeldMessagesView(
-            rules, held.stream().filter(h -> !h.holder().equals(holder)).toList());
+    return new HeldMessagesView(
+        rules, held.stream().filter(h -> !h.holder().equals(holder)).toList());
   }
 
-  /** All that waits there, as the holder itself says. */
-  HeldMessagesView asTold(long order, NodeId holder, List<RpcHeld> all) {
-    if (all.isEmpty()) {
-      return without(holder);
-    }
+  /** Replaces all messages of one holder. A known message keeps its place in the order. */
+  HeldMessagesView replaceAll(long order, NodeId holder, List<RpcHeld> all) {
     List<Held> next = new ArrayList<>(without(holder).held);
     for (RpcHeld message : all) {
-      long since =
-          held.stream()
-              .filter(h -> is(h, holder, message.getHeld()))
-              .map(Held::order)
-              .findFirst()
-              .orElse(order);
-      next.add(new Held(since, holder, message));
+      Optional<Held> known = held.stream().filter(h -> is(h, holder, message)).findFirst();
+      next.add(new Held(known.map(Held::order).orElse(order), holder, message));
     }
-    next.sort(Comparator.comparingLong(Held::order)); // stable: of one event, as they were told
+    next.sort(Comparator.comparingLong(Held::order)); // stable: ties stay in the reported order
     return new HeldMessagesView(rules, List.copyOf(next));
   }
 
-  private static boolean is(Held held, NodeId holder, long number) {
-    return held.holder().equals(holder) && held.message().getHeld() == number;
+  private static boolean is(Held held, NodeId holder, RpcHeld message) {
+    return held.holder().equals(holder) && held.message().getHeld() == message.getHeld();
   }
 }

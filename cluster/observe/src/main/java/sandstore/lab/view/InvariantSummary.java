@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a bar says of the invariants: that those that are watched hold, or which are broken and
- * since which event.
+ * The invariants in a status bar: all hold, or which are broken and since which event.
  *
  * @param text {@code I1-I9 \u2714}, or {@code I1 \u2718 e812}; empty when none is watched
  */

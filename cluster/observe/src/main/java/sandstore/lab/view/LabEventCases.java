@@ -1,33 +1,35 @@
 package sandstore.lab.view;
 
 import java.util.Collections;
-import java.util.Map;
 import java.util.TreeMap;
 import sandstore.proto.Event;
-import sandstore.proto.Event.KindCase;
 import sandstore.proto.InvariantJudged;
 import sandstore.proto.NodeExited;
 import sandstore.proto.NodeSpawned;
 import sandstore.wire.NodeId;
 
-/** What the lab and its client see: processes, the faults given out, operations. */
+/** Folds the events of the lab and its client: processes, faults and operations. */
 final class LabEventCases {
   private LabEventCases() {}
 
-  static void addTo(Map<KindCase, EventFold.ByLab> cases) {
-    cases.put(KindCase.NODE_SPAWNED, LabEventCases::nodeSpawned);
-    cases.put(KindCase.NODE_EXITED, LabEventCases::nodeExited);
-    cases.put(KindCase.NODE_LEFT, LabEventCases::nodeLeft);
-    cases.put(KindCase.NODE_PAUSED, LabEventCases::nodePaused);
-    cases.put(KindCase.NODE_RESUMED, LabEventCases::nodeResumed);
-    cases.put(KindCase.FAULT_SET, LabEventCases::faultSet);
-    cases.put(KindCase.FAULT_CLEARED, LabEventCases::faultCleared);
-    cases.put(KindCase.ORDERS_OBEYED, LabEventCases::ordersGiven);
-    cases.put(KindCase.INVARIANT_JUDGED, LabEventCases::judged);
-    cases.put(KindCase.OPERATION_INVOKED, (view, e) -> count(view, 1, 0, 0, 0));
-    cases.put(KindCase.OPERATION_OK, (view, e) -> count(view, 0, 1, 0, 0));
-    cases.put(KindCase.OPERATION_FAILED, (view, e) -> count(view, 0, 0, 1, 0));
-    cases.put(KindCase.OPERATION_UNKNOWN, (view, e) -> count(view, 0, 0, 0, 1));
+  static void fold(ViewDraft view, Event event) {
+    switch (event.getKindCase()) {
+      case NODE_SPAWNED -> nodeSpawned(view, event);
+      case NODE_EXITED -> nodeExited(view, event);
+      case NODE_LEFT -> view.remove(new NodeId(event.getNodeLeft().getNode()));
+      case NODE_PAUSED -> nodePaused(view, event);
+      case NODE_RESUMED -> nodeResumed(view, event);
+      case FAULT_SET -> faultSet(view, event);
+      case FAULT_CLEARED -> faultCleared(view, event);
+      case ORDERS_OBEYED -> view.raiseFaultVersion(event.getOrdersObeyed().getVersion());
+      case INVARIANT_JUDGED -> judged(view, event);
+      case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), event);
+      case OPERATION_INVOKED -> count(view, 1, 0, 0, 0);
+      case OPERATION_OK -> count(view, 0, 1, 0, 0);
+      case OPERATION_FAILED -> count(view, 0, 0, 1, 0);
+      case OPERATION_UNKNOWN -> count(view, 0, 0, 0, 1);
+      default -> {}
+    }
   }
 
   private static void nodeSpawned(ViewDraft view, Event event) {
@@ -36,12 +38,11 @@ final class LabEventCases {
     boolean another = spawned.getPid() != node.pid;
     boolean older = spawned.getIncarnation() < node.incarnation && node.sequence == 0;
     node.pid = spawned.getPid();
-    if (another
-        || older // its folder was put back from an earlier day, as the lab has heard meanwhile
-        || spawned.getIncarnation() > node.incarnation) { // a wiped node counts from 1 again
-      node.begins(spawned.getIncarnation());
+    // The incarnation can also fall: a wiped node counts from 1, and an old folder can be restored.
+    if (another || older || spawned.getIncarnation() > node.incarnation) {
+      node.restart(spawned.getIncarnation());
     }
-    view.elections.gaveUpAllBut(node.id, -1);
+    view.elections.withdrawExcept(node.id, -1);
     view.forgetCounts();
   }
 
@@ -53,16 +54,9 @@ final class LabEventCases {
     }
     node.process = NodeView.Process.EXITED;
     node.exitCause = exited.getCause();
-    view.heldMessagesView = view.heldMessagesView.without(node.id);
-    node.believesNothing();
-    view.elections.gaveUpAllBut(node.id, -1);
-    view.forgetCounts();
-  }
-
-  private static void nodeLeft(ViewDraft view, Event event) {
-    NodeId node = new NodeId(event.getNodeLeft().getNode());
-    view.remove(node);
-    view.repairState = view.repairState.without(node);
+    view.held = view.held.without(node.id);
+    node.clearVolatileState();
+    view.elections.withdrawExcept(node.id, -1);
     view.forgetCounts();
   }
 
@@ -85,8 +79,7 @@ final class LabEventCases {
 
   private static void faultSet(ViewDraft view, Event event) {
     if (event.getFaultSet().hasHoldRule()) {
-      view.heldMessagesView =
-          view.heldMessagesView.withRule(event.getFaultSet().getHoldRule(), true);
+      view.held = view.held.withRule(event.getFaultSet().getHoldRule(), true);
     } else if (event.getFaultSet().hasNodeRule()) {
       view.nodeRule(event.getFaultSet().getNodeRule(), true);
     } else {
@@ -96,8 +89,7 @@ final class LabEventCases {
 
   private static void faultCleared(ViewDraft view, Event event) {
     if (event.getFaultCleared().hasHoldRule()) {
-      view.heldMessagesView =
-          view.heldMessagesView.withRule(event.getFaultCleared().getHoldRule(), false);
+      view.held = view.held.withRule(event.getFaultCleared().getHoldRule(), false);
     } else if (event.getFaultCleared().hasNodeRule()) {
       view.nodeRule(event.getFaultCleared().getNodeRule(), false);
     } else {
@@ -105,18 +97,13 @@ final class LabEventCases {
     }
   }
 
-  /** The lab's own word of a version is that it has been given out. */
-  private static void ordersGiven(ViewDraft view, Event event) {
-    view.ordersVersion = Math.max(view.ordersVersion, event.getOrdersObeyed().getVersion());
-  }
-
-  /** Once broken it stays so until somebody begins to watch anew. */
+  /** A broken invariant stays broken until a new check of it starts. */
   private static void judged(ViewDraft view, Event event) {
     InvariantJudged judged = event.getInvariantJudged();
     TreeMap<String, ClusterView.Watched> next = new TreeMap<>(view.invariants);
     ClusterView.Watched before = next.get(judged.getInvariant());
     if (!judged.getBroken() || before == null || !before.broken()) {
-      long at = judged.getBroken() ? view.before().order() + 1 : 0;
+      long at = judged.getBroken() ? view.order() : 0;
       next.put(judged.getInvariant(), new ClusterView.Watched(at, judged.getSentence()));
     }
     view.invariants = Collections.unmodifiableSortedMap(next);

@@ -1,30 +1,15 @@
 package sandstore.lab.view;
 
 import java.util.List;
-import java.util.Map;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
-import sandstore.proto.Event.KindCase;
 import sandstore.proto.SnapshotInstalled;
 
-/** The log: what was written, struck out, committed, applied, compacted. */
+/** Folds the events of a node's log. */
 final class LogEventCases {
   private LogEventCases() {}
 
-  static void addTo(Map<KindCase, EventFold.ByNode> cases) {
-    cases.put(KindCase.ENTRIES_APPENDED, LogEventCases::entriesAppended);
-    cases.put(KindCase.ENTRIES_TRUNCATED, LogEventCases::entriesTruncated);
-    cases.put(
-        KindCase.COMMIT_ADVANCED, (v, node, e) -> node.commitIndex = e.getCommitAdvanced().getTo());
-    cases.put(KindCase.APPLIED, LogEventCases::applied);
-    cases.put(KindCase.LOG_COMPACTED, LogEventCases::logCompacted);
-    cases.put(
-        KindCase.SNAPSHOT_SAVED,
-        (v, node, e) -> node.snapshotIndex = e.getSnapshotSaved().getIndex());
-    cases.put(KindCase.SNAPSHOT_INSTALLED, LogEventCases::snapshotInstalled);
-  }
-
-  private static void entriesAppended(ViewDraft view, NodeDraft node, Event event) {
+  static void entriesAppended(NodeDraft node, Event event) {
     EntriesAppended added = event.getEntriesAppended();
     boolean empty = node.lastIndex < node.firstIndex;
     node.firstIndex = empty ? added.getFirst() : Math.min(node.firstIndex, added.getFirst());
@@ -33,7 +18,7 @@ final class LogEventCases {
     node.lastIndex = added.getLast();
   }
 
-  private static void entriesTruncated(ViewDraft view, NodeDraft node, Event event) {
+  static void entriesTruncated(NodeDraft node, Event event) {
     long first = event.getEntriesTruncated().getFirst();
     node.lastIndex = Math.min(node.lastIndex, first - 1);
     node.firstIndex = Math.min(node.firstIndex, first);
@@ -42,22 +27,22 @@ final class LogEventCases {
     node.appliedIndex = Math.min(node.appliedIndex, node.lastIndex);
   }
 
-  private static void applied(ViewDraft view, NodeDraft node, Event event) {
+  static void applied(NodeDraft node, Event event) {
     node.appliedIndex = event.getApplied().getTo();
     node.hashIndex = event.getApplied().getTo();
     node.stateHash = event.getApplied().getStateHash();
     node.files = event.getApplied().getFiles();
   }
 
-  private static void logCompacted(ViewDraft view, NodeDraft node, Event event) {
+  static void logCompacted(NodeDraft node, Event event) {
     node.firstIndex = event.getLogCompacted().getFirst();
     node.terms =
         node.firstIndex > node.lastIndex ? List.of() : LogTerms.from(node.terms, node.firstIndex);
     node.lastIndex = Math.max(node.lastIndex, node.firstIndex - 1);
   }
 
-  /** Supersedes a log that does not reach so far; one that does is compacted in its own time. */
-  private static void snapshotInstalled(ViewDraft view, NodeDraft node, Event event) {
+  /** The snapshot replaces a shorter log. A longer log is compacted later. */
+  static void snapshotInstalled(NodeDraft node, Event event) {
     SnapshotInstalled snapshot = event.getSnapshotInstalled();
     long index = snapshot.getIndex();
     node.snapshotIndex = index;

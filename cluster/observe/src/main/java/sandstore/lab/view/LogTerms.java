@@ -12,7 +12,7 @@ import sandstore.proto.TermRun;
 public final class LogTerms {
   private LogTerms() {}
 
-  /** The same runs with neighbours of one term made one. */
+  /** Merges neighbouring runs of the same term. */
   static List<TermRun> merged(List<TermRun> runs) {
     List<TermRun> merged = new ArrayList<>(runs.size());
     for (TermRun run : runs) {
@@ -23,12 +23,12 @@ public final class LogTerms {
     return List.copyOf(merged);
   }
 
-  /** What is left when all entries from {@code first} on are gone. */
+  /** The runs of the entries before {@code first}. */
   static List<TermRun> before(List<TermRun> runs, long first) {
     return runs.stream().filter(r -> r.getFirst() < first).toList();
   }
 
-  /** What is left when all entries before {@code first} are gone. */
+  /** The runs of the entries from {@code first} on. */
   static List<TermRun> from(List<TermRun> runs, long first) {
     List<TermRun> left = new ArrayList<>(runs.size());
     for (int i = 0; i < runs.size(); i++) {
@@ -41,7 +41,7 @@ public final class LogTerms {
     return List.copyOf(left);
   }
 
-  /** With entries added; whatever was there from the first of them on is superseded. */
+  /** Replaces the runs from {@code first} on. */
   static List<TermRun> append(List<TermRun> runs, long first, List<TermRun> added) {
     List<TermRun> all = new ArrayList<>(before(runs, first));
     all.addAll(added);

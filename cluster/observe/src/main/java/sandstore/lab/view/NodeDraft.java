@@ -1,6 +1,5 @@
 package sandstore.lab.view;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import java.util.TreeMap;
 import sandstore.proto.Event;
 import sandstore.proto.Health;
 import sandstore.proto.NodeState;
+import sandstore.proto.ReplicatorMoved;
 import sandstore.proto.Role;
 import sandstore.proto.TermRun;
 import sandstore.wire.NodeId;
@@ -45,7 +45,7 @@ final class NodeDraft {
   long chunks;
   long chunkBytes;
   long corruptChunks;
-  long ordersVersion;
+  long faultVersion;
   List<String> quarantined = List.of();
   long electionTimeoutMillis;
   List<NodeId> slow = List.of();
@@ -85,7 +85,7 @@ final class NodeDraft {
     chunks = from.chunks();
     chunkBytes = from.chunkBytes();
     corruptChunks = from.corruptChunks();
-    ordersVersion = from.ordersVersion();
+    faultVersion = from.ordersVersion();
     quarantined = from.quarantined();
     electionTimeoutMillis = from.electionTimeoutMillis();
     slow = from.slow();
@@ -123,17 +123,17 @@ final class NodeDraft {
         chunks,
         chunkBytes,
         corruptChunks,
-        ordersVersion,
+        faultVersion,
         quarantined,
         electionTimeoutMillis,
         slow);
   }
 
   /**
-   * Whether the event tells anything new: not of an earlier process, and not one that came before.
-   * A state is new when it is of now or later; word of lost events always is.
+   * Whether the event is neither a duplicate nor from an earlier process. A full state is new if it
+   * includes all folded events. A report of lost events is always new.
    */
-  boolean isNews(Event event) {
+  boolean isNew(Event event) {
     if (event.getIncarnation() != incarnation) {
       return event.getIncarnation() > incarnation;
     }
@@ -144,10 +144,10 @@ final class NodeDraft {
     };
   }
 
-  /** Notes that the process has spoken, and forgets what an earlier process believed. */
-  void hears(Event event) {
+  /** Records that the process runs. A new incarnation clears the state of the earlier one. */
+  void observe(Event event) {
     if (event.getIncarnation() > incarnation) {
-      begins(event.getIncarnation());
+      restart(event.getIncarnation());
       process = NodeView.Process.RUNNING;
     } else if (process == NodeView.Process.STARTING) {
       process = NodeView.Process.RUNNING;
@@ -156,20 +156,20 @@ final class NodeDraft {
     lastNanos = Math.max(lastNanos, event.getNanos());
   }
 
-  /** A new process: it has said nothing so far; what is on its disk stays as last known. */
-  void begins(long newIncarnation) {
+  /** Starts a new incarnation. The persistent state stays as last known. */
+  void restart(long newIncarnation) {
     incarnation = newIncarnation;
     sequence = 0;
     lastNanos = 0;
     process = NodeView.Process.STARTING;
     exitCause = "";
     quarantined = List.of();
-    ordersVersion = 0;
-    believesNothing();
+    faultVersion = 0;
+    clearVolatileState();
   }
 
-  /** No process, or none that has spoken yet. */
-  void believesNothing() {
+  /** Forgets what only a running process knows. */
+  void clearVolatileState() {
     known = false;
     role = Role.ROLE_UNKNOWN;
     leader = Optional.empty();
@@ -183,9 +183,10 @@ final class NodeDraft {
   }
 
   /**
-   * A higher term is a new one: no vote cast in it yet, no leader known, nobody leads by an old.
+   * Enters the term if it is higher. That clears vote and leader, and makes a leader or candidate a
+   * follower.
    */
-  void reaches(long newTerm) {
+  void advanceTerm(long newTerm) {
     if (newTerm <= term) {
       return;
     }
@@ -193,19 +194,24 @@ final class NodeDraft {
     votedFor = Optional.empty();
     leader = Optional.empty();
     if (role == Role.LEADER || role == Role.CANDIDATE) {
-      becomes(Role.FOLLOWER);
+      setRole(Role.FOLLOWER);
     }
   }
 
-  void becomes(Role newRole) {
+  void setRole(Role newRole) {
     role = newRole;
     if (!leads()) {
       replicators = new TreeMap<>();
     }
   }
 
-  /** Replaces all that the node says of itself. */
-  void states(NodeState s) {
+  void setReplicator(ReplicatorMoved r) {
+    var replicator = new NodeView.Replicator(r.getNext(), r.getMatch(), r.getState());
+    replicators.put(new NodeId(r.getPeer()), replicator);
+  }
+
+  /** Replaces everything that the node reports about itself. */
+  void setState(NodeState s) {
     known = true;
     sequence = Math.max(sequence, s.getUptoSequence());
     zone = s.getZone().isEmpty() ? zone : s.getZone();
@@ -224,19 +230,14 @@ final class NodeDraft {
     voters = names(s.getVotersList());
     learners = names(s.getLearnersList());
     replicators = new TreeMap<>();
-    s.getReplicatorsList()
-        .forEach(
-            r ->
-                replicators.put(
-                    new NodeId(r.getPeer()),
-                    new NodeView.Replicator(r.getNext(), r.getMatch(), r.getState())));
+    s.getReplicatorsList().forEach(this::setReplicator);
     health = new TreeMap<>();
     s.getMembersList().forEach(m -> health.put(new NodeId(m.getNode()), m.getHealth()));
     files = s.getFiles();
     chunks = s.getChunks();
     chunkBytes = s.getChunkBytes();
     corruptChunks = s.getCorruptChunks();
-    ordersVersion = s.getOrdersVersion();
+    faultVersion = s.getOrdersVersion();
     pid = s.getPid() == 0 ? pid : s.getPid();
     port = s.getPort();
     quarantined = List.copyOf(s.getQuarantinedList());
@@ -247,14 +248,11 @@ final class NodeDraft {
     }
   }
 
-  static Optional<NodeId> name(String told) {
-    return told.isEmpty() ? Optional.empty() : Optional.of(new NodeId(told));
+  static Optional<NodeId> name(String name) {
+    return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));
   }
 
-  static List<NodeId> names(List<String> told) {
-    List<NodeId> ids = new ArrayList<>(told.size());
-    told.forEach(n -> ids.add(new NodeId(n)));
-    Collections.sort(ids);
-    return Collections.unmodifiableList(ids);
+  static List<NodeId> names(List<String> names) {
+    return names.stream().map(NodeId::new).sorted().toList();
   }
 }

@@ -5,11 +5,11 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import sandstore.proto.NodeRule;
 
-/** What is wrong with one node itself, or switched off on it, in words. Pure. */
+/** Describes and edits the rule that holds a node's disk, clock and safety settings. */
 public final class NodeFault {
   private NodeFault() {}
 
-  /** Of a node with which nothing is wrong. */
+  /** The rule of a node without faults. */
   public static NodeRule none(String node) {
     return NodeRule.newBuilder().setNode(node).build();
   }
@@ -18,20 +18,20 @@ public final class NodeFault {
     return !rule.equals(none(rule.getNode()));
   }
 
-  /** What is left when its faults are healed: what a learner has switched off there. */
+  /** Removes the faults from a rule. Safety settings that are off stay off. */
   public static NodeRule healed(NodeRule rule) {
     NodeRule.Builder left = none(rule.getNode()).toBuilder();
-    for (SafetySetting safetySetting : SafetySetting.values()) {
-      safetySetting.set(left, safetySetting.isOff(rule));
+    for (SafetySetting setting : SafetySetting.values()) {
+      setting.set(left, setting.isOff(rule));
     }
     return left.build();
   }
 
   /** The rule with these switched on again. */
-  public static NodeRule without(NodeRule rule, List<SafetySetting> precautions) {
+  public static NodeRule without(NodeRule rule, List<SafetySetting> settings) {
     NodeRule.Builder left = rule.toBuilder();
-    for (SafetySetting safetySetting : precautions) {
-      safetySetting.set(left, false);
+    for (SafetySetting setting : settings) {
+      setting.set(left, false);
     }
     return left.build();
   }
@@ -41,7 +41,7 @@ public final class NodeFault {
     return !rule.equals(healed(rule));
   }
 
-  /** The disk's part; {@code ok}, {@code full}, {@code slow}, {@code fails}. */
+  /** The state of the disk: {@code ok}, {@code full}, {@code slow} or {@code fails}. */
   public static String disk(NodeRule rule) {
     if (rule.getDiskFails()) {
       return "fails";
@@ -66,9 +66,9 @@ public final class NodeFault {
     if (rule.getDiskSlowMillis() > 0) {
       words.add("its disk is slow by " + rule.getDiskSlowMillis() + " ms");
     }
-    for (SafetySetting safetySetting : SafetySetting.values()) {
-      if (safetySetting.isOff(rule)) {
-        words.add(safetySetting.ofNode() + " (unsafe)");
+    for (SafetySetting setting : SafetySetting.values()) {
+      if (setting.isOff(rule)) {
+        words.add(setting.ofNode() + " (unsafe)");
       }
     }
     long skew = rule.getSkewMillis();

@@ -1,8 +1,8 @@
 package sandstore.lab.view;
 
 /**
- * What a node is doing, as its process and its own belief tell together; each with one narrow
- * character, the same wherever a node is drawn.
+ * A node's process state and role as one symbol. All screens use these symbols, which are one
+ * column wide.
  */
 public enum NodeStatus {
   LEADS('★'),

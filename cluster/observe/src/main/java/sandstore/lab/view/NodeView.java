@@ -9,33 +9,32 @@ import sandstore.proto.TermRun;
 import sandstore.wire.NodeId;
 
 /**
- * One node: what the system says of its process, and what it said of itself last.
+ * The state of a node's process, and what the node last reported about itself.
  *
- * <p>After its process ended, {@code role}, {@code leader}, {@code replicators} and {@code health}
- * are empty (a dead process believes nothing); term, vote and log stay as last known, since they
- * are on its disk.
+ * <p>After the process ends, {@code role}, {@code leader}, {@code replicators} and {@code health}
+ * are empty. Term, vote and log stay as last known, because they are on its disk.
  *
- * @param zone failure domain; empty when the node told of none
- * @param exitCause why the process ended, in words; empty while it runs
- * @param pid of its present or last process; 0 before the first
- * @param incarnation counts its starts; 0 before the first
- * @param sequence of its last event that was folded, in this incarnation
- * @param lastNanos that event's time on the node's monotonic clock
- * @param known whether what follows is what it says now; false from its start, or from lost events,
- *     until its next {@code NodeState}
- * @param terms runs of terms over the entries in its log, ascending
- * @param firstIndex of its log; {@code lastIndex + 1} when that is empty
- * @param hashIndex applied index at which {@code stateHash} was taken
- * @param stateHash of its namespace at {@code hashIndex}
- * @param snapshotIndex last index inside its newest snapshot; 0 = none
- * @param replicators the leader's picture of its followers; empty elsewhere
- * @param health how this node believes the others are
- * @param files in its applied namespace
- * @param chunks on its disk, whole and named
- * @param ordersVersion the newest orders that it obeys
- * @param quarantined why it refuses to serve; empty when it does serve
- * @param electionTimeoutMillis how long it bears silence; 0 = not known
- * @param slow nodes that it keeps out of its plans, since clients wait too long for them
+ * @param zone its failure domain; empty if it reported none
+ * @param exitCause why the process ended; empty while it runs
+ * @param pid its current or last process; 0 before the first
+ * @param incarnation the number of its starts
+ * @param sequence the last folded event of this incarnation
+ * @param lastNanos the time of that event on the node's monotonic clock
+ * @param known whether the following fields are current; false after a start or lost events, until
+ *     the next {@code NodeState}
+ * @param firstIndex the first index in its log; {@code lastIndex + 1} if the log is empty
+ * @param terms the terms of its log entries, as ascending runs
+ * @param hashIndex the applied index at which {@code stateHash} was taken
+ * @param stateHash the hash of its namespace
+ * @param snapshotIndex the last index in its newest snapshot; 0 if it has none
+ * @param replicators the progress of each follower; empty unless the node leads
+ * @param health what its failure detector says about each peer
+ * @param files the files in its applied namespace
+ * @param chunks the complete chunks on its disk
+ * @param ordersVersion the version of the fault configuration that it uses
+ * @param quarantined why it refuses to serve; empty if it serves
+ * @param electionTimeoutMillis 0 if not known
+ * @param slow the nodes on which it places no new chunks, because they are slow
  */
 public record NodeView(
     NodeId id,
@@ -82,18 +81,13 @@ public record NodeView(
     QUARANTINED
   }
 
-  /** Where a leader is with one follower: {@code match} -1 = not known. */
+  /** The leader's progress with one follower. {@code match} is -1 if not known. */
   public record Replicator(long next, long match, String state) {
     /** State of a backup for which its primary waits. */
     public static final String IN_SYNC = "InSync";
   }
 
-  /** A node of which nothing is known but its name. */
-  static NodeView unheard(NodeId id) {
-    return new NodeDraft(id).view();
-  }
-
-  /** Leader, primary or single, in its own belief. */
+  /** Whether the node believes that it is leader, primary or single. */
   public boolean leads() {
     return ClusterView.leads(role);
   }

@@ -1,51 +1,49 @@
 package sandstore.lab.view;
 
-import java.util.Collections;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 import sandstore.wire.NodeId;
 
 /**
- * What is being done to keep enough sound copies of everything. Immutable.
+ * The background work that keeps enough intact copies of each chunk. Immutable.
  *
- * @param works by what they are called: {@code repair}, {@code rebalance}, {@code drain node2},
- *     {@code scrub node3}; also those that have ended
- * @param orphans chunks of no file, by the node whose disk they are on
- * @param draining nodes that chunks are to leave
- * @param drained those of them that nothing depends on any more
- * @param drainingIndex of the log entry that last said so
- * @param awaited nodes that are away, and that repair still waits for
+ * @param works running and finished tasks by name: {@code repair}, {@code rebalance}, {@code drain
+ *     node2}, {@code scrub node3}
+ * @param orphans for each node, the number of chunks on its disk that no file refers to
+ * @param draining nodes whose chunks must move away
+ * @param drained draining nodes that nothing depends on any more
+ * @param drainingIndex the log index at which {@code draining} was valid
+ * @param awaited absent nodes that repair still waits for
  */
 public record RepairState(
-    SortedMap<String, Work> works,
-    SortedMap<NodeId, Long> orphans,
-    SortedSet<NodeId> draining,
-    SortedSet<NodeId> drained,
+    TreePMap<String, Work> works,
+    TreePMap<NodeId, Long> orphans,
+    TreePSet<NodeId> draining,
+    TreePSet<NodeId> drained,
     long drainingIndex,
     Optional<Awaited> awaited) {
   public static final RepairState NONE =
       new RepairState(
-          Collections.emptySortedMap(),
-          Collections.emptySortedMap(),
-          Collections.emptySortedSet(),
-          Collections.emptySortedSet(),
+          TreePMap.empty(),
+          TreePMap.empty(),
+          TreePSet.empty(),
+          TreePSet.empty(),
           0,
           Optional.empty());
 
   /**
-   * How far one of them is.
+   * The progress of one task.
    *
-   * @param by the node that does it and tells of it
-   * @param done chunks
-   * @param problems damaged copies that a scrub found; copies that failed
-   * @param problem why the last copy failed; else empty
-   * @param ended how many of the same name have ended since {@code up}
+   * @param by the node that runs it
+   * @param done finished chunks
+   * @param problems damaged copies that a scrub found, or copy attempts that failed
+   * @param problem why the last copy attempt failed; empty if none failed
+   * @param ended how many tasks of this name have ended since {@code up}
    */
   public record Work(
       NodeId by,
@@ -59,18 +57,33 @@ public record RepairState(
       long problems,
       String problem,
       long ended) {
-    /** By the present rate; -1 when there is none yet. */
+    static Work of(NodeId by, String name, sandstore.proto.Work work, long ended) {
+      return new Work(
+          by,
+          name,
+          work.getDone(),
+          work.getTotal(),
+          work.getBytesDone(),
+          work.getBytesTotal(),
+          work.getBytesPerSecond(),
+          work.getFinished(),
+          work.getProblems(),
+          work.getProblem(),
+          ended);
+    }
+
+    /** An estimate from the current rate; -1 if there is no rate yet. */
     public long secondsLeft() {
       return bytesPerSecond <= 0 ? -1 : (bytesTotal - bytesDone) / bytesPerSecond;
     }
   }
 
   /**
-   * Whom repair waits for, who may come back in their grace time.
+   * Absent nodes that may still return in their grace period.
    *
-   * @param by the node that leads, and waits
-   * @param chunks that would have to be copied without them
-   * @param untilNanos when it does without the first of them, on the machine's monotonic clock
+   * @param by the leader that waits
+   * @param chunks how many chunks it must re-replicate if they stay away
+   * @param untilNanos the end of the first grace period, on the machine's monotonic clock
    */
   public record Awaited(NodeId by, List<NodeId> nodes, long chunks, long untilNanos) {
     /** Rounded up; 0 when the time is over. */
@@ -86,91 +99,49 @@ public record RepairState(
     return work == null ? 0 : work.ended();
   }
 
-  /** What is under way. */
+  /** The tasks that have not finished. */
   public List<Work> underWay() {
     return works.values().stream().filter(w -> !w.finished()).toList();
   }
 
-  RepairState with(String name, NodeId by, sandstore.proto.Work told) {
-    TreeMap<String, Work> next = new TreeMap<>(works);
-    next.put(
-        name,
-        new Work(
-            by,
-            name,
-            told.getDone(),
-            told.getTotal(),
-            told.getBytesDone(),
-            told.getBytesTotal(),
-            told.getBytesPerSecond(),
-            told.getFinished(),
-            told.getProblems(),
-            told.getProblem(),
-            ended(name) + (told.getFinished() ? 1 : 0)));
-    return new RepairState(
-        Collections.unmodifiableSortedMap(next),
-        orphans,
-        draining,
-        drained,
-        drainingIndex,
-        awaited);
+  RepairState with(String name, NodeId by, sandstore.proto.Work report) {
+    Work work = Work.of(by, name, report, ended(name) + (report.getFinished() ? 1 : 0));
+    return withWorks(works.plus(name, work));
   }
 
-  /** What was under way there is so no more, and nobody will tell that it ended. */
+  /** Removes unfinished tasks whose end no node will report. */
   RepairState without(Predicate<Work> abandoned) {
-    if (works.values().stream().noneMatch(w -> !w.finished() && abandoned.test(w))) {
-      return this;
-    }
-    TreeMap<String, Work> next = new TreeMap<>(works);
-    next.values().removeIf(w -> !w.finished() && abandoned.test(w));
-    return new RepairState(
-        Collections.unmodifiableSortedMap(next),
-        orphans,
-        draining,
-        drained,
-        drainingIndex,
-        awaited);
+    List<String> names = underWay().stream().filter(abandoned).map(Work::what).toList();
+    return names.isEmpty() ? this : withWorks(works.minusAll(names));
+  }
+
+  private RepairState withWorks(TreePMap<String, Work> next) {
+    return new RepairState(next, orphans, draining, drained, drainingIndex, awaited);
   }
 
   RepairState withOrphans(NodeId on, long chunks) {
-    TreeMap<NodeId, Long> next = new TreeMap<>(orphans);
-    next.put(on, chunks);
     return new RepairState(
-        works, Collections.unmodifiableSortedMap(next), draining, drained, drainingIndex, awaited);
+        works, orphans.plus(on, chunks), draining, drained, drainingIndex, awaited);
   }
 
-  /** This node is no member any more. */
+  /** Forgets a node that left the cluster. */
   RepairState without(NodeId node) {
-    TreeMap<NodeId, Long> left = new TreeMap<>(orphans);
-    left.remove(node);
-    return new RepairState(
-        works, Collections.unmodifiableSortedMap(left), draining, drained, drainingIndex, awaited);
+    return new RepairState(works, orphans.minus(node), draining, drained, drainingIndex, awaited);
   }
 
-  /** As the namespace has it at this index; what is older than what is known is no news. */
-  RepairState withDraining(SortedSet<NodeId> nodes, long index) {
+  /** Sets the draining nodes as of a log index, unless a later index is already known. */
+  RepairState withDraining(Collection<NodeId> nodes, long index) {
     if (index < drainingIndex) {
       return this;
     }
-    TreeSet<NodeId> still = new TreeSet<>(drained);
-    still.retainAll(nodes);
-    return new RepairState(
-        works,
-        orphans,
-        Collections.unmodifiableSortedSet(new TreeSet<>(nodes)),
-        Collections.unmodifiableSortedSet(still),
-        index,
-        awaited);
+    TreePSet<NodeId> still = drained.minusAll(drained.minusAll(nodes));
+    return new RepairState(works, orphans, TreePSet.from(nodes), still, index, awaited);
   }
 
   RepairState withDrained(NodeId node) {
-    TreeSet<NodeId> next = new TreeSet<>(drained);
-    next.add(node);
-    return new RepairState(
-        works, orphans, draining, Collections.unmodifiableSortedSet(next), drainingIndex, awaited);
+    return new RepairState(works, orphans, draining, drained.plus(node), drainingIndex, awaited);
   }
 
-  /** Repair waits for these, or for nobody. */
   RepairState withAwaited(Optional<Awaited> now) {
     return new RepairState(works, orphans, draining, drained, drainingIndex, now);
   }

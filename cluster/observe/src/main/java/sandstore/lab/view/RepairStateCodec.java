@@ -1,37 +1,32 @@
 package sandstore.lab.view;
 
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 import sandstore.proto.AwaitedPicture;
 import sandstore.proto.UpkeepPicture;
 import sandstore.proto.Work;
 import sandstore.proto.WorkPicture;
 import sandstore.wire.NodeId;
 
-/** {@link RepairState} as a message, and back without loss. Pure. */
+/** Converts a {@link RepairState} to a message and back, without loss. */
 final class RepairStateCodec {
   private RepairStateCodec() {}
 
-  static UpkeepPicture of(RepairState repairState) {
+  static UpkeepPicture of(RepairState state) {
     UpkeepPicture.Builder picture =
-        UpkeepPicture.newBuilder().setDrainingIndex(repairState.drainingIndex());
-    repairState.works().values().forEach(w -> picture.addWorks(of(w)));
-    repairState.orphans().forEach((node, chunks) -> picture.putOrphans(node.name(), chunks));
-    repairState.draining().forEach(n -> picture.addDraining(n.name()));
-    repairState.drained().forEach(n -> picture.addDrained(n.name()));
-    repairState
-        .awaited()
-        .ifPresent(
-            a ->
-                picture.setAwaited(
-                    AwaitedPicture.newBuilder()
-                        .setBy(a.by().name())
-                        .addAllNodes(a.nodes().stream().map(NodeId::name).toList())
-                        .setChunks(a.chunks())
-                        .setUntilNanos(a.untilNanos())));
+        UpkeepPicture.newBuilder().setDrainingIndex(state.drainingIndex());
+    state.works().values().forEach(w -> picture.addWorks(of(w)));
+    state.orphans().forEach((node, chunks) -> picture.putOrphans(node.name(), chunks));
+    state.draining().forEach(n -> picture.addDraining(n.name()));
+    state.drained().forEach(n -> picture.addDrained(n.name()));
+    if (state.awaited().isPresent()) {
+      RepairState.Awaited a = state.awaited().get();
+      var awaited = picture.getAwaitedBuilder().setBy(a.by().name()).setChunks(a.chunks());
+      awaited.addAllNodes(ViewCodec.names(a.nodes())).setUntilNanos(a.untilNanos());
+    }
     return picture.build();
   }
 
@@ -53,17 +48,16 @@ final class RepairStateCodec {
         .build();
   }
 
-  static RepairState upkeep(UpkeepPicture picture) {
+  static RepairState decode(UpkeepPicture picture) {
     SortedMap<String, RepairState.Work> works = new TreeMap<>();
     picture.getWorksList().forEach(w -> works.put(w.getName(), work(w)));
     SortedMap<NodeId, Long> orphans = new TreeMap<>();
     picture.getOrphansMap().forEach((node, chunks) -> orphans.put(new NodeId(node), chunks));
     return new RepairState(
-        Collections.unmodifiableSortedMap(works),
-        Collections.unmodifiableSortedMap(orphans),
-        Collections.unmodifiableSortedSet(
-            new TreeSet<>(NodeDraft.names(picture.getDrainingList()))),
-        Collections.unmodifiableSortedSet(new TreeSet<>(NodeDraft.names(picture.getDrainedList()))),
+        TreePMap.fromSortedMap(works),
+        TreePMap.fromSortedMap(orphans),
+        TreePSet.from(NodeDraft.names(picture.getDrainingList())),
+        TreePSet.from(NodeDraft.names(picture.getDrainedList())),
         picture.getDrainingIndex(),
         picture.hasAwaited() ? Optional.of(awaited(picture.getAwaited())) : Optional.empty());
   }
@@ -77,18 +71,7 @@ final class RepairStateCodec {
   }
 
   private static RepairState.Work work(WorkPicture picture) {
-    Work work = picture.getWork();
-    return new RepairState.Work(
-        new NodeId(picture.getBy()),
-        picture.getName(),
-        work.getDone(),
-        work.getTotal(),
-        work.getBytesDone(),
-        work.getBytesTotal(),
-        work.getBytesPerSecond(),
-        work.getFinished(),
-        work.getProblems(),
-        work.getProblem(),
-        picture.getEnded());
+    NodeId by = new NodeId(picture.getBy());
+    return RepairState.Work.of(by, picture.getName(), picture.getWork(), picture.getEnded());
   }
 }

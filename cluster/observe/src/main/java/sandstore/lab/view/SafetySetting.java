@@ -6,10 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import sandstore.proto.NodeRule;
 
-/** What keeps data safe, and can be switched off to see what it is for. */
+/** A mechanism that keeps data safe. A learner can switch it off to see why it is needed. */
 public enum SafetySetting {
   FSYNC(
       NodeRule::getUnsafeFsync,
@@ -20,7 +19,7 @@ public enum SafetySetting {
       NodeRule::getUnsafeReads,
       NodeRule.Builder::setUnsafeReads,
       "it answers reads with what it has",
-      "whoever is asked answers with what it has: a node that is cut off shows it"),
+      "every node answers reads from its own state: a node that is cut off shows it"),
   DEDUP(
       NodeRule::getUnsafeDedup,
       NodeRule.Builder::setUnsafeDedup,
@@ -29,8 +28,8 @@ public enum SafetySetting {
   FENCING(
       NodeRule::getUnsafeFencing,
       NodeRule.Builder::setUnsafeFencing,
-      "it obeys whoever led before",
-      "backups obey a primary whose time is over: a message that was held shows it"),
+      "it obeys a deposed leader",
+      "backups accept writes from a deposed primary: a held message shows it"),
   CHECKSUM(
       NodeRule::getUnsafeChecksum,
       NodeRule.Builder::setUnsafeChecksum,
@@ -63,7 +62,7 @@ public enum SafetySetting {
     return ofNode;
   }
 
-  /** What it means that it is off, in a sentence. */
+  /** Says what happens while it is off, and which fault shows that. */
   public String meaning() {
     return meaning;
   }
@@ -82,7 +81,7 @@ public enum SafetySetting {
     return Arrays.stream(values()).filter(p -> p.word().equals(word)).findFirst();
   }
 
-  /** What is off on some node. */
+  /** The settings that are off on at least one node. */
   public static List<SafetySetting> off(ClusterView view) {
     return Arrays.stream(values())
         .filter(p -> view.nodeFaults().stream().anyMatch(p::isOff))
@@ -91,11 +90,7 @@ public enum SafetySetting {
 
   /** {@code unsafe: fsync, reads off}; empty when nothing is. */
   public static String words(ClusterView view) {
-    List<SafetySetting> off = off(view);
-    return off.isEmpty()
-        ? ""
-        : "unsafe: "
-            + off.stream().map(SafetySetting::word).collect(Collectors.joining(", "))
-            + " off";
+    List<String> off = off(view).stream().map(SafetySetting::word).toList();
+    return off.isEmpty() ? "" : "unsafe: " + String.join(", ", off) + " off";
   }
 }

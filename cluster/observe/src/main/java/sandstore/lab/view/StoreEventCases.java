@@ -1,85 +1,60 @@
 package sandstore.lab.view;
 
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import sandstore.proto.ChunkCounts;
 import sandstore.proto.Event;
-import sandstore.proto.Event.KindCase;
 import sandstore.proto.LinkRule;
 import sandstore.proto.ReplicationCounted;
 import sandstore.wire.NodeId;
 
 /**
- * Chunks on disks, changes of files, and the leader's count of both. How many files a node has is
- * told with what it applied: after a start and after lost events the changes are told again, so
- * that they cannot be counted.
+ * Folds the events of chunks and files, and the leader's count of both. A node's number of files
+ * comes from {@code Applied}: file events repeat after a start or a gap, so they cannot be counted.
  *
- * <p>The count is the cluster's only figure that no single event carries, and the easiest to be
- * fooled by: right after a kill the leader still counts the dead node's copies. So a count is taken
- * only from the node that leads, only of a state that has everything seen so far, and only if every
- * node it believed alive is running and can reach it; and whatever could change it makes it
- * unknown.
+ * <p>The leader's count can mislead: right after a kill, it still includes the copies on the dead
+ * node. So the view accepts a count only if
+ *
+ * <ul>
+ *   <li>it comes from the current leader,
+ *   <li>it includes every change that the view has seen, and
+ *   <li>every node that the leader believed alive is running and can reach the leader.
+ * </ul>
+ *
+ * <p>Any event that could change the count makes it unknown.
  */
 final class StoreEventCases {
   private StoreEventCases() {}
 
-  static void addTo(Map<KindCase, EventFold.ByNode> cases) {
-    cases.put(KindCase.CHUNK_STORED, (v, n, e) -> counts(n, e.getChunkStored().getCounts()));
-    cases.put(KindCase.CHUNK_TRASHED, (v, n, e) -> counts(n, e.getChunkTrashed().getCounts()));
-    cases.put(KindCase.REPLICA_CORRUPT, StoreEventCases::replicaCorrupt);
-    cases.put(KindCase.REPLICA_REPAIRED, StoreEventCases::replicaRepaired);
-    cases.put(KindCase.REPAIR_DONE, (view, node, event) -> view.forgetCounts());
-    cases.put(KindCase.FILE_COMMITTED, StoreEventCases::fileCommitted);
-    cases.put(KindCase.FILE_REMOVED, StoreEventCases::fileRemoved);
-    cases.put(KindCase.FILE_RENAMED, StoreEventCases::fileRenamed);
-    cases.put(
-        KindCase.REPLICAS_REPLACED,
-        (v, n, e) -> namespaceChanged(v, n, e.getReplicasReplaced().getIndex()));
-    cases.put(KindCase.REPLICATION_COUNTED, StoreEventCases::replicationCounted);
-  }
-
-  private static void replicaCorrupt(ViewDraft view, NodeDraft node, Event event) {
+  static void replicaCorrupt(ViewDraft view, NodeDraft node, Event event) {
     counts(node, event.getReplicaCorrupt().getCounts());
     view.forgetCounts();
   }
 
-  private static void counts(NodeDraft node, ChunkCounts disk) {
+  static void counts(NodeDraft node, ChunkCounts disk) {
     node.chunks = disk.getChunks();
     node.chunkBytes = disk.getBytes();
     node.corruptChunks = disk.getCorrupt();
   }
 
-  private static void replicaRepaired(ViewDraft view, NodeDraft node, Event event) {
+  static void replicaRepaired(ViewDraft view, NodeDraft node, Event event) {
     counts(node, event.getReplicaRepaired().getCounts());
     view.forgetCounts();
   }
 
-  private static void fileCommitted(ViewDraft view, NodeDraft node, Event event) {
-    namespaceChanged(view, node, event.getFileCommitted().getIndex());
-  }
-
-  private static void fileRemoved(ViewDraft view, NodeDraft node, Event event) {
-    namespaceChanged(view, node, event.getFileRemoved().getIndex());
-  }
-
-  private static void fileRenamed(ViewDraft view, NodeDraft node, Event event) {
-    namespaceChanged(view, node, event.getFileRenamed().getIndex());
-  }
-
-  /** The leader applies first; what others tell later of the same index is no news. */
-  private static void namespaceChanged(ViewDraft view, NodeDraft node, long index) {
+  /** The leader applies an entry first. Later reports of the same index change nothing. */
+  static void namespaceChanged(ViewDraft view, NodeDraft node, long index) {
     if (isLeader(view, node) && index > view.namespaceIndex) {
       view.namespaceIndex = index;
       view.forgetCounts();
     }
   }
 
-  private static void replicationCounted(ViewDraft view, NodeDraft node, Event event) {
+  static void replicationCounted(ViewDraft view, NodeDraft node, Event event) {
     ReplicationCounted count = event.getReplicationCounted();
     if (!isLeader(view, node)
         || count.getAppliedIndex() < view.namespaceIndex
-        || !believable(view, node.id, count.getBelievedAliveList())) {
+        || !allReachable(view, node.id, count.getBelievedAliveList())) {
       return;
     }
     view.namespaceIndex = count.getAppliedIndex();
@@ -92,7 +67,7 @@ final class StoreEventCases {
     return view.before().leader().map(n -> n.id().equals(node.id)).orElse(false);
   }
 
-  private static boolean believable(ViewDraft view, NodeId counter, List<String> alive) {
+  private static boolean allReachable(ViewDraft view, NodeId counter, List<String> alive) {
     return alive.stream()
         .map(NodeId::new)
         .filter(n -> !n.equals(counter))

@@ -9,18 +9,16 @@ import java.util.TreeMap;
 import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.ElectionPicture;
 import sandstore.proto.InvariantPicture;
-import sandstore.proto.Member;
 import sandstore.proto.NodePicture;
 import sandstore.proto.NodeState;
 import sandstore.proto.OperationCounts;
 import sandstore.proto.Picture;
 import sandstore.proto.ReplicatorMoved;
-import sandstore.proto.Tally;
 import sandstore.wire.NodeId;
 
 /**
- * Views as messages, and back without loss: where a fold in another process begins. From there on
- * the events are enough. Pure.
+ * Converts a view to a message and back, without loss. Another process starts its fold from this
+ * message, and then needs only the events.
  */
 public final class ViewCodec {
   private ViewCodec() {}
@@ -51,7 +49,7 @@ public final class ViewCodec {
   }
 
   /**
-   * The view that the picture was made of.
+   * Decodes a view.
    *
    * @param order how many events were folded into it
    */
@@ -73,8 +71,8 @@ public final class ViewCodec {
         maybe(picture.hasChunks(), picture.getChunks()),
         maybe(picture.hasUnderReplicated(), picture.getUnderReplicated()),
         picture.getNamespaceIndex(),
-        RepairStateCodec.upkeep(picture.getUpkeep()),
-        HeldMessagesCodec.gate(picture.getGate()),
+        RepairStateCodec.decode(picture.getUpkeep()),
+        HeldMessagesCodec.decode(picture.getGate()),
         invariants(picture));
   }
 
@@ -88,12 +86,9 @@ public final class ViewCodec {
 
   private static SortedMap<String, ClusterView.Watched> invariants(Picture picture) {
     SortedMap<String, ClusterView.Watched> all = new TreeMap<>();
-    picture
-        .getInvariantsList()
-        .forEach(
-            i ->
-                all.put(
-                    i.getInvariant(), new ClusterView.Watched(i.getBrokenAt(), i.getSentence())));
+    for (InvariantPicture i : picture.getInvariantsList()) {
+      all.put(i.getInvariant(), new ClusterView.Watched(i.getBrokenAt(), i.getSentence()));
+    }
     return Collections.unmodifiableSortedMap(all);
   }
 
@@ -142,25 +137,18 @@ public final class ViewCodec {
             .addAllQuarantined(node.quarantined())
             .setElectionTimeoutMillis(node.electionTimeoutMillis())
             .addAllSlow(names(node.slow()));
-    node.replicators()
-        .forEach(
-            (peer, r) ->
-                state.addReplicators(
-                    ReplicatorMoved.newBuilder()
-                        .setPeer(peer.name())
-                        .setNext(r.next())
-                        .setMatch(r.match())
-                        .setState(r.state())));
-    node.health()
-        .forEach(
-            (peer, health) ->
-                state.addMembers(Member.newBuilder().setNode(peer.name()).setHealth(health)));
+    for (var entry : node.replicators().entrySet()) {
+      NodeView.Replicator r = entry.getValue();
+      ReplicatorMoved.Builder moved = state.addReplicatorsBuilder().setPeer(entry.getKey().name());
+      moved.setNext(r.next()).setMatch(r.match()).setState(r.state());
+    }
+    node.health().forEach((peer, h) -> state.addMembersBuilder().setNode(peer.name()).setHealth(h));
     return state.build();
   }
 
   private static NodeView view(NodePicture picture) {
     NodeDraft node = new NodeDraft(new NodeId(picture.getNode()));
-    node.states(picture.getState());
+    node.setState(picture.getState());
     node.process = NodeView.Process.valueOf(picture.getProcess());
     node.exitCause = picture.getExitCause();
     node.incarnation = picture.getIncarnation();
@@ -178,12 +166,9 @@ public final class ViewCodec {
             .addAllCampaigning(names(election.campaigning()))
             .setLeader(name(election.leader()))
             .setOutcome(election.outcome());
-    election
-        .tally()
-        .forEach(
-            (candidate, voters) ->
-                picture.addTally(
-                    Tally.newBuilder().setCandidate(candidate.name()).addAllVoters(names(voters))));
+    for (var e : election.tally().entrySet()) {
+      picture.addTallyBuilder().setCandidate(e.getKey().name()).addAllVoters(names(e.getValue()));
+    }
     return picture.build();
   }
 
@@ -204,11 +189,11 @@ public final class ViewCodec {
     return id.map(NodeId::name).orElse("");
   }
 
-  private static List<String> names(List<NodeId> ids) {
+  static List<String> names(List<NodeId> ids) {
     return ids.stream().map(NodeId::name).toList();
   }
 
-  /** In the order told: voters are listed as they voted. */
+  /** Keeps the order, because voters are listed in the order of their votes. */
   private static List<NodeId> ids(List<String> names) {
     return names.stream().map(NodeId::new).toList();
   }

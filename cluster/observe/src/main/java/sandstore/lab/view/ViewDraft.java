@@ -19,15 +19,15 @@ final class ViewDraft {
   String topology;
   List<LinkRule> faults;
   List<NodeRule> nodeFaults;
-  long ordersVersion;
+  long faultVersion;
   final Elections elections;
   ClusterView.Operations operations;
   OptionalLong files;
   OptionalLong chunks;
   OptionalLong underReplicated;
   long namespaceIndex;
-  RepairState repairState;
-  HeldMessagesView heldMessagesView;
+  RepairState repair;
+  HeldMessagesView held;
   SortedMap<String, ClusterView.Watched> invariants;
 
   ViewDraft(ClusterView before) {
@@ -36,15 +36,15 @@ final class ViewDraft {
     topology = before.topology();
     faults = before.faults();
     nodeFaults = before.nodeFaults();
-    ordersVersion = before.ordersVersion();
+    faultVersion = before.ordersVersion();
     elections = new Elections(before.elections());
     operations = before.operations();
     files = before.files();
     chunks = before.chunks();
     underReplicated = before.underReplicated();
     namespaceIndex = before.namespaceIndex();
-    repairState = before.repairState();
-    heldMessagesView = before.heldMessagesView();
+    repair = before.repairState();
+    held = before.heldMessagesView();
     invariants = before.invariants();
   }
 
@@ -52,18 +52,25 @@ final class ViewDraft {
     return before;
   }
 
-  /** The node, to be changed; one that was never heard of begins empty. */
-  NodeDraft node(NodeId id) {
-    return touched.computeIfAbsent(
-        id,
-        i -> {
-          NodeView known = nodes.get(i);
-          return known == null ? new NodeDraft(i) : new NodeDraft(known);
-        });
+  /** The order of the event that is being folded. */
+  long order() {
+    return before.order() + 1;
   }
 
-  /** It left for good; the others do not speak of it any more. */
+  void raiseFaultVersion(long version) {
+    faultVersion = Math.max(faultVersion, version);
+  }
+
+  /** The draft of a node. An unknown node starts empty. */
+  NodeDraft node(NodeId id) {
+    NodeView old = nodes.get(id);
+    return touched.computeIfAbsent(id, i -> old == null ? new NodeDraft(i) : new NodeDraft(old));
+  }
+
+  /** Forgets a node that left the cluster. */
   void remove(NodeId id) {
+    repair = repair.without(id);
+    forgetCounts();
     touched.remove(id);
     nodes.remove(id);
     for (NodeId other : List.copyOf(nodes.keySet())) {
@@ -71,7 +78,7 @@ final class ViewDraft {
     }
   }
 
-  /** Something happened that the leader's last count cannot have seen. */
+  /** Marks the leader's last count as out of date. */
   void forgetCounts() {
     files = OptionalLong.empty();
     chunks = OptionalLong.empty();
@@ -100,7 +107,7 @@ final class ViewDraft {
   ClusterView view() {
     touched.forEach((id, draft) -> nodes.put(id, draft.view()));
     ClusterView after = build();
-    if (sameLeadership(before, after)) {
+    if (leadership(before).equals(leadership(after))) {
       return after;
     }
     forgetCounts();
@@ -110,24 +117,24 @@ final class ViewDraft {
 
   private ClusterView build() {
     return new ClusterView(
-        before.order() + 1,
+        order(),
         topology,
         Collections.unmodifiableSortedMap(nodes),
         faults,
         nodeFaults,
-        ordersVersion,
+        faultVersion,
         elections.list(),
         operations,
         files,
         chunks,
         underReplicated,
         namespaceIndex,
-        waiting(repairState.without(this::isAbandoned)),
-        heldMessagesView,
+        waiting(repair.without(this::isAbandoned)),
+        held,
         invariants);
   }
 
-  /** Who leads no more waits for nobody. */
+  /** Ends the wait for absent nodes when the node that waited no longer leads. */
   private RepairState waiting(RepairState now) {
     boolean waits =
         now.awaited()
@@ -137,17 +144,13 @@ final class ViewDraft {
     return waits || now.awaited().isEmpty() ? now : now.withAwaited(Optional.empty());
   }
 
-  /** Its process is gone, or another leads. */
+  /** A task ends with its process. All tasks except a scrub also end with the leadership. */
   private boolean isAbandoned(RepairState.Work work) {
     NodeView by = nodes.get(work.by());
     if (by == null || by.process() == NodeView.Process.EXITED) {
       return true;
     }
     return !work.what().startsWith("scrub") && !by.leads();
-  }
-
-  private static boolean sameLeadership(ClusterView a, ClusterView b) {
-    return leadership(a).equals(leadership(b));
   }
 
   private static String leadership(ClusterView view) {

@@ -7,69 +7,57 @@ import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 
 /**
- * What must hold between one view and the next, whatever happens to nodes and network. Checked
- * live; a violation means that consensus is broken (or the fold is), never that a fault was
- * injected. {@code replicated} promises none of this, and is not judged by it.
+ * Checks Raft's safety properties between one view and the next. No injected fault may violate
+ * them: a violation is a bug in consensus or in the fold. The other topologies do not promise these
+ * properties and are not checked.
  */
 public final class ViewInvariants {
   private ViewInvariants() {}
 
   /**
-   * The broken ones, each as a sentence; mostly none.
+   * Returns a sentence for each violation.
    *
    * @param after {@code EventFold.fold(before, event)}
    */
   public static List<String> check(ClusterView before, Event event, ClusterView after) {
-    NodeId teller = new NodeId(event.getNode());
-    Optional<NodeView> was = before.node(teller);
-    Optional<NodeView> is = after.node(teller);
+    NodeId node = new NodeId(event.getNode());
+    Optional<NodeView> was = before.node(node);
+    Optional<NodeView> is = after.node(node);
     if (!after.topology().equals("raft") || is.isEmpty()) {
       return List.of();
     }
     List<String> broken = new ArrayList<>();
-    // What is told once more leads to where the state was already, by way of where it was before.
-    if (was.isPresent()
-        && was.get().incarnation() == is.get().incarnation()
-        && !event.getRetold()) {
-      termsNeverFall(was.get(), is.get(), broken);
-      commitNeverMovesBack(was.get(), is.get(), broken);
+    // Replayed events pass through earlier states again. A process that has just started has yet to
+    // learn the commit index, and a wiped node has lost its term.
+    boolean sameProcess = was.isPresent() && was.get().incarnation() == is.get().incarnation();
+    if (sameProcess && was.get().known() && !event.getRetold()) {
+      checkMonotonic(was.get(), is.get(), broken);
     }
-    oneLeaderATerm(before, is.get(), event, broken);
+    checkElectionSafety(before, is.get(), event, broken);
     return broken;
   }
 
-  private static void termsNeverFall(NodeView was, NodeView is, List<String> broken) {
-    // One that was wiped, or found its term damaged, begins anew; its first word is no fall.
-    if (was.known() && is.term() < was.term()) {
+  private static void checkMonotonic(NodeView was, NodeView is, List<String> broken) {
+    if (is.term() < was.term()) {
       broken.add(is.id() + " fell from term " + was.term() + " back to term " + is.term());
     }
-  }
-
-  private static void commitNeverMovesBack(NodeView was, NodeView is, List<String> broken) {
-    // A process that has just started has yet to hear from a leader what was committed.
-    if (was.known() && is.commitIndex() < was.commitIndex()) {
-      broken.add(
-          is.id()
-              + " took back what was committed: entries "
-              + (is.commitIndex() + 1)
-              + ".."
-              + was.commitIndex());
+    if (is.commitIndex() < was.commitIndex()) {
+      String range = (is.commitIndex() + 1) + ".." + was.commitIndex();
+      broken.add(is.id() + " took back what was committed: entries " + range);
     }
   }
 
   /** Raft 5.2, election safety. */
-  private static void oneLeaderATerm(
-      ClusterView before, NodeView teller, Event event, List<String> broken) {
-    if (!event.hasRoleChanged() || !teller.leads()) {
+  private static void checkElectionSafety(
+      ClusterView before, NodeView node, Event event, List<String> broken) {
+    if (!event.hasRoleChanged() || !node.leads()) {
       return;
     }
-    long term = teller.term();
+    long term = node.term();
     before.elections().stream()
         .filter(e -> e.term() == term)
         .flatMap(e -> e.leader().stream())
-        .filter(other -> !other.equals(teller.id()))
-        .forEach(
-            other ->
-                broken.add("two leaders in term " + term + ": " + other + " and " + teller.id()));
+        .filter(other -> !other.equals(node.id()))
+        .forEach(n -> broken.add("two leaders in term " + term + ": " + n + " and " + node.id()));
   }
 }

@@ -9,9 +9,8 @@ import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.LinkRule;
 import sandstore.proto.Role;
 import sandstore.proto.TermRun;
-import sandstore.wire.NodeId;
 
-/** A view as text: what a test pins, and what a bug report quotes. */
+/** Prints a view for tests and bug reports. */
 final class ViewText {
   private ViewText() {}
 
@@ -27,8 +26,7 @@ final class ViewText {
     view.nodes().values().forEach(n -> lines.add(node(view, n)));
     if (!view.faults().isEmpty()) {
       lines.add(
-          "faults: "
-              + view.faults().stream().map(ViewText::rule).collect(Collectors.joining(", ")));
+          "faults: " + String.join(", ", view.faults().stream().map(ViewText::rule).toList()));
     }
     view.nodeFaults().forEach(r -> lines.add("fault: " + NodeFault.describe(r)));
     view.heldMessagesView().held().forEach(h -> lines.add("held: " + held(h)));
@@ -54,7 +52,7 @@ final class ViewText {
       words.add("(not known)");
     }
     if (view.pending(n)) {
-      words.add("(orders pending)");
+      words.add("(faults pending)");
     }
     n.quarantined().forEach(words::add);
     if (!n.exitCause().isEmpty()) {
@@ -96,26 +94,15 @@ final class ViewText {
   }
 
   private static String held(HeldMessagesView.Held held) {
-    return held.id()
-        + (held.message().getReply() ? " reply to " : " ")
-        + held.message().getKind()
-        + (" " + held.from() + " -> " + held.to());
+    String kind = (held.message().getReply() ? "reply to " : "") + held.message().getKind();
+    return held.id() + " " + kind + " " + held.from() + " -> " + held.to();
   }
 
   private static String election(Election e) {
-    String tally =
-        e.tally().entrySet().stream()
-            .map(
-                t ->
-                    t.getKey()
-                        + " <- "
-                        + t.getValue().stream().map(NodeId::name).collect(Collectors.joining(" ")))
-            .collect(Collectors.joining("; "));
-    return "election term "
-        + e.term()
-        + ": "
-        + (tally.isEmpty() ? "no votes seen" : tally)
-        + (e.leader().isPresent() ? ", won by " + e.leader().get() : ", " + e.outcome());
+    StringJoiner tally = new StringJoiner("; ").setEmptyValue("no votes seen");
+    e.tally().forEach((c, by) -> tally.add(c + " <- " + String.join(" ", ViewCodec.names(by))));
+    String outcome = e.leader().map(leader -> "won by " + leader).orElse(e.outcome());
+    return "election term " + e.term() + ": " + tally + ", " + outcome;
   }
 
   private static String count(OptionalLong count) {

@@ -115,11 +115,11 @@ class ConditionTest {
       value = {
         "seen('VoteCst', true) | 15 | no event is called VoteCst",
         "term > 1 && seen('VoteCast', event.trm == 1) | 28 | undefined field 'trm'",
-        "seen('VoteCast') | 0 | seen is asked for a kind of event and a condition",
-        "seen('VoteCast', event.term) | 16 | what is asked of an event is true or false",
+        "seen('VoteCast') | 0 | seen takes a kind of event and a condition",
+        "seen('VoteCast', event.term) | 16 | a condition on an event is true or false",
         "seen('VoteCast', true) && leadr == '' | 26 | there is no name leadr",
       })
-  void complainsOfASightingToo(String text, int position, String message) {
+  void explainsMistakesInSeen(String text, int position, String message) {
     ConditionException bad =
         catchThrowableOfType(ConditionException.class, () -> Condition.compileWatched(text));
 
@@ -169,7 +169,7 @@ class ConditionTest {
         "leader = 'node1' | 7 | equality is written == | as in leader == 'node1'",
         "node('nod1').term == 1 | 5 | no node is called 'nod1' | node1, node2",
         "frob(1) | 4 | there is no function frob | known names: topology",
-        "leader == 3 | 7 | two things of different kinds | texts stand in quotes",
+        "leader == 3 | 7 | values of different types | texts stand in quotes",
         "nodes.all(n, n.foo) | 14 | there is no field foo | node has id",
         "elections.all(e, e.taly == 1) | 18 | there is no field taly | election has term",
         "held.all(m, m.foo == 1) | 13 | there is no field foo | held has id",

@@ -36,7 +36,7 @@ class EventFeedTest {
   }
 
   @Test
-  void eventsOfManyThreadsGetOneOrderAndEachTellersOwnStays() throws InterruptedException {
+  void eventsOfManyThreadsGetOneOrderAndEachSourceKeepsItsOrder() throws InterruptedException {
     int tellers = 4;
     int each = 2000;
     List<LabEvent> heard = new CopyOnWriteArrayList<>();
@@ -67,7 +67,7 @@ class EventFeedTest {
   }
 
   @Test
-  void whoSettlesFindsInTheViewWhatWasToldBefore() throws InterruptedException {
+  void afterSettleTheViewHasAllSubmittedEvents() throws InterruptedException {
     CountDownLatch goOn = new CountDownLatch(1);
     EventFeed slow =
         new EventFeed(
@@ -113,7 +113,7 @@ class EventFeedTest {
   }
 
   @Test
-  void aStuckListenerHoldsUpNobody() throws Exception {
+  void aStuckListenerDelaysNoOther() throws Exception {
     CountDownLatch release = new CountDownLatch(1);
     AtomicInteger heard = new AtomicInteger();
     LocalEvents client = new LocalEvents(NodeId.CLIENT, feed);
@@ -147,8 +147,8 @@ class EventFeedTest {
   }
 
   @Test
-  void whoFollowsTheLogIsWokenByWhatComesAndByAnInterrupt() throws Exception {
-    EventLog log = new EventLog(3);
+  void aReaderOfTheLogIsWokenByAnEventAndByAnInterrupt() throws Exception {
+    EventLog log = new EventLog(3, ClusterView.EMPTY);
     BlockingQueue<Long> seen = new LinkedBlockingQueue<>();
     Thread follower =
         new Thread(
@@ -163,7 +163,7 @@ class EventFeedTest {
             });
     follower.start();
     for (long order = 1; order <= 2; order++) {
-      log.add(new LabEvent(order, 0, Event.getDefaultInstance()));
+      log.add(new LabEvent(order, 0, Event.getDefaultInstance()), ClusterView.EMPTY);
       assertThat(seen.poll(10, TimeUnit.SECONDS)).isEqualTo(order);
     }
     follower.interrupt();
@@ -172,10 +172,10 @@ class EventFeedTest {
 
   @Test
   void onlyTheLastEventsAreKept() {
-    EventLog log = new EventLog(3);
+    EventLog log = new EventLog(3, ClusterView.EMPTY);
     assertThat(log.after(0, 10)).isEmpty();
     for (long order = 1; order <= 5; order++) {
-      log.add(new LabEvent(order, 0, Event.getDefaultInstance()));
+      log.add(new LabEvent(order, 0, Event.getDefaultInstance()), ClusterView.EMPTY);
     }
     assertThat(log.first()).isEqualTo(3);
     assertThat(log.after(0, 10)).extracting(LabEvent::order).containsExactly(3L, 4L, 5L);

@@ -26,7 +26,7 @@ import sandstore.proto.PositionRequest;
 import sandstore.proto.PositionResponse;
 import sandstore.proto.SubscribeRequest;
 
-/** Whoever did something and looks at once finds what the nodes told of it. */
+/** A command waits for the events that it caused. */
 final class NodeSubscriptionTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 
@@ -41,7 +41,7 @@ final class NodeSubscriptionTest {
   private ManagedChannel channel;
   private NodeSubscription nodeSubscription;
 
-  /** A node whose events are told by the test. */
+  /** A node whose events come from the test. */
   private final class Node extends ObserveServiceGrpc.ObserveServiceImplBase {
     @Override
     public void subscribe(SubscribeRequest request, StreamObserver<Event> to) {
@@ -87,7 +87,7 @@ final class NodeSubscriptionTest {
   }
 
   @Test
-  void whatTheNodeHadToldIsWaitedFor() throws Exception {
+  void waitsForTheEventsThatTheNodeHasReported() throws Exception {
     CompletableFuture<Void> heard = nodeSubscription.caughtUp(LONG);
     tell(1);
     tell(2);
@@ -104,7 +104,7 @@ final class NodeSubscriptionTest {
   }
 
   @Test
-  void nobodyWaitsForWhoDoesNotAnswerOrHasBegunAnew() throws Exception {
+  void doesNotWaitForASilentOrRestartedNode() throws Exception {
     incarnation = 2;
     nodeSubscription.caughtUp(LONG).get(60, TimeUnit.SECONDS);
     server.shutdownNow().awaitTermination();

@@ -33,7 +33,7 @@ class EventNotifierTest {
     assertThat(printed)
         .containsExactly(
             "10000 NOTE node2 heard nothing from node1 for 500 ms and suspects it",
-            "11000 NOTE node3 won the election for term 2 (also 1 campaign, 12 heartbeats missed)");
+            "11000 NOTE node3 won the election for term 2 (also 1 election, 12 heartbeats missed)");
   }
 
   @Test
@@ -61,8 +61,8 @@ class EventNotifierTest {
     assertThat(printed)
         .containsExactly(
             "10000 NOTE node1 made itself primary in view 1",
-            "11000 LOUD two primaries, node1 and node2: whatever each acknowledges now,"
-                + " one of the two will be lost",
+            "11000 LOUD two primaries, node1 and node2: what one of them acknowledges now"
+                + " will be lost",
             "12000 NOTE node2 made itself primary in view 2 (also 1 heartbeat missed)");
   }
 

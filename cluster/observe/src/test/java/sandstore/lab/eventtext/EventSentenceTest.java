@@ -3,7 +3,9 @@ package sandstore.lab.eventtext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.ChunkId;
@@ -34,10 +36,49 @@ class EventSentenceTest {
   @Test
   void everyKindHasASentence() {
     for (KindCase kind : KindCase.values()) {
-      assertThat(EventSentence.knows(kind)).as("%s", kind).isTrue();
       assertThat(EventSentence.of(blank(kind))).as("%s", kind).isNotBlank().doesNotEndWith(".");
       assertThat(EventImportance.of(blank(kind))).isNotNull();
     }
+  }
+
+  /** With every field set, the optional parts of the templates are used too. */
+  @Test
+  void everyTemplateNamesFieldsThatExist() {
+    for (FieldDescriptor kind : Event.getDescriptor().getOneofs().get(0).getFields()) {
+      Event.Builder event = on().setNode("node1");
+      event.setField(kind, filled(event.newBuilderForField(kind)));
+
+      assertThat(EventSentence.of(event.build())).doesNotContain("{", "}", "[", "]");
+    }
+    for (Role role : EnumSet.complementOf(EnumSet.of(Role.UNRECOGNIZED))) {
+      Event event = on().setRoleChanged(RoleChanged.newBuilder().setRole(role)).build();
+
+      assertThat(EventSentence.of(event)).doesNotContain("{", "}", "[", "]");
+    }
+  }
+
+  @Test
+  void aPathIsNotReadAsATemplate() {
+    Event.Builder event = on();
+    event.getOperationOkBuilder().setKind("put").setPath("/[{id}]$1").setId(7);
+
+    assertThat(EventSentence.of(event.build())).isEqualTo("put /[{id}]$1 (operation 7) succeeded");
+  }
+
+  private static Message filled(Message.Builder message) {
+    for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+      Object value =
+          switch (field.getJavaType()) {
+            case INT -> 2;
+            case LONG -> 2L;
+            case BOOLEAN -> true;
+            case STRING -> "node2";
+            case MESSAGE -> filled(message.newBuilderForField(field));
+            default -> field.getDefaultValue();
+          };
+      message.setField(field, field.isRepeated() ? List.of(value) : value);
+    }
+    return message.build();
   }
 
   /** An event of that kind with nothing in it. */
@@ -52,17 +93,17 @@ class EventSentenceTest {
 
   @Test
   void sayWhoDidWhat() {
-    List<String> told = new ArrayList<>();
+    List<String> reported = new ArrayList<>();
     for (Event.Builder event : story()) {
       Event e = event.setNode(event.getNode().isEmpty() ? "node2" : event.getNode()).build();
-      told.add(EventImportance.of(e) + ": " + EventSentence.of(e));
+      reported.add(EventImportance.of(e) + ": " + EventSentence.of(e));
     }
 
-    assertThat(String.join("\n", told))
+    assertThat(String.join("\n", reported))
         .isEqualTo(
             """
             NOTE: node2 heard nothing from node1 for 900 ms and suspects it
-            NOTE: node2 campaigns for term 3, as it was told to
+            NOTE: node2 starts an election for term 3, on request
             ROUTINE: node2 voted for itself in term 3
             ROUTINE: node2 sent RequestVote to node4, term 3
             ROUTINE: node4 answered node2's RequestVote with yes after 0.8 ms
@@ -70,7 +111,7 @@ class EventSentenceTest {
             NOTE: node1 struck entries 17..18 out of its log: CommitFile /a, Remove /b\u00b7
             ROUTINE: node2 applied entry 19: /a has 20971520 bytes in 3 chunks, version 2
             ROUTINE: the link node1 -> node2 delays by 200 +- 50 ms, loses 20 %
-            ROUTINE: the reply to AppendEntries node1 -> node2 vanished: cut node1 -> node2
+            ROUTINE: the reply to AppendEntries node1 -> node2 was dropped: cut node1 -> node2
             LOUD: node2's copy of chunk 3 of upload 00112233aabbccdd is damaged: block 7
             ROUTINE: chunk 3 of upload 00112233aabbccdd was copied from node1 to node4
             ROUTINE: node2: repair waits for node3, node4 for 9 s more before it copies 7 chunks

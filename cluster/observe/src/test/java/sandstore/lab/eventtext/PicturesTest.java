@@ -20,7 +20,7 @@ import sandstore.wire.chunk.ChunkKey;
 
 /** Pictures, drawn. */
 class PicturesTest {
-  /** An old leader's tail that nobody else has; a follower behind; one compacted. */
+  /** An old leader's tail that no other node has; a follower behind; one compacted. */
   private static ClusterView tails() {
     return new Trace()
         .up("raft", 4)
@@ -100,7 +100,7 @@ class PicturesTest {
             node5 term 2, voted for node3""");
     assertThat(VotesPicture.draw(new Trace().up("basic", 1).view()))
         .first()
-        .isEqualTo("nobody votes in this topology");
+        .isEqualTo("this topology has no elections");
   }
 
   @Test
@@ -118,7 +118,7 @@ class PicturesTest {
     put(stored, 2, chunks.get(4), Condition.MISSING);
     put(stored, 3, chunks.get(4), Condition.STORED);
 
-    assertThat(String.join("\n", PlacementPicture.draw(chunks, nodes, stored)))
+    assertThat(String.join("\n", PlacementPicture.draw(chunks, nodes, stored, false)))
         .isEqualTo(
             """
             chunk             bytes  node1  node2  node3  node4

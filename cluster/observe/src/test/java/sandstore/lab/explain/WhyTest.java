@@ -22,12 +22,12 @@ import sandstore.proto.Role;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
 
-/** Answers and their chains, for stories told event by event. */
+/** Answers and their chains, for timelines built event by event. */
 class WhyTest {
   private static final String UPLOAD = "00000000000000aa";
 
-  /** A story that can be told again without one of its events. */
-  private static List<Event> told(java.util.function.Consumer<Trace> story) {
+  /** A story that can be replayed without one of its events. */
+  private static List<Event> eventsOf(java.util.function.Consumer<Trace> story) {
     List<Event> events = new ArrayList<>();
     Trace.each(new Trace(), story, (event, after) -> events.add(event));
     return events;
@@ -88,14 +88,14 @@ class WhyTest {
 
   @Test
   void itLeadsSinceTheOneBeforeItEnded() {
-    List<Event> events = told(WhyTest::aLeaderIsKilled);
+    List<Event> events = eventsOf(WhyTest::aLeaderIsKilled);
     assertThat(text(ask(new LeaderQuestion(), "node2", events)))
         .isEqualTo(
             """
-            node2 leads in term 2: it campaigned since node1, which led, had ended, and had 2 votes, of which 2 were needed
+            node2 leads in term 2: it started an election because node1, which led, had ended; it got 2 votes and needed 2
             e14 node1 won the election for term 1
             e17 node1 ended: killed by the lab
-            e19 node2 campaigns for term 2
+            e19 node2 starts an election for term 2
             e20 node2 voted for itself in term 2
             e22 node3 voted for node2 in term 2
             e23 node2 won the election for term 2""");
@@ -104,25 +104,25 @@ class WhyTest {
 
   @Test
   void unnamedItIsTheOneThatLeadsNow() {
-    List<Event> events = told(WhyTest::aLeaderIsKilled);
+    List<Event> events = eventsOf(WhyTest::aLeaderIsKilled);
     assertThat(ask(new LeaderQuestion(), "", events))
         .isEqualTo(ask(new LeaderQuestion(), "node2", events));
   }
 
   @Test
   void itLedUntilItEnded() {
-    List<Event> events = told(WhyTest::aLeaderIsKilled);
+    List<Event> events = eventsOf(WhyTest::aLeaderIsKilled);
     assertThat(ask(new LeaderQuestion(), "node1", events).says())
         .isEqualTo(
-            "node1 led in term 1: it campaigned since no leader was known, and had 3 votes,"
-                + " of which 2 were needed; it has ended since, and node2 leads in term 2");
+            "node1 led in term 1: it started an election because no leader was known; it got 3 votes"
+                + " and needed 2; it has ended since, and node2 took over in term 2");
     holdsOnlyFor(new LeaderQuestion(), "node1", events);
   }
 
   @Test
   void itDidNotWin() {
     List<Event> events =
-        told(
+        eventsOf(
             trace ->
                 trace
                     .up("raft", 5)
@@ -134,19 +134,19 @@ class WhyTest {
                     .votes(3, 2, 5));
     assertThat(ask(new LeaderQuestion(), "node4", events).says())
         .isEqualTo(
-            "node4 campaigned for term 2 and did not win: it had 1 vote of the 3 that it needed;"
-                + " nobody leads");
+            "node4 started an election for term 2 and has not won: it got 1 vote and needed 3;"
+                + " no node leads");
     assertThat(ask(new LeaderQuestion(), "node3", events).says())
-        .isEqualTo("node3 was not seen to campaign, and so has not won; nobody leads");
+        .isEqualTo("the lab did not see node3 start an election; no node leads");
     holdsOnlyFor(new LeaderQuestion(), "node4", events);
   }
 
   @Test
   void aVoteThatWasNotSeenIsSaidSo() {
-    List<Event> events = told(WhyTest::aLeaderIsKilled);
+    List<Event> events = eventsOf(WhyTest::aLeaderIsKilled);
     events.removeIf(e -> e.getNode().equals("node3") && e.getVoteCast().getTerm() == 2);
     assertThat(ask(new LeaderQuestion(), "node2", events).says())
-        .endsWith("of the 2 votes that it needed 1 were seen");
+        .endsWith("it needed 2 votes, of which the lab saw 1");
   }
 
   private static RpcHeld append(int to) {
@@ -175,7 +175,7 @@ class WhyTest {
 
   @Test
   void whatWaitsKeepsAnEntryFromBeingCommitted() {
-    List<Event> events = told(WhyTest::anEntryWaits);
+    List<Event> events = eventsOf(WhyTest::anEntryWaits);
     assertThat(text(ask(new CommitQuestion(), "committed 2", events)))
         .isEqualTo(
             """
@@ -188,7 +188,7 @@ class WhyTest {
 
   @Test
   void itIsCommittedOrNotThereAtAll() {
-    List<Event> events = told(WhyTest::anEntryWaits);
+    List<Event> events = eventsOf(WhyTest::anEntryWaits);
     assertThat(ask(new CommitQuestion(), "committed 1", events).says())
         .isEqualTo("entry 1 is committed");
     assertThat(ask(new CommitQuestion(), "committed 3", events).says())
@@ -200,7 +200,7 @@ class WhyTest {
   @Test
   void aMajorityOfCopiesOfAnEarlierTermIsNoCommit() {
     List<Event> events =
-        told(
+        eventsOf(
             trace ->
                 trace
                     .up("raft", 3)
@@ -212,7 +212,7 @@ class WhyTest {
     assertThat(ask(new CommitQuestion(), "committed 1", events).says())
         .isEqualTo(
             "node1, node3 have entry 1, which is a majority; but it is of term 1, and a leader"
-                + " counts copies of entries of its own term only, which is 3");
+                + " counts copies only for entries of its own term, 3");
     holdsOnlyFor(new CommitQuestion(), "committed 1", events);
   }
 
@@ -232,7 +232,7 @@ class WhyTest {
 
   @Test
   void aPrimaryWaitsForAllThatAreInSync() {
-    List<Event> events = told(WhyTest::aPrimaryWaits);
+    List<Event> events = eventsOf(WhyTest::aPrimaryWaits);
     assertThat(text(ask(new CommitQuestion(), "committed 2", events)))
         .isEqualTo(
             """
@@ -243,18 +243,18 @@ class WhyTest {
     holdsOnlyFor(new CommitQuestion(), "committed 2", events);
   }
 
-  /** A backup applies what it has forced, and tells so; its primary has not heard so. */
+  /** A backup applies what it has forced, and reports it; its primary does not know yet. */
   @Test
   void whatABackupHasAppliedMayNotBeAcknowledged() {
     List<Event> events =
-        told(
+        eventsOf(
             trace -> {
               aPrimaryWaits(trace);
               trace.appended(2, 2, 2, 2, 1).committed(2, 2);
             });
     assertThat(ask(new CommitQuestion(), "committed 2", events).says())
         .isEqualTo(
-            "node1, node2 have entry 2, and nobody else is in sync; node1 has not heard so yet");
+            "node1, node2 have entry 2, and no other node is in sync; node1 does not know that yet");
     holdsOnlyFor(new CommitQuestion(), "committed 2", events);
   }
 
@@ -267,21 +267,21 @@ class WhyTest {
   }
 
   @Test
-  void nobodyVotesForAPrimary() {
-    List<Event> events = told(WhyTest::aPrimaryIsKilled);
+  void aPrimaryIsNotElected() {
+    List<Event> events = eventsOf(WhyTest::aPrimaryIsKilled);
     assertThat(text(ask(new LeaderQuestion(), "", events)))
         .isEqualTo(
             """
-            node2 leads in view 2. Nobody voted: it is in sync, and node1, which led, is gone
+            node2 leads in view 2, without an election: it is in sync, and node1, which led, is gone
             e7 node1 made itself primary in view 1: all that had everything are back, and its log is longest
             e8 node1 ended: killed by the lab
             e9 node2 made itself primary in view 2: it is in sync, and node1, which led, is gone""");
     assertThat(ask(new LeaderQuestion(), "node1", events).says())
         .isEqualTo(
-            "node1 led in view 1. Nobody voted: all that had everything are back, and its log is"
-                + " longest; it has ended since, and node2 leads in view 2");
+            "node1 led in view 1, without an election: all that had everything are back, and its log is"
+                + " longest; it has ended since, and node2 took over in view 2");
     assertThat(ask(new LeaderQuestion(), "node3", events).says())
-        .isEqualTo("node3 was not seen to become primary; node2 leads in view 2");
+        .isEqualTo("the lab did not see node3 become primary; node2 leads in view 2");
     holdsOnlyFor(new LeaderQuestion(), "node2", events);
     holdsOnlyFor(new LeaderQuestion(), "node1", events);
     holdsOnlyFor(new LeaderQuestion(), "node3", events);
@@ -289,9 +289,9 @@ class WhyTest {
 
   @Test
   void whoIsAloneLeads() {
-    List<Event> events = told(trace -> trace.up("basic", 1).role(1, Role.SINGLE, 1));
+    List<Event> events = eventsOf(trace -> trace.up("basic", 1).role(1, Role.SINGLE, 1));
     assertThat(ask(new LeaderQuestion(), "", events).says())
-        .isEqualTo("node1 leads since it is the only node, and asks nobody");
+        .isEqualTo("node1 leads because it is the only node");
     holdsOnlyFor(new LeaderQuestion(), "", events);
   }
 
@@ -325,20 +325,20 @@ class WhyTest {
 
   @Test
   void whatBecameOfEachCopy() {
-    List<Event> events = told(WhyTest::copies);
+    List<Event> events = eventsOf(WhyTest::copies);
     String says =
         "chunk 1 of /big is on node1; node2's copy is damaged: checksum; node3, which has it, has"
             + " ended";
     assertThat(ask(new ChunkQuestion(), "c1 missing", events).says()).isEqualTo(says);
     assertThat(ask(new ChunkQuestion(), "/big 1 missing", events).says()).isEqualTo(says);
     assertThat(ask(new ChunkQuestion(), "/big 0", events).says())
-        .isEqualTo("chunk 0 of /big: where it was stored was not seen");
+        .isEqualTo("chunk 0 of /big: the lab did not see where it was stored");
     holdsOnlyFor(new ChunkQuestion(), "c1 missing", events);
   }
 
   @Test
   void whatMakesNoSenseIsRefused() {
-    List<Event> events = told(WhyTest::copies);
+    List<Event> events = eventsOf(WhyTest::copies);
     Set<String> refused =
         Set.of(
             "leader node1 node2",

@@ -2,14 +2,11 @@ package sandstore.lab.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.Applied;
 import sandstore.proto.ElectionTimerReset;
 import sandstore.proto.Event;
-import sandstore.proto.Event.KindCase;
 import sandstore.proto.EventsLost;
 import sandstore.proto.FileCommitted;
 import sandstore.proto.LogCompacted;
@@ -28,18 +25,12 @@ import sandstore.proto.TermRun;
 class EventFoldTest {
   @Test
   void everyKindHasItsCaseOrAReasonToHaveNone() {
-    Set<KindCase> known = EnumSet.noneOf(KindCase.class);
-    known.addAll(EventFold.BY_NODE.keySet());
-    known.addAll(EventFold.BY_LAB.keySet());
-    known.addAll(EventFold.CHANGES_NOTHING.keySet());
+    for (var kind : Event.getDescriptor().getOneofs().get(0).getFields()) {
+      Event.Builder event = Event.newBuilder().setNode("node1").setIncarnation(1).setSequence(1);
+      event.setField(kind, event.newBuilderForField(kind).build());
 
-    assertThat(known).containsExactlyInAnyOrder(KindCase.values());
-    assertThat(EventFold.CHANGES_NOTHING).doesNotContainKeys(keys(EventFold.BY_NODE.keySet()));
-    assertThat(EventFold.CHANGES_NOTHING).doesNotContainKeys(keys(EventFold.BY_LAB.keySet()));
-  }
-
-  private static KindCase[] keys(Set<KindCase> set) {
-    return set.toArray(KindCase[]::new);
+      assertThat(EventFold.fold(ClusterView.EMPTY, event.build()).order()).isEqualTo(1);
+    }
   }
 
   @Test
@@ -81,7 +72,7 @@ class EventFoldTest {
   }
 
   @Test
-  void aSplitVoteEndsWithoutALeaderOnceNobodyCampaignsAnyMore() {
+  void aSplitVoteEndsWithoutALeaderOnceNoCandidateIsLeft() {
     Trace trace = new Trace().up("raft", 5).campaigns(4, 2).campaigns(5, 2).votes(3, 2, 5);
 
     assertThat(elections(trace)).containsExactly("2 {node4=[node4], node5=[node5, node3]} open");
@@ -164,7 +155,7 @@ class EventFoldTest {
   }
 
   @Test
-  void lastWordsOfADeadProcessTellOfItsDiskOnly() {
+  void lateEventsOfADeadProcessChangeOnlyPersistentState() {
     Trace trace = new Trace().up("raft", 3).exited(1).term(1, 7).role(1, Role.LEADER, 7);
 
     assertThat(first(trace)).startsWith("node1 exited - term 7 log empty");
@@ -254,7 +245,7 @@ class EventFoldTest {
   void ordersArePendingUntilANodeObeysThem() {
     Trace trace = new Trace().up("raft", 3).cut("node1", "node2").lab(obeyed(4));
 
-    assertThat(first(trace)).endsWith("(orders pending)");
+    assertThat(first(trace)).endsWith("(faults pending)");
     assertThat(first(trace.node(1, obeyed(4)))).doesNotContain("pending");
     assertThat(trace.view().describe()).contains("faults: node1->node2 cut");
     assertThat(trace.healed("node1", "node2").view().faults()).isEmpty();
@@ -268,9 +259,9 @@ class EventFoldTest {
     return ViewText.node(trace.view(), trace.view().nodes().get(Trace.id(1)));
   }
 
-  /** After a start the log is applied anew, while the node's state had its end already. */
+  /** After a start the log is applied again, while the node's state had its end already. */
   @Test
-  void filesAreCountedByTheNodeSinceChangesMayBeToldTwice() {
+  void filesAreCountedByTheNodeSinceChangesMayBeReportedTwice() {
     Trace trace = new Trace().up("replicated", 3);
     Event.Builder applied =
         Event.newBuilder().setApplied(Applied.newBuilder().setTo(7).setFiles(4));
@@ -334,9 +325,9 @@ class EventFoldTest {
   }
 
   @Test
-  void whomTheLeaderHasNotHeardIsToldFromWhoIsNotThere() {
+  void anUnheardNodeDiffersFromAStoppedOne() {
     Trace trace = new Trace().up("raft", 3);
-    assertThat(trace.view().unheard()).as("nobody leads").hasSize(3);
+    assertThat(trace.view().unheard()).as("no node leads").hasSize(3);
     trace.wins(1, 1, 2, 3).node(1, alive("node2"));
     assertThat(trace.view().unheard()).containsExactly(Trace.id(3));
     assertThat(trace.node(1, alive("node3")).view().unheard()).isEmpty();

@@ -29,7 +29,7 @@ import sandstore.proto.TermRun;
 import sandstore.proto.VoteCast;
 import sandstore.wire.NodeId;
 
-/** Events as a test tells them, folded one by one. Sequences are counted here. */
+/** The events of a test, folded one by one. Sequences are counted here. */
 public final class Trace {
   private final Map<String, Long> sequences = new HashMap<>();
   private final Map<String, Long> incarnations = new HashMap<>();
@@ -53,7 +53,7 @@ public final class Trace {
     return view;
   }
 
-  /** The newest event, to be told again. */
+  /** The newest event, for a replay. */
   public Event last() {
     return last;
   }

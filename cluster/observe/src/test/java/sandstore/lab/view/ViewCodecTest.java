@@ -18,7 +18,7 @@ import sandstore.proto.RepairProgress;
 import sandstore.proto.RpcHeld;
 import sandstore.proto.Work;
 
-/** A picture holds all of a view: whoever begins there folds to the same views. */
+/** A picture holds all of a view: a fold that begins there gives the same views. */
 class ViewCodecTest {
   private static void story(Trace trace) {
     trace

@@ -44,9 +44,9 @@ class ViewInvariantsTest {
         .containsExactly("node1 took back what was committed: entries 5..5");
   }
 
-  /** A node so busy that its state could not be taken in quiet tells some of it once more. */
+  /** A busy node replays the events that happened while its state was taken. */
   @Test
-  void whatIsToldOnceMoreTakesNothingBack() {
+  void aReplayedEventTakesNothingBack() {
     Trace trace = raft().appended(1, 1, 9, 1, 1).committed(1, 7);
     ClusterView before = trace.view();
     trace.committed(1, 2);
