@@ -9,11 +9,12 @@ import sandstore.proto.Health;
 import sandstore.wire.NodeId;
 
 /**
- * Turns silence into suspicion. Who has never been heard is not suspected: it may be starting, and
- * is considered dead when that has taken too long. Pure: time is an argument. Not thread-safe.
+ * Derives each peer's health from how long it has been silent. A peer that was never heard is not
+ * suspected, because it may be starting. It still becomes dead after the longer timeout. The caller
+ * passes in the time. Not thread-safe.
  */
 final class FailureDetector {
-  /** A peer's health became another. {@code silentMillis}: since it was heard last. */
+  /** A peer's health changed. {@code silentMillis} is the time since it was last heard. */
   record Change(NodeId peer, Health before, Health health, long silentMillis) {}
 
   private static final class Peer {
@@ -37,7 +38,7 @@ final class FailureDetector {
     others.forEach(o -> peers.put(o, new Peer()));
   }
 
-  /** To be called before the first tick: who has not been heard yet is silent since then. */
+  /** Starts the timeout of the peers that were not heard yet. Call it before the first tick. */
   void begin(long nowMillis) {
     for (Peer peer : peers.values()) {
       if (peer.health == Health.HEALTH_UNKNOWN) {
@@ -46,7 +47,7 @@ final class FailureDetector {
     }
   }
 
-  /** Others may have come, who are silent from now on, and some may have gone for good. */
+  /** Updates the set of peers. The timeout of a new peer starts now. */
   void follow(Collection<NodeId> others, long nowMillis) {
     peers.keySet().retainAll(others);
     for (NodeId other : others) {

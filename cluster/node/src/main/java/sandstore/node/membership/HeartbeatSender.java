@@ -3,13 +3,14 @@ package sandstore.node.membership;
 import java.time.Duration;
 
 /**
- * How a node sends its heartbeats.
+ * When a node sends heartbeats.
  *
- * @param first how long after its doors have opened the first are sent; silence counts from then on
- * @param mutual whether of two nodes each asks the other, since something rests on what was
- *     answered; else one of them asks, and hears the other in the answer
+ * @param first the delay from the start of its servers to the first heartbeat; silence counts from
+ *     then on
+ * @param mutual whether both nodes of a pair send, because the topology depends on the replies;
+ *     otherwise one sends, and the reply shows that the other is alive
  */
 public record HeartbeatSender(Duration first, boolean mutual) {
-  /** As soon as it can, and one of two asks. */
+  /** No extra delay, and only one node of each pair sends. */
   public static final HeartbeatSender PLAIN = new HeartbeatSender(Duration.ZERO, false);
 }

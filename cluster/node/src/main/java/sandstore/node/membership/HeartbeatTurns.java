@@ -6,31 +6,31 @@ import java.util.concurrent.ConcurrentHashMap;
 import sandstore.wire.NodeId;
 
 /**
- * Whether a node has to send a peer a heartbeat. A heartbeat and its answer say the same both ways,
- * so one of two nodes is enough to ask: whoever was asked within half an interval, by a peer whom
- * its answers reach, does not. By that nobody is quiet for more than one and a half intervals, and
- * a pair that both ask settles within one. When the answers get lost, or the questions, both ask
- * again. Time is an argument, in milliseconds.
+ * Decides which node of a pair sends the heartbeat. A heartbeat and its reply carry the same
+ * information, so one sender is enough. A node skips its turn if the peer sent a heartbeat in the
+ * last half interval and receives this node's replies. So no node is silent for more than 1.5
+ * intervals, and a pair settles on one sender within one interval. If heartbeats or replies are
+ * lost, both send again. The caller passes in the time, in milliseconds.
  */
 final class HeartbeatTurns {
   private final long halfMillis;
 
-  /** Whose answer to the last heartbeat arrived. */
+  /** The peers that replied to the last heartbeat. */
   private final Set<NodeId> answering = ConcurrentHashMap.newKeySet();
 
-  /** When a peer whom this node's answers reach asked last. */
+  /** The time of the last heartbeat from each peer that receives this node's replies. */
   private final Map<NodeId, Long> asked = new ConcurrentHashMap<>();
 
   HeartbeatTurns(long intervalMillis) {
     this.halfMillis = intervalMillis / 2;
   }
 
-  boolean isToAsk(NodeId peer, long nowMillis) {
+  boolean shouldSend(NodeId peer, long nowMillis) {
     Long at = asked.get(peer);
     return at == null || nowMillis - at > halfMillis;
   }
 
-  /** True while that peer's answers arrive; it is to be told with each heartbeat. */
+  /** Whether the peer's replies arrive. Each heartbeat to the peer reports this. */
   boolean answers(NodeId peer) {
     return answering.contains(peer);
   }
@@ -43,9 +43,7 @@ final class HeartbeatTurns {
     answering.remove(peer);
   }
 
-  /**
-   * @param reached it says that this node's answers reach it
-   */
+  /** Records a heartbeat. {@code reached} says whether the peer receives this node's replies. */
   void asked(NodeId peer, boolean reached, long nowMillis) {
     if (reached) {
       asked.put(peer, nowMillis);

@@ -9,13 +9,12 @@ import sandstore.wire.NodeId;
 import sandstore.wire.settings.NodeSettings;
 
 /**
- * Who belongs to the cluster, as one node knows: whom it was told of at its start, and whom the
- * table of members has, without those that were removed since. A node that is starting does not
- * have the table yet, and a founder is in it only once it was registered; so both are needed, and
- * where they differ, the table is the truth.
+ * The members that one node knows: those in its start settings and those in the member table,
+ * except removed ones. It needs both sources, because a starting node has no table yet, and a
+ * founding node enters the table only when it registers. Where they differ, the table wins.
  *
- * @param table that this was made of
- * @param zones of the members, by name, in order
+ * @param table the table that this was computed from
+ * @param zones the zone of each member
  */
 record KnownNodes(MemberTable table, SortedMap<NodeId, String> zones) {
   static KnownNodes of(NodeSettings settings, MemberTable table) {

@@ -21,20 +21,17 @@ import sandstore.proto.Health;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.HeartbeatResponse;
 import sandstore.proto.Member;
-import sandstore.proto.PeerAlive;
-import sandstore.proto.PeerDead;
-import sandstore.proto.PeerSuspected;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.NodeSettings;
 
-/** Sends heartbeats, hears those of others, and tells when a peer's health changes. */
+/** Sends and receives heartbeats, and reports changes in the health of peers. */
 public final class Membership implements AutoCloseable {
-  private static final int BEATS_A_TIMEOUT = 3;
+  private static final int BEATS_PER_TIMEOUT = 3;
 
   private final NodeSettings settings;
   private final Channels channels;
-  private final EventReporter eventReporter;
+  private final EventReporter events;
   private final Supplier<HeartbeatRequest> self;
   private final FailureDetector detector;
   private final long intervalMillis;
@@ -42,8 +39,8 @@ public final class Membership implements AutoCloseable {
   private final boolean mutual;
   private final Map<NodeId, HeartbeatRequest> last = new ConcurrentHashMap<>();
   private final Map<NodeId, HeartbeatRequest> answers = new ConcurrentHashMap<>();
-  private final HeartbeatTurns heartbeatTurns;
-  private final Object telling = new Object();
+  private final HeartbeatTurns turns;
+  private final Object reportLock = new Object();
   private volatile KnownNodes knownNodes;
   private volatile Supplier<MemberTable> table = () -> MemberTable.EMPTY;
   private volatile Consumer<String> refused = reason -> {};
@@ -55,36 +52,34 @@ public final class Membership implements AutoCloseable {
             return t;
           });
 
-  /**
-   * @param self what this node says of itself in each heartbeat
-   */
+  /** Creates it without starting it. {@code self} supplies this node's state for each heartbeat. */
   public Membership(
       NodeSettings settings,
       Channels channels,
-      EventReporter eventReporter,
+      EventReporter events,
       Supplier<HeartbeatRequest> self,
-      PeerActivity signs,
-      HeartbeatSender heartbeatSender) {
+      PeerActivity activity,
+      HeartbeatSender schedule) {
     this.settings = settings;
     this.channels = channels;
-    this.eventReporter = eventReporter;
+    this.events = events;
     this.self = self;
     long timeout = settings.silence().toMillis();
-    this.intervalMillis = Math.max(25, timeout / BEATS_A_TIMEOUT);
-    this.heartbeatTurns = new HeartbeatTurns(intervalMillis);
-    this.firstMillis = Math.max(intervalMillis, heartbeatSender.first().toMillis());
-    this.mutual = heartbeatSender.mutual();
+    this.intervalMillis = Math.max(25, timeout / BEATS_PER_TIMEOUT);
+    this.turns = new HeartbeatTurns(intervalMillis);
+    this.firstMillis = Math.max(intervalMillis, schedule.first().toMillis());
+    this.mutual = schedule.mutual();
     this.knownNodes = KnownNodes.of(settings, MemberTable.EMPTY);
     this.detector = new FailureDetector(settings.others(), timeout, 3 * timeout);
-    signs.listen(this::heard);
+    activity.listen(this::heard);
   }
 
-  /** From now on members come and go as this table says, which is asked at each beat. */
+  /** Takes the members from this table from now on. Each round of heartbeats reads it. */
   public void follow(Supplier<MemberTable> members) {
     table = members;
   }
 
-  /** Is told why this process must not take part any more, when another node says so. */
+  /** Sets the callback that gets the reason when a peer rejects this process. */
   public void whenRefused(Consumer<String> then) {
     refused = then;
   }
@@ -105,24 +100,24 @@ public final class Membership implements AutoCloseable {
     follow(table.get());
     HeartbeatRequest request = self.get();
     for (NodeId peer : knownNodes.others(settings.node())) {
-      if (channels.book().of(peer) != null && isToBeAsked(peer)) {
-        send(peer, request.toBuilder().setAnswered(heartbeatTurns.answers(peer)).build());
+      if (channels.book().of(peer) != null && needsHeartbeat(peer)) {
+        send(peer, request.toBuilder().setAnswered(turns.answers(peer)).build());
       }
     }
-    tellChanges(detector -> detector.tick(now()));
+    reportChanges(detector -> detector.tick(now()));
   }
 
   /**
-   * Who is not to take part any more has to hear that, in the answer to a heartbeat of its own: it
-   * is not asked.
+   * A rejected peer gets no heartbeat. It then sends its own, and learns of the rejection from the
+   * reply.
    */
-  private boolean isToBeAsked(NodeId peer) {
+  private boolean needsHeartbeat(NodeId peer) {
     if (mutual) {
       return true;
     }
-    HeartbeatRequest said = last.get(peer);
-    boolean isToHear = said != null && !objection(peer, said).isEmpty();
-    return !isToHear && heartbeatTurns.isToAsk(peer, now());
+    HeartbeatRequest state = last.get(peer);
+    boolean rejected = state != null && !objection(peer, state).isEmpty();
+    return !rejected && turns.shouldSend(peer, now());
   }
 
   private void follow(MemberTable now) {
@@ -138,7 +133,7 @@ public final class Membership implements AutoCloseable {
   private void send(NodeId peer, HeartbeatRequest request) {
     Futures.addCallback(
         ClusterServiceGrpc.newFutureStub(channels.to(peer))
-            .withDeadlineAfter(BEATS_A_TIMEOUT * intervalMillis, TimeUnit.MILLISECONDS)
+            .withDeadlineAfter(BEATS_PER_TIMEOUT * intervalMillis, TimeUnit.MILLISECONDS)
             .heartbeat(request),
         new FutureCallback<HeartbeatResponse>() {
           @Override
@@ -148,7 +143,7 @@ public final class Membership implements AutoCloseable {
                 refused.accept(peer + " says that " + response.getObjection());
               }
               answers.put(peer, response.getSaid());
-              heartbeatTurns.answered(peer);
+              turns.answered(peer);
               if (response.getView() == 0) {
                 last.put(peer, response.getSaid());
               }
@@ -157,7 +152,7 @@ public final class Membership implements AutoCloseable {
 
           @Override
           public void onFailure(Throwable silence) {
-            heartbeatTurns.notAnswered(peer); // the silence itself is what the detector measures
+            turns.notAnswered(peer); // the silence itself is what the detector measures
           }
         },
         MoreExecutors.directExecutor());
@@ -167,7 +162,7 @@ public final class Membership implements AutoCloseable {
   public HeartbeatResponse received(HeartbeatRequest request) {
     NodeId peer = new NodeId(request.getNode());
     last.put(peer, request);
-    heartbeatTurns.asked(peer, request.getAnswered(), now());
+    turns.asked(peer, request.getAnswered(), now());
     HeartbeatRequest mine = self.get();
     return HeartbeatResponse.newBuilder()
         .setNode(mine.getNode())
@@ -184,41 +179,38 @@ public final class Membership implements AutoCloseable {
   }
 
   private void heard(NodeId peer) {
-    tellChanges(detector -> detector.heard(peer, now()));
+    reportChanges(detector -> detector.heard(peer, now()));
   }
 
   /**
-   * Changes are told in the order in which they came: else somebody who is alive again could stay
-   * dead in the eyes of all who only read events. Not under the detector's lock, which those take
-   * who tell an observer everything from the start.
+   * Reports changes in the order in which they happened. Otherwise a recovered peer could stay dead
+   * in the event stream. It reports outside the detector's lock, because the thread that sends a
+   * new observer the full state takes that lock.
    */
-  private void tellChanges(Function<FailureDetector, List<FailureDetector.Change>> what) {
-    synchronized (telling) {
+  private void reportChanges(Function<FailureDetector, List<FailureDetector.Change>> what) {
+    synchronized (reportLock) {
       List<FailureDetector.Change> changes;
       synchronized (detector) {
         changes = what.apply(detector);
       }
-      changes.forEach(this::tell);
+      changes.forEach(this::report);
     }
   }
 
-  private void tell(FailureDetector.Change change) {
+  private void report(FailureDetector.Change change) {
     Event.Builder event = Event.newBuilder();
     String peer = change.peer().name();
     switch (change.health()) {
       case ALIVE ->
-          event.setPeerAlive(
-              PeerAlive.newBuilder()
-                  .setPeer(peer)
-                  .setAgain(change.before() != Health.HEALTH_UNKNOWN));
-      case DEAD ->
-          event.setPeerDead(
-              PeerDead.newBuilder().setPeer(peer).setSilentMillis(change.silentMillis()));
+          event
+              .getPeerAliveBuilder()
+              .setPeer(peer)
+              .setAgain(change.before() != Health.HEALTH_UNKNOWN);
+      case DEAD -> event.getPeerDeadBuilder().setPeer(peer).setSilentMillis(change.silentMillis());
       default ->
-          event.setPeerSuspected(
-              PeerSuspected.newBuilder().setPeer(peer).setSilentMillis(change.silentMillis()));
+          event.getPeerSuspectedBuilder().setPeer(peer).setSilentMillis(change.silentMillis());
     }
-    eventReporter.report(event);
+    events.report(event);
   }
 
   public Health health(NodeId peer) {
@@ -245,27 +237,27 @@ public final class Membership implements AutoCloseable {
     return nodes().stream().filter(n -> health(n) == Health.ALIVE).toList();
   }
 
-  /** What a peer said of itself last, asked or not; null if it never did. */
+  /** The peer's latest state, from a heartbeat or a reply; null if there is none. */
   public @Nullable HeartbeatRequest lastOf(NodeId peer) {
     return last.get(peer);
   }
 
   /**
-   * What a peer said of itself when it last answered a heartbeat of this node; null if it never
-   * did. Other than {@link #lastOf}, it was said by somebody who knew that this node is alive.
+   * The peer's state in its latest reply to this node; null if there is none. Unlike with {@link
+   * #lastOf}, the peer knew at that time that this node was alive.
    */
   public @Nullable HeartbeatRequest answerOf(NodeId peer) {
     return answers.get(peer);
   }
 
-  /** Everybody, as this node believes they are. */
+  /** All members, with their health as this node sees it. */
   public List<Member> members() {
     return nodes().stream().map(this::member).toList();
   }
 
   private Member member(NodeId node) {
     boolean me = node.equals(settings.node());
-    HeartbeatRequest said = me ? self.get() : last.get(node);
+    HeartbeatRequest state = me ? self.get() : last.get(node);
     long silent;
     synchronized (detector) {
       silent = me ? 0 : detector.silentMillis(node, now());
@@ -275,7 +267,7 @@ public final class Membership implements AutoCloseable {
         .setZone(zoneOf(node))
         .setHealth(health(node))
         .setHeardMillisAgo(silent)
-        .setFreeBytes(said == null ? 0 : said.getFreeBytes())
+        .setFreeBytes(state == null ? 0 : state.getFreeBytes())
         .build();
   }
 

@@ -5,8 +5,8 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 
 /**
- * Whatever a peer sends, a call or an answer, says that it is alive. It stands where all calls pass
- * and is made before {@link Membership}, which listens once it is there.
+ * Treats every call or reply from a peer as a sign that it is alive. The transport needs this tap
+ * before {@link Membership} exists, so {@code Membership} registers later.
  */
 public final class PeerActivity implements RpcTap {
   private volatile Consumer<NodeId> listener = peer -> {};

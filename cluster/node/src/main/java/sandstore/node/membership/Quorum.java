@@ -1,12 +1,11 @@
 package sandstore.node.membership;
 
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
 
-/** How many voters must agree, and whether they could once one of them is gone. Pure. */
+/** Computes majorities, and checks that one remains when a voter leaves. */
 public final class Quorum {
   private Quorum() {}
 
@@ -18,7 +17,7 @@ public final class Quorum {
   /**
    * Why this voter must not leave now.
    *
-   * @param voters now; one that is none may always leave
+   * @param voters the current voters; any other node may always leave
    * @param alive nodes that are believed alive
    * @return null when the rest can go on
    */
@@ -29,18 +28,12 @@ public final class Quorum {
     Set<NodeId> rest = new TreeSet<>(voters);
     rest.remove(leaving);
     if (rest.isEmpty()) {
-      return leaving + " is the last voter: without it nobody decides anything";
+      return leaving + " is the last voter: without it the cluster cannot commit anything";
     }
     long able = rest.stream().filter(alive::contains).count();
     return able >= of(rest.size())
         ? null
-        : String.format(
-            Locale.ROOT,
-            "without %s, %d of %d voters must agree, and %d of them %s alive",
-            leaving,
-            of(rest.size()),
-            rest.size(),
-            able,
-            able == 1 ? "is" : "are");
+        : "without %s, %s of %s voters must agree, and %s of them %s alive"
+            .formatted(leaving, of(rest.size()), rest.size(), able, able == 1 ? "is" : "are");
   }
 }

@@ -14,19 +14,23 @@ import sandstore.proto.Waited.For;
 import sandstore.wire.NodeId;
 
 /**
- * Tells a slow node by what those say who waited for it, for each kind of waiting by itself: it is
- * slow when for two seconds more than one wait in a hundred was longer than five times what is
- * usual, which is the median of the other nodes' 99th percentiles. It is slow no more when it has
- * been probed and was never over that for two seconds; when it soon is slow again, it is watched
- * for twice as long. (Huang et al., "Gray Failure: The Achilles' Heel of Cloud-Scale Systems",
- * HotOS 2017: what an observer inside calls healthy may be dead to the applications.)
+ * Detects slow nodes from the latencies that clients report, separately for each kind of request. A
+ * node can look healthy from inside and still be useless to clients (Huang et al., "Gray Failure:
+ * The Achilles' Heel of Cloud-Scale Systems", HotOS 2017).
  *
- * <p>Pure: time is an argument. Not thread-safe.
+ * <ul>
+ *   <li>The limit is five times the median of the other nodes' 99th percentiles.
+ *   <li>A node becomes slow when more than 1 % of its latencies exceed the limit, over two seconds.
+ *   <li>It recovers when its probes stay within the limit for two seconds. This probation doubles
+ *       if the node is soon slow again.
+ * </ul>
+ *
+ * <p>The caller passes in the time. Not thread-safe.
  */
 final class SlowNodeDetector {
   static final int TIMES_USUAL = 5;
 
-  /** Whoever answers within this is not slow, however quick the others are. */
+  /** The lowest possible limit, however fast the other nodes are. */
   static final long FLOOR_MICROS = 50_000;
 
   static final long FOR_MILLIS = 2_000;
@@ -34,52 +38,49 @@ final class SlowNodeDetector {
   private static final long WINDOW_MILLIS = 10_000;
   private static final long LONGEST_PROBATION_MILLIS = 32_000;
   private static final long SOON_MILLIS = 60_000;
-  private static final int MOST_WAITS = 512;
+  private static final int MAX_SAMPLES = 512;
 
-  /** Fewer say nothing. */
-  private static final int FEWEST_WAITS = 3;
+  /** Fewer samples are not evidence. */
+  private static final int MIN_SAMPLES = 3;
 
-  /** A node's standing became another. */
+  /** A node became slow, or recovered. */
   record Change(NodeId node, boolean slow, long p99Micros, long limitMicros) {}
 
-  private record Wait(long micros, long atMillis) {}
+  private record Sample(long micros, long atMillis) {}
 
   private static final class Node {
-    final Map<For, Deque<Wait>> waits = new EnumMap<>(For.class);
+    final Map<For, Deque<Sample>> waits = new EnumMap<>(For.class);
     boolean slow;
     long limitMicros;
     long changedMillis;
     long probationMillis = FOR_MILLIS;
 
-    Stream<Wait> all() {
+    void dropUpTo(long millis) {
+      waits.values().forEach(samples -> samples.removeIf(w -> w.atMillis() <= millis));
+    }
+
+    Stream<Sample> all() {
       return waits.values().stream().flatMap(Deque::stream);
     }
   }
 
   private final SortedMap<NodeId, Node> nodes = new TreeMap<>();
 
-  /** Somebody waited so long for the node, until {@code atMillis}. */
+  /** Records the latency of a request that ended at {@code atMillis}. */
   void waited(NodeId node, For what, long micros, long atMillis) {
-    Deque<Wait> waits =
-        nodes
-            .computeIfAbsent(node, n -> new Node())
-            .waits
-            .computeIfAbsent(what, w -> new ArrayDeque<>());
-    waits.add(new Wait(micros, atMillis));
-    if (waits.size() > MOST_WAITS) {
+    Node state = nodes.computeIfAbsent(node, n -> new Node());
+    Deque<Sample> waits = state.waits.computeIfAbsent(what, w -> new ArrayDeque<>());
+    waits.add(new Sample(micros, atMillis));
+    if (waits.size() > MAX_SAMPLES) {
       waits.remove();
     }
   }
 
-  /** What is to be thought now. */
+  /** Drops old samples, evaluates all nodes, and returns the changes. */
   List<Change> judge(long nowMillis) {
-    nodes
-        .values()
-        .forEach(
-            n ->
-                n.waits
-                    .values()
-                    .forEach(w -> w.removeIf(x -> nowMillis - x.atMillis() > WINDOW_MILLIS)));
+    for (Node node : nodes.values()) {
+      node.dropUpTo(nowMillis - WINDOW_MILLIS - 1);
+    }
     List<Change> changes = new ArrayList<>();
     nodes.forEach(
         (id, node) -> {
@@ -99,7 +100,7 @@ final class SlowNodeDetector {
   }
 
   private boolean becameSlow(NodeId id, Node node, long nowMillis) {
-    for (Map.Entry<For, Deque<Wait>> e : node.waits.entrySet()) {
+    for (Map.Entry<For, Deque<Sample>> e : node.waits.entrySet()) {
       OptionalLong limit = limit(id, e.getKey());
       if (limit.isPresent() && isOver(e.getValue(), limit.getAsLong())) {
         boolean soon = node.changedMillis > 0 && nowMillis - node.changedMillis < SOON_MILLIS;
@@ -112,13 +113,13 @@ final class SlowNodeDetector {
     return false;
   }
 
-  /** Absent when there is nobody to compare with. */
+  /** Empty if no other node has enough samples for a comparison. */
   private OptionalLong limit(NodeId id, For what) {
     long[] others =
         nodes.entrySet().stream()
             .filter(e -> !e.getKey().equals(id) && !e.getValue().slow)
             .map(e -> e.getValue().waits.getOrDefault(what, new ArrayDeque<>()))
-            .filter(waits -> waits.size() >= FEWEST_WAITS)
+            .filter(waits -> waits.size() >= MIN_SAMPLES)
             .mapToLong(SlowNodeDetector::p99)
             .sorted()
             .toArray();
@@ -127,20 +128,20 @@ final class SlowNodeDetector {
         : OptionalLong.of(Math.max(FLOOR_MICROS, TIMES_USUAL * others[(others.length - 1) / 2]));
   }
 
-  /** More than one in a hundred, some of them, and not all in one hiccup. */
-  private static boolean isOver(Deque<Wait> waits, long limitMicros) {
-    List<Wait> over = waits.stream().filter(w -> w.micros() > limitMicros).toList();
-    return over.size() >= FEWEST_WAITS
+  /** Whether several samples, more than 1 %, exceed the limit, and not just in one short burst. */
+  private static boolean isOver(Deque<Sample> waits, long limitMicros) {
+    List<Sample> over = waits.stream().filter(w -> w.micros() > limitMicros).toList();
+    return over.size() >= MIN_SAMPLES
         && over.size() * 100L > waits.size()
         && over.get(over.size() - 1).atMillis() - over.get(0).atMillis() >= FOR_MILLIS;
   }
 
-  /** Probes were quick for long enough; or nobody asks for it any more, who could still say no. */
+  /** Whether the probes were fast for long enough, or no client reports on the node any more. */
   private static boolean recovered(Node node, long nowMillis) {
     long lastOver = lastOver(node);
     boolean recovers = isQuick(node, lastOver, nowMillis);
-    if (recovers) { // of what it was, nothing is to be held against it
-      node.waits.values().forEach(waits -> waits.removeIf(w -> w.atMillis() <= lastOver));
+    if (recovers) {
+      node.dropUpTo(lastOver); // the old samples must not make it slow again
     }
     return recovers;
   }
@@ -148,7 +149,7 @@ final class SlowNodeDetector {
   private static long lastOver(Node node) {
     return node.all()
         .filter(w -> w.micros() > node.limitMicros)
-        .mapToLong(Wait::atMillis)
+        .mapToLong(Sample::atMillis)
         .max()
         .orElse(node.changedMillis);
   }
@@ -156,15 +157,15 @@ final class SlowNodeDetector {
   private static boolean isQuick(Node node, long lastOver, long nowMillis) {
     long quickSince = node.all().filter(w -> w.atMillis() > lastOver).count();
     boolean quick =
-        quickSince >= FEWEST_WAITS
+        quickSince >= MIN_SAMPLES
             && nowMillis - Math.max(lastOver, node.changedMillis) >= node.probationMillis;
     boolean forgotten =
         node.all().findAny().isEmpty() && nowMillis - node.changedMillis > WINDOW_MILLIS;
     return quick || forgotten;
   }
 
-  private static long p99(Deque<Wait> waits) {
-    long[] sorted = waits.stream().mapToLong(Wait::micros).sorted().toArray();
+  private static long p99(Deque<Sample> waits) {
+    long[] sorted = waits.stream().mapToLong(Sample::micros).sorted().toArray();
     return sorted.length == 0 ? 0 : sorted[(int) Math.ceil(sorted.length * 0.99) - 1];
   }
 }

@@ -11,22 +11,22 @@ import sandstore.proto.Waited;
 import sandstore.wire.NodeId;
 
 /**
- * Which nodes are too slow to be written to, as clients report it to this node. Each node judges by
- * what it is told; clients tell whom they ask for plans. Safe for use by several threads.
+ * Tracks the nodes that are too slow for new chunks. Clients report latencies to the node that they
+ * ask for plans, and each node decides from the reports that it gets. Thread-safe.
  */
 public final class SlowWriters {
-  /** What was waited for longer ago says nothing of now. */
+  /** Older samples are ignored. */
   private static final long OLDEST_MILLIS = 10_000;
 
-  private final EventReporter eventReporter;
-  private final SlowNodeDetector judge = new SlowNodeDetector();
+  private final EventReporter events;
+  private final SlowNodeDetector detector = new SlowNodeDetector();
   private volatile List<NodeId> known = List.of();
 
-  public SlowWriters(EventReporter eventReporter) {
-    this.eventReporter = eventReporter;
+  public SlowWriters(EventReporter events) {
+    this.events = events;
   }
 
-  /** Takes the report into account and answers who is slow now. */
+  /** Records the report, and returns the nodes that are slow now. */
   public synchronized LatencyVerdict reported(LatencyReport report) {
     long now = now();
     for (Waited w : report.getWaitedList()) {
@@ -34,7 +34,7 @@ public final class SlowWriters {
       if (node.isNode()
           && w.getMillisAgo() <= OLDEST_MILLIS
           && w.getWhat() != Waited.For.UNRECOGNIZED) {
-        judge.waited(node, w.getWhat(), w.getMicros(), now - w.getMillisAgo());
+        detector.waited(node, w.getWhat(), w.getMicros(), now - w.getMillisAgo());
       }
     }
     return LatencyVerdict.newBuilder()
@@ -42,28 +42,25 @@ public final class SlowWriters {
         .build();
   }
 
-  /** Nodes to keep out of plans, in order. */
+  /** Evaluates the samples, and returns the slow nodes, sorted. */
   public synchronized List<NodeId> slow() {
-    List<SlowNodeDetector.Change> changes = judge.judge(now());
-    known = judge.slow();
-    changes.forEach(this::tell);
+    List<SlowNodeDetector.Change> changes = detector.judge(now());
+    known = detector.slow();
+    changes.forEach(this::reportChange);
     return known;
   }
 
-  /** The same as it was judged last, without judging anew; may be called while events are told. */
+  /**
+   * The last result of {@link #slow}. It takes no lock, so it is safe while an event is reported.
+   */
   public List<NodeId> known() {
     return known;
   }
 
-  private void tell(SlowNodeDetector.Change change) {
-    eventReporter.report(
-        Event.newBuilder()
-            .setNodeJudged(
-                NodeJudged.newBuilder()
-                    .setPeer(change.node().name())
-                    .setSlow(change.slow())
-                    .setP99Micros(change.p99Micros())
-                    .setLimitMicros(change.limitMicros())));
+  private void reportChange(SlowNodeDetector.Change change) {
+    var judged = NodeJudged.newBuilder().setPeer(change.node().name()).setSlow(change.slow());
+    judged.setP99Micros(change.p99Micros()).setLimitMicros(change.limitMicros());
+    events.report(Event.newBuilder().setNodeJudged(judged));
   }
 
   private static long now() {

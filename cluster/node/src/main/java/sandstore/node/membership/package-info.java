@@ -1,42 +1,39 @@
 /**
- * Who is in the cluster and how each node thinks the others are.
+ * The members of the cluster, and each node's opinion of their health.
  *
- * <p>Of every two nodes one sends the other a heartbeat, three times in an election timeout, and
- * the other answers; whoever gets none asks itself. A peer is {@code ALIVE} while anything of it
- * arrives, be it a heartbeat, an entry of the log or an answer; {@code SUSPECT} when nothing has
- * for one election timeout; {@code DEAD} after three. The judgement is a pure function of what was
- * heard and when ({@link sandstore.node.membership.FailureDetector}); sending and clocks are at the
- * rim ({@link sandstore.node.membership.Membership}).
+ * <p><b>Failure detection.</b> In each pair of nodes, one sends a heartbeat three times per
+ * election timeout, and the other replies. A node that gets no heartbeat sends its own. A peer is
+ * {@code ALIVE} while any message from it arrives. It is {@code SUSPECT} after one election timeout
+ * of silence, and {@code DEAD} after three. {@link sandstore.node.membership.FailureDetector} is
+ * pure; {@link sandstore.node.membership.Membership} has the clock and the network.
  *
- * <p>A judgement is an opinion. A one-way cut makes one side dead in the other's eyes while it
- * feels fine; a paused process is dead until it goes on. Nothing that must be right rests on it:
- * Raft has its own timers, and in {@code replicated}, where promotion does rest on it, data is
- * lost.
+ * <p>The detector can be wrong. A one-way cut or a pause makes a healthy node look dead. Raft's
+ * safety does not depend on it, and Raft has its own timers. The {@code replicated} topology uses
+ * it for failover, and can therefore lose data.
  *
- * <p>A node can be alive and yet be of no use: its disk or a link is slow, while its heartbeats are
- * as quick as ever. So that is judged by what clients waited for it, apart from all this ({@link
- * sandstore.node.membership.SlowNodeDetector}), and who is slow gets no new chunks.
+ * <p><b>Slow nodes.</b> A node can have a slow disk or link while its heartbeats are fast. {@link
+ * sandstore.node.membership.SlowNodeDetector} finds such nodes from the latencies of clients. A
+ * slow node gets no new chunks.
  *
- * <p><b>Who belongs.</b> There are two questions, and each has one place where it is answered. Who
- * <em>votes</em> is Raft's own configuration, since that decides what counts as agreed. Who
- * <em>belongs</em> (where chunks may go, who is sent heartbeats, in which life a node is) is the
- * table of members in the replicated state ({@link sandstore.node.metadata.MemberTable}), since
- * that has to be the same for all and must survive whoever led. A node that joins is admitted to
- * the table first and to the configuration second; one that leaves loses its vote first. So a voter
- * is always a member, and whatever stops in the middle leaves at most a member without a vote. A
- * node follows the table at run time; what it was told at its start counts only where the table is
- * silent ({@code KnownNodes}). The lab's file of nodes says which processes to start, and decides
- * nothing.
+ * <p><b>Members and voters.</b> Raft's configuration says which nodes <em>vote</em>. The {@link
+ * sandstore.node.metadata.MemberTable} says which nodes are <em>members</em>, get chunks and
+ * heartbeats, and in which generation. The table is replicated, so all nodes agree on it and it
+ * survives a change of leader. A joining node enters the table first and the configuration second.
+ * A leaving node loses its vote first. So every voter is a member, and an interrupted change leaves
+ * at most a member without a vote. A node's start settings count only for nodes that the table does
+ * not list ({@code KnownNodes}). The lab's file of nodes only says which processes to start.
  *
- * <p><b>Who has forgotten.</b> A life of a node is its generation. When its disk is wiped it begins
- * another, as another Raft peer, because the old one's votes and acknowledgements cannot be kept by
- * anybody else. That a folder is <em>older</em> than its promises cannot be seen in it, so the
- * others keep watch: the leader writes into the log what each node has been seen to keep (once in
- * two seconds at most), and who starts again is measured by it, before it takes part by asking all
- * others, and later by each heartbeat. What lies outside: a folder that is put back while everybody
- * who has the record is down, too; and one that lacks only what came after the last record, when
- * the node was not started since and the leader that had its acknowledgement in memory is gone as
- * well.
+ * <p><b>Lost state.</b> A wiped node has lost its votes and acknowledgements, so it begins a new
+ * generation as a different Raft peer. A node cannot see that its data folder is an <em>old
+ * copy</em>, so its peers check that. The leader logs what each node is known to have stored, at
+ * most once in two seconds. A restarted node asks all peers to check it against that record before
+ * it takes part. Each heartbeat repeats the check. Two cases are not detected:
+ *
+ * <ul>
+ *   <li>An old folder is restored while all nodes that have the record are down.
+ *   <li>The folder lacks only what came after the last record, the node was not started since, and
+ *       the leader that remembered its acknowledgements is gone.
+ * </ul>
  */
 @NullMarked
 package sandstore.node.membership;

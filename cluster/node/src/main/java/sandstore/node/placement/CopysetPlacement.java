@@ -12,25 +12,25 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 
 /**
- * Few sets of nodes, each of which has all copies of the chunks that it has (Cidon et al.,
- * "Copysets: Reducing the Frequency of Data Loss in Cloud Storage", USENIX ATC 2013, section 3).
- * Where every set of nodes is in use, any few nodes that die at once have some chunk among them;
- * where few are, most such deaths cost nothing, and the rare one that does costs more.
+ * Places all copies of a chunk on one of a few fixed sets of nodes (Cidon et al., "Copysets:
+ * Reducing the Frequency of Data Loss in Cloud Storage", USENIX ATC 2013, section 3). If every
+ * possible set is in use, almost any simultaneous failure of enough nodes loses a chunk. With few
+ * sets, most such failures lose nothing, but the rare loss is larger.
  *
- * <p>All nodes are put in a row by chance, and the row is cut into sets; again and again, until a
- * node shares its chunks with {@link #SCATTER_WIDTH} others, which is how many can help when it is
- * to be replaced. Chance is a hash of the names: the sets depend on who is a member, not on who is
- * alive. Other than in the paper, each set takes its nodes from as many zones as there are.
+ * <p>The policy permutes the nodes and cuts the permutation into sets. It repeats that until each
+ * node shares chunks with {@link #SCATTER_WIDTH} others, which can all help to replace it. The
+ * permutations come from a hash of the names, so the sets depend on membership and not on health.
+ * Unlike in the paper, each set spans as many zones as possible.
  */
 @AutoService({PlacementPolicy.class, PlacementName.class})
 public final class CopysetPlacement implements PlacementPolicy {
-  /** Nodes with which one node shares chunks, about. */
+  /** About how many other nodes share chunks with one node. */
   static final int SCATTER_WIDTH = 4;
 
-  /** The sets of the last question: they change only with the members. */
-  private record Known(Map<NodeId, String> zones, int replicas, Set<Set<NodeId>> sets) {}
+  /** The sets of the last request. They change only with the members or the replica count. */
+  private record Cached(Map<NodeId, String> zones, int replicas, Set<Set<NodeId>> sets) {}
 
-  private volatile Known known = new Known(Map.of(), 0, Set.of());
+  private volatile Cached cached = new Cached(Map.of(), 0, Set.of());
 
   @Override
   public String name() {
@@ -38,46 +38,35 @@ public final class CopysetPlacement implements PlacementPolicy {
   }
 
   /**
-   * From the set that has most of what is kept, then fewest nodes that cannot take a copy or are
-   * not welcome; whom such a set lacks is chosen as by {@link SpreadPlacement}.
+   * Picks the set with the most existing replicas, then with the most preferred nodes. {@link
+   * SpreadPlacement} adds any nodes that are still missing.
    */
   @Override
-  public List<NodeId> choose(PlacementRequest placementRequest) {
-    List<NodeId> welcome =
-        placementRequest.choice().stream()
-            .filter(c -> placementRequest.rank(c) == 0)
+  public List<NodeId> choose(PlacementRequest request) {
+    List<NodeId> preferred =
+        request.choice().stream()
+            .filter(c -> request.rank(c) == 0)
             .map(PlacementCandidate::node)
             .toList();
-    Map<NodeId, Long> scores = placementRequest.scores();
-    List<NodeId> chosen =
-        known(placementRequest).stream()
-            .min(
-                Comparator.comparingInt((Set<NodeId> set) -> -common(set, placementRequest.kept()))
-                    .thenComparingInt(set -> -common(set, welcome))
-                    .thenComparingLong(set -> score(scores, set)))
-            .map(
-                set ->
-                    welcome.stream()
-                        .filter(set::contains)
-                        .limit(placementRequest.missing())
-                        .toList())
-            .orElse(List.of());
+    Map<NodeId, Long> scores = request.scores();
+    Comparator<Set<NodeId>> bestFirst =
+        Comparator.comparingInt((Set<NodeId> set) -> -common(set, request.kept()))
+            .thenComparingInt(set -> -common(set, preferred))
+            .thenComparingLong(set -> score(scores, set));
+    Set<NodeId> best = cached(request).stream().min(bestFirst).orElse(Set.of());
+    var chosen = preferred.stream().filter(best::contains).limit(request.missing()).toList();
     List<NodeId> all = new ArrayList<>(chosen);
-    all.addAll(new SpreadPlacement().choose(placementRequest.after(chosen)));
+    all.addAll(new SpreadPlacement().choose(request.after(chosen)));
     return List.copyOf(all);
   }
 
-  private Set<Set<NodeId>> known(PlacementRequest placementRequest) {
+  private Set<Set<NodeId>> cached(PlacementRequest request) {
     Map<NodeId, String> zones = new HashMap<>();
-    placementRequest.members().forEach(c -> zones.put(c.node(), c.zone()));
-    Known last = known;
-    if (last.replicas() != placementRequest.replicas() || !last.zones().equals(zones)) {
-      last =
-          new Known(
-              zones,
-              placementRequest.replicas(),
-              sets(placementRequest.members(), placementRequest.replicas()));
-      known = last;
+    request.members().forEach(c -> zones.put(c.node(), c.zone()));
+    Cached last = cached;
+    if (last.replicas() != request.replicas() || !last.zones().equals(zones)) {
+      last = new Cached(zones, request.replicas(), sets(request.members(), request.replicas()));
+      cached = last;
     }
     return last.sets();
   }
@@ -86,17 +75,17 @@ public final class CopysetPlacement implements PlacementPolicy {
     return (int) nodes.stream().filter(set::contains).count();
   }
 
-  /** The sum of the members' scores is a score of the set: a chunk's own, and the same again. */
+  /** The score of a set for one chunk: the sum of the scores of its nodes. */
   private static long score(Map<NodeId, Long> scores, Set<NodeId> set) {
     return set.stream().mapToLong(n -> scores.getOrDefault(n, 0L)).sum();
   }
 
-  /** All sets in use. A row whose end is too short for a set borrows from its beginning. */
+  /** All copysets. If the last set of a permutation is too small, it takes nodes from the start. */
   static Set<Set<NodeId>> sets(List<PlacementCandidate> members, int replicas) {
     Set<Set<NodeId>> sets = new LinkedHashSet<>();
-    int rows = replicas < 2 ? 1 : (SCATTER_WIDTH + replicas - 2) / (replicas - 1);
-    for (int row = 0; row < rows; row++) {
-      List<PlacementCandidate> all = row(members, row);
+    int permutations = replicas < 2 ? 1 : (SCATTER_WIDTH + replicas - 2) / (replicas - 1);
+    for (int permutation = 0; permutation < permutations; permutation++) {
+      List<PlacementCandidate> all = permutation(members, permutation);
       List<PlacementCandidate> left = new ArrayList<>(all);
       while (!left.isEmpty()) {
         sets.add(cut(left, all, replicas));
@@ -105,8 +94,9 @@ public final class CopysetPlacement implements PlacementPolicy {
     return sets;
   }
 
-  private static List<PlacementCandidate> row(List<PlacementCandidate> members, int row) {
-    long seed = RendezvousHash.seed("row", row);
+  private static List<PlacementCandidate> permutation(
+      List<PlacementCandidate> members, int permutation) {
+    long seed = RendezvousHash.seed("row", permutation);
     return members.stream()
         .sorted(
             Comparator.comparingLong((PlacementCandidate c) -> RendezvousHash.score(seed, c.node()))
@@ -130,8 +120,8 @@ public final class CopysetPlacement implements PlacementPolicy {
   }
 
   /**
-   * The first in the row of a zone that the set has fewest of; among such zones one that has most
-   * nodes left, since else the last sets would be of one zone.
+   * The first node from the zone that the set uses least. A tie goes to the zone with the most
+   * nodes left, or the last sets would all be in one zone.
    */
   private static PlacementCandidate next(
       List<PlacementCandidate> from, Map<String, Integer> inZone) {

@@ -11,42 +11,36 @@ import sandstore.node.metadata.PlacedChunk;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.FaultTolerance;
 
-/** How many files have which promise, by the copies that the namespace lists on live nodes. */
+/** Counts files by the failures that they survive, from their replicas on live nodes. */
 public final class FaultToleranceCounts {
-  private final Set<NodeId> alive;
-  private final Map<NodeId, String> zones;
-  private final SortedMap<FaultTolerance, Long> files = new TreeMap<>();
-
-  private FaultToleranceCounts(Set<NodeId> alive, Map<NodeId, String> zones) {
-    this.alive = alive;
-    this.zones = zones;
-  }
+  private FaultToleranceCounts() {}
 
   /**
-   * Looks at every chunk of the namespace.
+   * Scans every chunk of the namespace.
    *
    * @param alive nodes whose copies count
    * @param zones of all nodes
-   * @return files by promise, worst first
+   * @return the number of files for each tolerance, worst first
    */
   public static SortedMap<FaultTolerance, Long> count(
       Namespace namespace, Set<NodeId> alive, Map<NodeId, String> zones) {
-    FaultToleranceCounts faultToleranceCounts = new FaultToleranceCounts(alive, zones);
-    namespace.forEachFile(faultToleranceCounts::see);
-    long withBytes = faultToleranceCounts.files.values().stream().mapToLong(n -> n).sum();
-    if (namespace.files() > withBytes) {
-      faultToleranceCounts.files.put(FaultTolerance.NOTHING_TO_LOSE, namespace.files() - withBytes);
+    SortedMap<FaultTolerance, Long> files = new TreeMap<>();
+    namespace.forEachFile(chunks -> files.merge(ofFile(chunks, alive, zones), 1L, Long::sum));
+    long empty = namespace.files() - files.values().stream().mapToLong(n -> n).sum();
+    if (empty > 0) {
+      files.put(FaultTolerance.NOTHING_TO_LOSE, empty);
     }
-    return faultToleranceCounts.files;
+    return files;
   }
 
-  private void see(List<PlacedChunk> chunks) {
+  private static FaultTolerance ofFile(
+      List<PlacedChunk> chunks, Set<NodeId> alive, Map<NodeId, String> zones) {
     FaultTolerance file = FaultTolerance.NOTHING_TO_LOSE;
     for (PlacedChunk chunk : chunks) {
       Set<NodeId> copies =
           chunk.replicas().stream().filter(alive::contains).collect(Collectors.toSet());
       file = file.and(FaultTolerance.ofCopies(copies, zones));
     }
-    files.merge(file, 1L, Long::sum);
+    return file;
   }
 }

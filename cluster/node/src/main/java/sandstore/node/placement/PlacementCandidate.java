@@ -3,7 +3,7 @@ package sandstore.node.placement;
 import sandstore.wire.NodeId;
 
 /**
- * A member of the cluster, as whoever plans believes it is.
+ * A member of the cluster, as the planning node sees it.
  *
  * @param zone nodes of one zone tend to fail together
  * @param alive only such a node is ever chosen
@@ -13,7 +13,7 @@ public record PlacementCandidate(NodeId node, String zone, boolean alive, long f
   /** A node with less room than this is taken only when there is no other. */
   static final long LOW_SPACE_BYTES = 256L << 20;
 
-  /** The same, but as good as dead if that is so. */
+  /** Marks the node as not alive if {@code unfit} is true, so that it is not chosen. */
   public PlacementCandidate unless(boolean unfit) {
     return unfit ? new PlacementCandidate(node, zone, false, freeBytes) : this;
   }

@@ -2,43 +2,38 @@ package sandstore.node.placement;
 
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 
 /**
- * Decides on which nodes the copies of a chunk are to be. A pure function, so that whoever plans or
- * repairs decides alike. Found by {@link ServiceLoader}: another policy is one more class here.
+ * Chooses the nodes for the copies of a chunk. It is a pure function, so uploads and repair decide
+ * alike on every node. {@link ServiceLoader} finds the policies: add a class to add one.
  */
 public interface PlacementPolicy extends PlacementName {
   /**
-   * The nodes that are to get a copy.
+   * Chooses the nodes that get a new copy.
    *
-   * @return distinct, alive, none that has it already, first to last in the chain through which the
-   *     chunk is written; fewer than are missing when there are no more
+   * @return distinct live nodes without a copy, in the order of the write pipeline; fewer than
+   *     requested if there are not enough
    */
-  List<NodeId> choose(PlacementRequest placementRequest);
+  List<NodeId> choose(PlacementRequest request);
 
   /**
-   * @throws IllegalArgumentException when there is none of that name
+   * Finds a policy by name.
+   *
+   * @throws IllegalArgumentException if there is none
    */
   static PlacementPolicy named(String name) {
-    List<PlacementPolicy> all =
-        ServiceLoader.load(PlacementPolicy.class, PlacementPolicy.class.getClassLoader()).stream()
-            .map(ServiceLoader.Provider::get)
-            .toList();
-    return all.stream()
-        .filter(p -> p.name().equals(name))
-        .findAny()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no placement "
-                        + name
-                        + "; there are "
-                        + all.stream()
-                            .map(PlacementPolicy::name)
-                            .sorted()
-                            .collect(Collectors.joining(", "))));
+    TreeSet<String> names = new TreeSet<>();
+    for (var policy :
+        ServiceLoader.load(PlacementPolicy.class, PlacementPolicy.class.getClassLoader())) {
+      if (policy.name().equals(name)) {
+        return policy;
+      }
+      names.add(policy.name());
+    }
+    throw new IllegalArgumentException(
+        "there is no placement " + name + "; there are " + String.join(", ", names));
   }
 }

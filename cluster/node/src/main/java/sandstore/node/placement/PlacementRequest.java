@@ -15,7 +15,7 @@ import sandstore.wire.NodeId;
  * @param upload and {@code index}: the chunk
  * @param replicas copies wanted in all, those on {@code kept} among them
  * @param kept nodes that have it already
- * @param members everybody in the cluster, in any order, alive or not
+ * @param members all nodes of the cluster, in any order, alive or not
  * @param avoid nodes to be taken last
  */
 public record PlacementRequest(
@@ -31,7 +31,7 @@ public record PlacementRequest(
     avoid = Set.copyOf(avoid);
   }
 
-  /** Of a chunk that nobody has yet. */
+  /** A request for a new chunk. */
   public static PlacementRequest ofNew(
       String upload, int index, int replicas, List<PlacementCandidate> members, Set<NodeId> avoid) {
     return new PlacementRequest(upload, index, replicas, List.of(), members, avoid);
@@ -42,7 +42,7 @@ public record PlacementRequest(
     return Math.max(0, replicas - kept.size());
   }
 
-  /** Nodes that can take a copy: the most welcome first, among those in this chunk's own order. */
+  /** The nodes that can take a copy, sorted by rank and then by their score for this chunk. */
   List<PlacementCandidate> choice() {
     Map<NodeId, Long> scores = scores();
     return members.stream()
@@ -54,7 +54,7 @@ public record PlacementRequest(
         .toList();
   }
 
-  /** Of all members; the lower the better. */
+  /** The rendezvous score of each member for this chunk. Lower is better. */
   Map<NodeId, Long> scores() {
     long seed = RendezvousHash.seed(upload, index);
     return members.stream()
@@ -63,12 +63,12 @@ public record PlacementRequest(
         .collect(Collectors.toMap(Function.identity(), n -> RendezvousHash.score(seed, n)));
   }
 
-  /** How unwelcome a node is; 0 = as welcome as any. */
+  /** 0 for a preferred node; higher for one that is low on space or should be avoided. */
   int rank(PlacementCandidate c) {
     return (avoid.contains(c.node()) ? 2 : 0) + (c.low() ? 1 : 0);
   }
 
-  /** The same, when these have been chosen already. */
+  /** The request that remains after these nodes were chosen. */
   PlacementRequest after(List<NodeId> chosen) {
     List<NodeId> all = new ArrayList<>(kept);
     all.addAll(chosen);

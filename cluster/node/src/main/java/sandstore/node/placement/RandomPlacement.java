@@ -6,9 +6,9 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 
 /**
- * Any nodes, whatever their zones, each set as likely as the next: what one does who does not think
- * about it. Of six nodes in three zones, one pair in 15 is a whole zone; with some hundred chunks,
- * a zone that dies takes some for ever.
+ * Chooses nodes uniformly and ignores zones. It exists for comparison. With six nodes in three
+ * zones, one pair in 15 is a given zone. So with a few hundred chunks of two copies each, a zone
+ * failure loses some.
  */
 @AutoService({PlacementPolicy.class, PlacementName.class})
 public final class RandomPlacement implements PlacementPolicy {
@@ -18,9 +18,9 @@ public final class RandomPlacement implements PlacementPolicy {
   }
 
   @Override
-  public List<NodeId> choose(PlacementRequest placementRequest) {
-    return placementRequest.choice().stream()
-        .limit(placementRequest.missing())
+  public List<NodeId> choose(PlacementRequest request) {
+    return request.choice().stream()
+        .limit(request.missing())
         .map(PlacementCandidate::node)
         .toList();
   }

@@ -5,8 +5,8 @@ import sandstore.wire.NodeId;
 /**
  * Rendezvous hashing (Thaler and Ravishankar, "Using name-based mappings to increase hit rates",
  * 1998): each node's score is a hash of the chunk and the node's name, and the lowest win. Every
- * chunk thus has its own order of nodes, all orders are about equally frequent, and a node that
- * comes or goes changes only the chains that it is in.
+ * chunk thus has its own order of nodes, all permutations are about equally frequent, and a node
+ * that comes or goes changes only the chains that it is in.
  */
 final class RendezvousHash {
   private RendezvousHash() {}
@@ -29,7 +29,7 @@ final class RendezvousHash {
     return mix(h);
   }
 
-  /** David Stafford's "Mix13" finaliser: neighbours in, strangers out. */
+  /** David Stafford's "Mix13" finaliser. Similar inputs give unrelated outputs. */
   private static long mix(long z) {
     long y = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
     y = (y ^ (y >>> 27)) * 0x94D049BB133111EBL;

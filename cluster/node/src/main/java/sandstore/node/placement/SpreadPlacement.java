@@ -9,8 +9,8 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 
 /**
- * Copies in as many zones as there are, then an even load: a zone that dies takes one copy of a
- * chunk, as long as there are as many zones as copies.
+ * Spreads copies over as many zones as possible, then evenly over nodes. With at least as many
+ * zones as copies, a zone failure loses at most one copy of a chunk.
  */
 @AutoService({PlacementPolicy.class, PlacementName.class})
 public final class SpreadPlacement implements PlacementPolicy {
@@ -20,15 +20,15 @@ public final class SpreadPlacement implements PlacementPolicy {
   }
 
   @Override
-  public List<NodeId> choose(PlacementRequest placementRequest) {
-    List<PlacementCandidate> left = new ArrayList<>(placementRequest.choice());
+  public List<NodeId> choose(PlacementRequest request) {
+    List<PlacementCandidate> left = new ArrayList<>(request.choice());
     Map<String, Integer> inZone = new HashMap<>();
-    placementRequest.members().stream()
-        .filter(c -> placementRequest.kept().contains(c.node()))
+    request.members().stream()
+        .filter(c -> request.kept().contains(c.node()))
         .forEach(c -> inZone.merge(c.zone(), 1, Integer::sum));
     List<NodeId> chosen = new ArrayList<>();
-    while (chosen.size() < placementRequest.missing() && !left.isEmpty()) {
-      PlacementCandidate best = next(left, inZone, placementRequest);
+    while (chosen.size() < request.missing() && !left.isEmpty()) {
+      PlacementCandidate best = next(left, inZone, request);
       left.remove(best);
       inZone.merge(best.zone(), 1, Integer::sum);
       chosen.add(best.node());
@@ -36,15 +36,13 @@ public final class SpreadPlacement implements PlacementPolicy {
     return List.copyOf(chosen);
   }
 
-  /** Of the nodes that are as welcome as the first, one in the zone that has the fewest. */
+  /** Among the nodes of the best rank, the first in the zone with the fewest copies. */
   private static PlacementCandidate next(
-      List<PlacementCandidate> left,
-      Map<String, Integer> inZone,
-      PlacementRequest placementRequest) {
+      List<PlacementCandidate> left, Map<String, Integer> inZone, PlacementRequest request) {
     PlacementCandidate best = left.get(0);
-    int rank = placementRequest.rank(best);
+    int rank = request.rank(best);
     for (PlacementCandidate c : left) {
-      if (placementRequest.rank(c) == rank
+      if (request.rank(c) == rank
           && inZone.getOrDefault(c.zone(), 0) < inZone.getOrDefault(best.zone(), 0)) {
         best = c;
       }

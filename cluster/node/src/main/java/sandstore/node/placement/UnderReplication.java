@@ -10,7 +10,7 @@ public final class UnderReplication {
   private UnderReplication() {}
 
   /**
-   * Looks at no chunk: the namespace keeps count of which nodes chunks are on.
+   * Counts them from the namespace's replica counts, without a scan of the chunks.
    *
    * @param alive nodes whose copies count
    * @param wanted copies of each chunk

@@ -1,15 +1,14 @@
 /**
- * Where replicas go, and which are missing: pure functions of what is known.
+ * Pure functions that choose the nodes for replicas and count missing replicas.
  *
- * <p>A plan is advice and no state: it is made from the upload's id, who is a member and who of
- * them is believed alive, and is the same whoever makes it. What holds in the end is which nodes
- * acknowledged the chunk, and that is written in the namespace. So nothing here is remembered, and
- * a plan that turns out wrong costs a retry.
+ * <p>A plan is advice, not state. It depends on the upload's id, the members and their health, and
+ * every node computes the same plan from them. The namespace records which nodes really
+ * acknowledged a chunk. So no plan is stored, and a wrong plan costs only a retry.
  *
- * <p>How to choose is a {@link sandstore.node.placement.PlacementPolicy}: {@code spread} over zones
- * is the default, {@code random} is there to be compared with it, {@code copyset} loses data more
- * rarely when several nodes die at once. Whoever copies what was lost asks the same policy, telling
- * it which copies are left.
+ * <p>A {@link sandstore.node.placement.PlacementPolicy} makes the choice. {@code spread}, the
+ * default, spreads copies over zones. {@code random} exists for comparison. {@code copyset} loses
+ * data less often when several nodes fail at once. Repair uses the same policy, and passes it the
+ * remaining copies.
  */
 @NullMarked
 package sandstore.node.placement;

@@ -33,7 +33,7 @@ class HeartbeatTurnsTest {
     for (long now = 0; now < ROUNDS * INTERVAL; now++) {
       for (int me = 0; me < 2; me++) {
         int other = 1 - me;
-        if ((now - me * phase) % INTERVAL != 0 || !turns.get(me).isToAsk(IDS.get(other), now)) {
+        if ((now - me * phase) % INTERVAL != 0 || !turns.get(me).shouldSend(IDS.get(other), now)) {
           continue;
         }
         sent++;

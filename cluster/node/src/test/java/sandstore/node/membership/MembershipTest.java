@@ -25,27 +25,27 @@ class MembershipTest {
   private static final NodeId TWO = NodeId.of(2);
   private static final RpcTap.Rpc FROM_TWO = new RpcTap.Rpc(1, TWO, ONE, "AppendEntries");
 
-  private final List<Event.KindCase> told = new CopyOnWriteArrayList<>();
+  private final List<Event.KindCase> reported = new CopyOnWriteArrayList<>();
   private final PeerActivity signs = new PeerActivity();
 
   @TempDir private Path folder;
 
   @Test
-  void whoIsHeardWhileItsDeathIsToldIsAliveForThoseWhoReadEventsToo() throws Exception {
+  void aPeerHeardDuringTheReportOfItsDeathEndsAliveInTheEvents() throws Exception {
     try (Channels channels = channels();
         Membership membership = membership(channels)) {
       membership.start();
 
-      await().until(() -> told.contains(Event.KindCase.PEER_DEAD));
-      await().until(() -> told.contains(Event.KindCase.PEER_ALIVE));
+      await().until(() -> reported.contains(Event.KindCase.PEER_DEAD));
+      await().until(() -> reported.contains(Event.KindCase.PEER_ALIVE));
 
-      assertThat(List.copyOf(told).subList(0, 2))
+      assertThat(List.copyOf(reported).subList(0, 2))
           .containsExactly(Event.KindCase.PEER_DEAD, Event.KindCase.PEER_ALIVE);
     }
   }
 
   @Test
-  void nobodyIsKnownBeforeSomethingIsHeard() {
+  void noPeerIsKnownBeforeSomethingIsHeard() {
     try (Channels channels = channels();
         Membership membership = membership(channels)) {
       assertThat(membership.alive()).containsExactly(ONE);
@@ -57,7 +57,7 @@ class MembershipTest {
     }
   }
 
-  /** While a death is being told, the dead one speaks; tells only when that is under way. */
+  /** Delays the report of a death until a message of the dead peer is being handled. */
   private void report(Event.Builder event) {
     if (event.getKindCase() == Event.KindCase.PEER_DEAD) {
       Thread speaks = new Thread(() -> signs.received(FROM_TWO), "speaks");
@@ -68,7 +68,7 @@ class MembershipTest {
                   speaks.getState() == Thread.State.BLOCKED
                       || speaks.getState() == Thread.State.TERMINATED);
     }
-    told.add(event.getKindCase());
+    reported.add(event.getKindCase());
   }
 
   private static Channels channels() {

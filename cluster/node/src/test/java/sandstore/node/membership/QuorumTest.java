@@ -19,7 +19,7 @@ class QuorumTest {
     assertThat(objection(3, 1, 1, 2))
         .isEqualTo("without node1, 2 of 2 voters must agree, and 1 of them is alive");
     assertThat(objection(1, 1, 1))
-        .isEqualTo("node1 is the last voter: without it nobody decides anything");
+        .isEqualTo("node1 is the last voter: without it the cluster cannot commit anything");
     assertThat(objection(3, 4, 1)).as("no voter").isNull();
   }
 

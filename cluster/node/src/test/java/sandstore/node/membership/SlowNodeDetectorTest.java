@@ -10,7 +10,7 @@ import sandstore.wire.NodeId;
 /** Traces: who waited how long for whom, and what is thought of it. Times in milliseconds. */
 class SlowNodeDetectorTest {
   private final SlowNodeDetector judge = new SlowNodeDetector();
-  private final StringBuilder told = new StringBuilder();
+  private final StringBuilder reported = new StringBuilder();
   private long now = 1_000;
 
   /** For so long, ten times a second, each node is waited for as given. */
@@ -27,7 +27,7 @@ class SlowNodeDetectorTest {
 
   private void judge() {
     for (SlowNodeDetector.Change c : judge.judge(now)) {
-      told.append(
+      reported.append(
           String.format(
               "%d %s %s: %d of %d%n",
               now,
@@ -52,8 +52,8 @@ class SlowNodeDetectorTest {
     assertThat(slow()).isEqualTo("node2");
     during(3_000, 10, 300, 20); // probes, that are as slow
     assertThat(slow()).isEqualTo("node2");
-    during(3_000, -1, 10, -1); // nobody else is asked for anything: probes alone bring it back
-    assertThat(told.toString())
+    during(3_000, -1, 10, -1); // no other node gets requests: probes alone bring it back
+    assertThat(reported.toString())
         .isEqualTo(
             """
             6000 node2 slow: 300 of 50
@@ -63,7 +63,7 @@ class SlowNodeDetectorTest {
 
   /** Five times what is usual, which is not what is quick. */
   @Test
-  void whereAllAreSlowNobodyIs() {
+  void whereAllAreSlowNoneIs() {
     during(8_000, 300, 900, 250);
     assertThat(slow()).isEmpty();
     during(4_000, 300, 1_600, 250);
@@ -81,7 +81,7 @@ class SlowNodeDetectorTest {
     during(3_000, 10, 10, 10);
     during(1_000, 10, 800, 10);
     during(5_000, 10, 10, 10);
-    assertThat(told.toString()).isEmpty();
+    assertThat(reported.toString()).isEmpty();
   }
 
   @Test
@@ -125,9 +125,9 @@ class SlowNodeDetectorTest {
     assertThat(slow()).isEmpty();
   }
 
-  /** Whoever complained may be gone; then the next one finds out. */
+  /** The client that complained may be gone; then the next one finds out. */
   @Test
-  void whomNobodyAsksForAnyMoreGetsAnotherChance() {
+  void aNodeWithoutRecentSamplesGetsAnotherChance() {
     during(4_000, 10, 300, 10);
     assertThat(slow()).isEqualTo("node2");
     now += 11_000;
@@ -136,7 +136,7 @@ class SlowNodeDetectorTest {
   }
 
   @Test
-  void aloneNobodyIsSlow() {
+  void aSingleNodeIsNeverSlow() {
     during(8_000, 900);
     assertThat(slow()).isEmpty();
   }

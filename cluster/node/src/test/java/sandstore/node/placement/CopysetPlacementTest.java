@@ -141,9 +141,9 @@ class CopysetPlacementTest {
     Set<Set<NodeId>> sets = CopysetPlacement.sets(nodes, 3);
     for (Set<NodeId> set : sets) {
       List<NodeId> kept = set.stream().limit(2).toList();
-      PlacementRequest placementRequest =
+      PlacementRequest request =
           new PlacementRequest("00000000000000a1", 0, 3, kept, nodes, Set.of());
-      Set<NodeId> after = new HashSet<>(COPYSET.choose(placementRequest));
+      Set<NodeId> after = new HashSet<>(COPYSET.choose(request));
       after.addAll(kept);
       assertThat(sets).contains(after);
     }

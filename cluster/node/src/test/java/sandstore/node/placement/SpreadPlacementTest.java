@@ -121,7 +121,7 @@ class SpreadPlacementTest {
     assertThat(chain(0, nodes("a a"), 0)).isEmpty();
   }
 
-  /** As if they were not there, but for whoever has lost a copy with them. */
+  /** As if they were not there, except for the chunks that had a copy on them. */
   @Test
   void theDeadAreNotChosen() {
     List<PlacementCandidate> nodes = new ArrayList<>(nodes("a b c"));
@@ -137,8 +137,8 @@ class SpreadPlacementTest {
     nodes.set(1, new PlacementCandidate(NodeId.of(2), "b", false, ROOM));
     List<NodeId> kept = List.of(NodeId.of(1), NodeId.of(6));
     for (int i = 0; i < 100; i++) {
-      PlacementRequest placementRequest = new PlacementRequest(UPLOAD, i, 3, kept, nodes, Set.of());
-      assertThat(new SpreadPlacement().choose(placementRequest)).containsExactly(NodeId.of(5));
+      PlacementRequest request = new PlacementRequest(UPLOAD, i, 3, kept, nodes, Set.of());
+      assertThat(new SpreadPlacement().choose(request)).containsExactly(NodeId.of(5));
       assertThat(
               new SpreadPlacement()
                   .choose(new PlacementRequest(UPLOAD, i, 2, kept, nodes, Set.of())))
