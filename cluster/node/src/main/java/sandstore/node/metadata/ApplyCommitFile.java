@@ -1,5 +1,7 @@
 package sandstore.node.metadata;
 
+import static sandstore.node.metadata.Results.badRequest;
+
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,8 +22,8 @@ import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.PackedChunkList;
 
 /**
- * Makes a whole new version of a file visible, at once. Chunks that only the version before had
- * become garbage; chunks that both have (an append keeps all but the last) stay.
+ * Makes a new version of a file visible, atomically. Chunks that only the previous version had
+ * become garbage. Shared chunks stay: an append keeps all but the last.
  */
 final class ApplyCommitFile {
   static final int MIN_CHUNK_SIZE = 64 << 10;
@@ -29,49 +31,40 @@ final class ApplyCommitFile {
 
   private ApplyCommitFile() {}
 
-  static OperationResult apply(NamespaceDraft namespaceDraft, CommitFile request) {
+  static OperationResult apply(NamespaceDraft draft, CommitFile request) {
     CheckedPath path = CheckedPath.parse(request.getPath());
-    FileVersion before = current(namespaceDraft, path);
+    FileVersion before = current(draft, path);
     checkEtag(request, before, path);
     FileVersion after =
         new FileVersion(
-            before == null ? namespaceDraft.newInode() : before.id(),
+            before == null ? draft.newInode() : before.id(),
             before == null ? 1 : before.version() + 1,
-            namespaceDraft.index,
+            draft.index,
             request.getLength(),
             request.getChunkSize(),
-            namespaceDraft.nowMillis,
+            draft.nowMillis,
             sha256(request),
-            stillThere(namespaceDraft, request, chunks(request)));
-    namespaceDraft.replaceChunks(before, after);
-    namespaceDraft.put(path, after);
-    namespaceDraft.checkQuotas(path);
+            withoutLostReplicas(draft, request, chunks(request)));
+    draft.replaceChunks(before, after);
+    draft.put(path, after);
+    draft.checkQuotas(path);
     FileInfo info = after.info(path.toString());
-    namespaceDraft.effects.add(
-        new Namespace.Effect.Committed(info, namespaceDraft.index, uploads(request)));
+    draft.effects.add(new Namespace.Effect.Committed(info, draft.index, uploads(request)));
     return OperationResult.newBuilder().setFile(info).build();
   }
 
   /**
-   * What a commit there would replace; refused as that would be, as far as one can know before the
-   * bytes are there. The draft is to be thrown away.
+   * Runs the checks of a commit that need no chunks. The caller must discard the draft.
    *
-   * @return null for nothing
+   * @return the version that the commit would replace; null if there is none
    */
-  static @Nullable FileVersion look(NamespaceDraft namespaceDraft, CheckedPath path, long length) {
-    FileVersion before = current(namespaceDraft, path);
-    namespaceDraft.put(
-        path,
-        new FileVersion(
-            before == null ? namespaceDraft.newInode() : before.id(),
-            1,
-            namespaceDraft.index,
-            length,
-            0,
-            namespaceDraft.nowMillis,
-            ByteString.EMPTY,
-            List.of()));
-    namespaceDraft.checkQuotas(path);
+  static @Nullable FileVersion dryRun(NamespaceDraft draft, CheckedPath path, long length) {
+    FileVersion before = current(draft, path);
+    long id = before == null ? draft.newInode() : before.id();
+    long now = draft.nowMillis;
+    var file = new FileVersion(id, 1, draft.index, length, 0, now, ByteString.EMPTY, List.of());
+    draft.put(path, file);
+    draft.checkQuotas(path);
     return before;
   }
 
@@ -79,55 +72,50 @@ final class ApplyCommitFile {
     return request.getChunksList().stream().map(c -> c.getId().getUpload()).distinct().toList();
   }
 
-  private static @Nullable FileVersion current(NamespaceDraft namespaceDraft, CheckedPath path) {
-    if (path.isRoot() || namespaceDraft.folderTree.find(path) instanceof Folder) {
+  private static @Nullable FileVersion current(NamespaceDraft draft, CheckedPath path) {
+    if (path.isRoot() || draft.tree.find(path) instanceof Folder) {
       throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, "is a folder: " + path);
     }
-    namespaceDraft.folderTree.requireFolder(path.parent());
-    return namespaceDraft.folderTree.find(path) instanceof FileVersion file ? file : null;
+    draft.tree.requireFolder(path.parent());
+    return draft.tree.find(path) instanceof FileVersion file ? file : null;
   }
 
-  /** Etag 0 stands for no file, both in what is asked for and in what is answered. */
+  /** Etag 0 means "no file", in the request and in the failure. */
   private static void checkEtag(
       CommitFile request, @Nullable FileVersion before, CheckedPath path) {
     long etag = before == null ? 0 : before.etag();
     if (request.hasIfEtag() && request.getIfEtag() != etag) {
-      throw new DefiniteFailure(
-          Failure.newBuilder()
-              .setCode(Failure.Code.ETAG_MISMATCH)
-              .setEtag(etag)
-              .setMessage(
-                  before == null
-                      ? "there is no " + path + " any more"
-                      : path + " has etag " + etag + ", not " + request.getIfEtag())
-              .build());
+      String message =
+          before == null
+              ? "there is no " + path + " any more"
+              : path + " has etag " + etag + ", not " + request.getIfEtag();
+      var failure = Failure.newBuilder().setCode(Failure.Code.ETAG_MISMATCH).setEtag(etag);
+      throw new DefiniteFailure(failure.setMessage(message).build());
     }
   }
 
   private static ByteString sha256(CommitFile request) {
     int size = request.getSha256().size();
     if (size != 0 && size != 32) {
-      throw bad("a SHA-256 has 32 bytes, not " + size);
+      throw badRequest("a SHA-256 has 32 bytes, not " + size);
     }
     return request.getSha256();
   }
 
-  /** Every chunk but the last has the chunk size, and all of them have the length. */
+  /** Checks that all chunks but the last are full, and that their lengths add up. */
   private static List<PlacedChunk> chunks(CommitFile request) {
+    int chunkSize = request.getChunkSize();
     List<ChunkRef> refs =
         PackedChunkList.either(
-            request.getChunksList(),
-            request.getPacked(),
-            request.getChunkSize(),
-            request.getLength());
+            request.getChunksList(), request.getPacked(), chunkSize, request.getLength());
     int count = refs.size();
     if (count > ChunkKey.MAX_CHUNKS) {
-      throw bad("a file has at most " + ChunkKey.MAX_CHUNKS + " chunks, not " + count);
+      throw badRequest("a file has at most " + ChunkKey.MAX_CHUNKS + " chunks, not " + count);
     }
-    int chunkSize = request.getChunkSize();
     if ((chunkSize < MIN_CHUNK_SIZE || chunkSize > MAX_CHUNK_SIZE)
         && (count > 0 || chunkSize != 0)) {
-      throw bad("a chunk size is 64 KiB to 64 MiB, not " + Integer.toUnsignedString(chunkSize));
+      throw badRequest(
+          "a chunk size is 64 KiB to 64 MiB, not " + Integer.toUnsignedString(chunkSize));
     }
     List<PlacedChunk> chunks = new ArrayList<>(count);
     long length = 0;
@@ -135,30 +123,31 @@ final class ApplyCommitFile {
       PlacedChunk chunk = PlacedChunk.of(ref);
       int position = chunks.size();
       if (chunk.name().index() != position) {
-        throw bad("the chunk at position " + position + " has index " + chunk.name().index());
+        throw badRequest(
+            "the chunk at position " + position + " has index " + chunk.name().index());
       }
       boolean last = position == count - 1;
       if (last ? chunk.length() > chunkSize : chunk.length() != chunkSize) {
-        throw bad("chunk " + position + " has " + chunk.length() + " bytes of " + chunkSize);
+        throw badRequest("chunk " + position + " has " + chunk.length() + " bytes of " + chunkSize);
       }
       length += chunk.length();
       chunks.add(chunk);
     }
     if (length != request.getLength()) {
-      throw bad("the chunks have " + length + " bytes, the file " + request.getLength());
+      throw badRequest("the chunks have " + length + " bytes, the file " + request.getLength());
     }
     return List.copyOf(chunks);
   }
 
   /**
-   * The chunks without the copies on nodes that have left since the leader found them, or live
-   * another life by now: those are gone. Where the copies of a chunk are that a file has already is
-   * known better.
+   * Drops the replicas on nodes that were removed, or began a new generation, after the leader
+   * verified the chunks. It skips chunks that a file already has: the chunk table knows their
+   * replicas.
    */
-  private static List<PlacedChunk> stillThere(
-      NamespaceDraft namespaceDraft, CommitFile request, List<PlacedChunk> chunks) {
+  private static List<PlacedChunk> withoutLostReplicas(
+      NamespaceDraft draft, CommitFile request, List<PlacedChunk> chunks) {
     Set<NodeId> gone = new HashSet<>();
-    for (MemberEntry member : namespaceDraft.members.all()) {
+    for (MemberEntry member : draft.members.all()) {
       boolean since =
           request.getVerifiedIndex() > 0 && member.getSinceIndex() > request.getVerifiedIndex();
       if (since || member.getState() == MemberEntry.State.REMOVED) {
@@ -169,9 +158,7 @@ final class ApplyCommitFile {
       return chunks;
     }
     return chunks.stream()
-        .map(
-            chunk ->
-                namespaceDraft.chunks.isReferenced(chunk.name()) ? chunk : without(gone, chunk))
+        .map(chunk -> draft.chunks.isReferenced(chunk.name()) ? chunk : without(gone, chunk))
         .toList();
   }
 
@@ -183,9 +170,5 @@ final class ApplyCommitFile {
           "the copies of chunk " + chunk.name() + " are gone with their nodes; nothing is visible");
     }
     return left.size() == chunk.replicas().size() ? chunk : chunk.on(left);
-  }
-
-  private static DefiniteFailure bad(String message) {
-    return new DefiniteFailure(Failure.Code.BAD_REQUEST, message);
   }
 }

@@ -10,34 +10,34 @@ import sandstore.wire.DefiniteFailure;
 final class ApplyMakeFolder {
   private ApplyMakeFolder() {}
 
-  static OperationResult apply(NamespaceDraft namespaceDraft, MakeFolder request) {
+  static OperationResult apply(NamespaceDraft draft, MakeFolder request) {
     CheckedPath path = CheckedPath.parse(request.getPath());
     if (request.getParents()) {
       for (int depth = 1; depth <= path.depth(); depth++) {
-        makeIfMissing(namespaceDraft, path.prefix(depth));
+        makeIfMissing(draft, path.prefix(depth));
       }
     } else {
-      if (namespaceDraft.folderTree.find(path) != null) {
+      if (draft.tree.find(path) != null) {
         throw new DefiniteFailure(Failure.Code.ALREADY_EXISTS, "already exists: " + path);
       }
-      make(namespaceDraft, path);
+      make(draft, path);
     }
     return OperationResult.newBuilder()
-        .setFile(namespaceDraft.folderTree.require(path).info(path.toString()))
+        .setFile(draft.tree.require(path).info(path.toString()))
         .build();
   }
 
-  private static void makeIfMissing(NamespaceDraft namespaceDraft, CheckedPath path) {
-    Inode there = namespaceDraft.folderTree.find(path);
+  private static void makeIfMissing(NamespaceDraft draft, CheckedPath path) {
+    Inode there = draft.tree.find(path);
     if (there == null) {
-      make(namespaceDraft, path);
+      make(draft, path);
     } else if (!(there instanceof Folder)) {
       throw FolderTree.notAFolder(path);
     }
   }
 
-  private static void make(NamespaceDraft namespaceDraft, CheckedPath path) {
-    namespaceDraft.folderTree.requireFolder(path.parent());
-    namespaceDraft.put(path, Folder.empty(namespaceDraft.newInode(), namespaceDraft.nowMillis));
+  private static void make(NamespaceDraft draft, CheckedPath path) {
+    draft.tree.requireFolder(path.parent());
+    draft.put(path, Folder.empty(draft.newInode(), draft.nowMillis));
   }
 }

@@ -1,8 +1,9 @@
 package sandstore.node.metadata;
 
-import java.util.Locale;
+import static sandstore.node.metadata.Results.badRequest;
+
 import sandstore.proto.AdmitNode;
-import sandstore.proto.Done;
+import sandstore.proto.Claim;
 import sandstore.proto.Failure;
 import sandstore.proto.MemberEntry;
 import sandstore.proto.OperationResult;
@@ -13,140 +14,103 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * The operations on the table of members. None needs a session: applied twice, they say the same.
+ * The operations on the member table. They are idempotent, so they need no session.
  *
- * <p>When a life of a node begins or ends, what it kept before does not count any more: its name is
- * struck out of the places of all chunks. That takes time in proportion to the number of files, and
- * happens as rarely as a disk is replaced.
+ * <p>When a generation of a node begins or ends, the node is removed from the replicas of all
+ * chunks. That takes time proportional to the number of chunks, but it is as rare as replacing a
+ * disk.
  */
 final class ApplyMembers {
-  private static final OperationResult DONE =
-      OperationResult.newBuilder().setDone(Done.getDefaultInstance()).build();
-
   private ApplyMembers() {}
 
-  /**
-   * @throws DefiniteFailure BAD_REQUEST for what is no node's name
-   */
-  private static NodeId node(String name) {
-    NodeId node = new NodeId(name);
-    if (!node.isNode()) {
-      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "not the name of a node: '" + name + "'");
-    }
-    return node;
-  }
-
-  static OperationResult register(NamespaceDraft namespaceDraft, RegisterNode registrations) {
+  static OperationResult register(NamespaceDraft draft, RegisterNode registrations) {
     for (Registration r : registrations.getRegistrationsList()) {
-      registerOne(namespaceDraft, node(r.getNode()), r);
+      registerOne(draft, PlacedChunk.node(r.getNode()), r);
     }
-    return DONE;
+    return Results.DONE;
   }
 
-  private static void registerOne(NamespaceDraft namespaceDraft, NodeId node, Registration r) {
-    long generation = namespaceDraft.members.generation(node);
-    boolean founder = generation == 0 && r.getClaim().getGeneration() == 1;
-    if ((!founder && r.getClaim().getGeneration() != generation)
-        || namespaceDraft.members.objection(node, r.getClaim()) != null) {
+  private static void registerOne(NamespaceDraft draft, NodeId node, Registration r) {
+    Claim claim = r.getClaim();
+    long generation = draft.members.generation(node);
+    boolean founder = generation == 0 && claim.getGeneration() == 1;
+    if ((!founder && claim.getGeneration() != generation)
+        || draft.members.objection(node, claim) != null) {
       return;
     }
-    MemberEntry before =
-        namespaceDraft
-            .members
-            .of(node)
-            .orElseGet(() -> MemberEntry.newBuilder().setNode(node.name()).build());
-    namespaceDraft.members =
-        namespaceDraft.members.with(
+    MemberEntry before = entry(draft, node);
+    draft.members =
+        draft.members.with(
             before.toBuilder()
                 .setZone(r.getZone())
-                .setGeneration(r.getClaim().getGeneration())
+                .setGeneration(claim.getGeneration())
                 .setState(MemberEntry.State.ACTIVE)
-                .setIncarnation(r.getClaim().getIncarnation())
-                .setProcess(r.getClaim().getProcess())
+                .setIncarnation(claim.getIncarnation())
+                .setProcess(claim.getProcess())
                 .setDurableIndex(Math.max(before.getDurableIndex(), r.getDurableIndex()))
                 .setMetaVersion(Math.max(before.getMetaVersion(), r.getMetaVersion()))
                 .build());
-    if (before.getProcess() != r.getClaim().getProcess()) {
-      namespaceDraft.effects.add(
+    if (before.getProcess() != claim.getProcess()) {
+      draft.effects.add(
           new Namespace.Effect.Registered(
-              node,
-              r.getClaim().getGeneration(),
-              r.getClaim().getIncarnation(),
-              namespaceDraft.index));
+              node, claim.getGeneration(), claim.getIncarnation(), draft.index));
     }
   }
 
-  /**
-   * @throws DefiniteFailure BAD_REQUEST unless this is the generation after the last
-   */
-  static OperationResult admit(NamespaceDraft namespaceDraft, AdmitNode admission) {
-    NodeId node = node(admission.getNode());
-    long last = namespaceDraft.members.generation(node);
-    if (admission.getGeneration() == last && !namespaceDraft.members.removed(node)) {
-      return DONE; // again
+  /** The node's entry. A founding node that never registered is in generation 1. */
+  private static MemberEntry entry(NamespaceDraft draft, NodeId node) {
+    var founder = MemberEntry.newBuilder().setNode(node.name()).setGeneration(1);
+    return draft.members.of(node).orElseGet(founder::build);
+  }
+
+  /** Begins the node's next generation. Any other generation is a BAD_REQUEST. */
+  static OperationResult admit(NamespaceDraft draft, AdmitNode admission) {
+    NodeId node = PlacedChunk.node(admission.getNode());
+    long last = draft.members.generation(node);
+    if (admission.getGeneration() == last && !draft.members.removed(node)) {
+      return Results.DONE; // a retry
     }
-    boolean unregistered = last == 0 && admission.getGeneration() == 2; // a founder, soon lost
+    boolean unregistered = last == 0 && admission.getGeneration() == 2; // a founding node
     if (admission.getGeneration() != last + 1 && !unregistered) {
-      throw new DefiniteFailure(
-          Failure.Code.BAD_REQUEST,
-          String.format(
-              Locale.ROOT, "%s has come to generation %d; the next is %d", node, last, last + 1));
+      throw badRequest(node + " has come to generation " + last + "; the next is " + (last + 1));
     }
-    namespaceDraft.members =
-        namespaceDraft.members.with(
-            MemberEntry.newBuilder()
-                .setNode(node.name())
-                .setZone(admission.getZone())
-                .setGeneration(admission.getGeneration())
-                .setState(MemberEntry.State.JOINING)
-                .setSinceIndex(namespaceDraft.index)
-                .build());
-    long forgotten = forget(namespaceDraft, node);
-    namespaceDraft.effects.add(
+    var entry = MemberEntry.newBuilder().setNode(node.name()).setZone(admission.getZone());
+    entry.setGeneration(admission.getGeneration()).setSinceIndex(draft.index);
+    draft.members = draft.members.with(entry.setState(MemberEntry.State.JOINING).build());
+    long forgotten = forget(draft, node);
+    draft.effects.add(
         new Namespace.Effect.Admitted(
-            node, admission.getGeneration(), admission.getZone(), forgotten, namespaceDraft.index));
-    return DONE;
+            node, admission.getGeneration(), admission.getZone(), forgotten, draft.index));
+    return Results.DONE;
   }
 
-  /**
-   * @throws DefiniteFailure NOT_FOUND when there is no such generation of this node
-   */
-  static OperationResult retire(NamespaceDraft namespaceDraft, RetireNode retirement) {
-    NodeId node = node(retirement.getNode());
-    boolean unregistered =
-        namespaceDraft.members.generation(node) == 0 && retirement.getGeneration() == 1;
-    MemberEntry entry =
-        namespaceDraft
-            .members
-            .of(node)
-            .orElseGet(
-                () -> MemberEntry.newBuilder().setNode(node.name()).setGeneration(1).build());
-    if (!unregistered && namespaceDraft.members.generation(node) < retirement.getGeneration()) {
+  /** Ends a generation of the node. An unknown generation is NOT_FOUND. */
+  static OperationResult retire(NamespaceDraft draft, RetireNode retirement) {
+    NodeId node = PlacedChunk.node(retirement.getNode());
+    long generation = retirement.getGeneration();
+    boolean unregistered = draft.members.generation(node) == 0 && generation == 1;
+    MemberEntry entry = entry(draft, node);
+    if (!unregistered && draft.members.generation(node) < generation) {
       throw new DefiniteFailure(
-          Failure.Code.NOT_FOUND,
-          String.format(
-              Locale.ROOT, "there is no generation %d of %s", retirement.getGeneration(), node));
+          Failure.Code.NOT_FOUND, "there is no generation " + generation + " of " + node);
     }
-    if (entry.getGeneration() > retirement.getGeneration()
-        || namespaceDraft.members.removed(node)) {
-      return DONE; // it was over already
+    if (entry.getGeneration() > generation || draft.members.removed(node)) {
+      return Results.DONE; // already retired
     }
-    namespaceDraft.members =
-        namespaceDraft.members.with(entry.toBuilder().setState(MemberEntry.State.REMOVED).build());
-    long forgotten = forget(namespaceDraft, node);
-    namespaceDraft.effects.add(
-        new Namespace.Effect.Retired(
-            node, retirement.getGeneration(), forgotten, namespaceDraft.index));
-    return DONE;
+    draft.members =
+        draft.members.with(entry.toBuilder().setState(MemberEntry.State.REMOVED).build());
+    long forgotten = forget(draft, node);
+    draft.effects.add(new Namespace.Effect.Retired(node, generation, forgotten, draft.index));
+    return Results.DONE;
   }
 
-  /** How many places of chunks were struck out. */
-  private static long forget(NamespaceDraft namespaceDraft, NodeId node) {
-    long places = namespaceDraft.chunks.owned().census().chunksOn(node);
-    if (namespaceDraft.chunks.draining().contains(node)) {
-      namespaceDraft.effects.add(new Namespace.Effect.Draining(node, false, namespaceDraft.index));
+  /** Removes the node from the replicas of all chunks, and returns how many it had. */
+  private static long forget(NamespaceDraft draft, NodeId node) {
+    long places = draft.chunks.owned().census().chunksOn(node);
+    if (draft.chunks.draining().contains(node)) {
+      draft.effects.add(new Namespace.Effect.Draining(node, false, draft.index));
     }
-    namespaceDraft.chunks = namespaceDraft.chunks.forget(node);
+    draft.chunks = draft.chunks.forget(node);
     return places;
   }
 }

@@ -1,30 +1,30 @@
 package sandstore.node.metadata;
 
+import static sandstore.node.metadata.Results.badRequest;
+
 import sandstore.node.metadata.Inode.Folder;
-import sandstore.proto.Done;
 import sandstore.proto.Failure;
 import sandstore.proto.OperationResult;
 import sandstore.proto.Remove;
 import sandstore.wire.DefiniteFailure;
 
-/** Takes away a file, an empty folder or, if asked, a folder with all below it. */
+/** Removes a file or an empty folder. A recursive request removes a whole subtree. */
 final class ApplyRemove {
   private ApplyRemove() {}
 
-  static OperationResult apply(NamespaceDraft namespaceDraft, Remove request) {
+  static OperationResult apply(NamespaceDraft draft, Remove request) {
     CheckedPath path = CheckedPath.parse(request.getPath());
     if (path.isRoot()) {
-      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "the root folder stays");
+      throw badRequest("the root folder stays");
     }
-    if (namespaceDraft.folderTree.require(path) instanceof Folder folder
-        && !folder.folderEntries().isEmpty()
+    if (draft.tree.require(path) instanceof Folder folder
+        && !folder.entries().isEmpty()
         && !request.getRecursive()) {
       throw new DefiniteFailure(
           Failure.Code.NOT_EMPTY, "folder " + path + " is not empty (rm -r removes it)");
     }
-    long files = namespaceDraft.remove(path);
-    namespaceDraft.effects.add(
-        new Namespace.Effect.Removed(path.toString(), files, namespaceDraft.index));
-    return OperationResult.newBuilder().setDone(Done.getDefaultInstance()).build();
+    long files = draft.remove(path);
+    draft.effects.add(new Namespace.Effect.Removed(path.toString(), files, draft.index));
+    return Results.DONE;
   }
 }

@@ -1,5 +1,7 @@
 package sandstore.node.metadata;
 
+import static sandstore.node.metadata.Results.badRequest;
+
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.Failure;
@@ -8,55 +10,52 @@ import sandstore.proto.Rename;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * Gives a file or folder another path in one step: two folders change, nothing below is touched and
- * no chunk moves. Only where a folder's path becomes longer is what lies below it looked through,
- * lest a path there grow past the limit.
+ * Moves a file or folder atomically. Only the two parent folders change, and no chunk moves. If a
+ * folder's path gets longer, the paths below it are checked against the limits.
  */
 final class ApplyRename {
   private ApplyRename() {}
 
-  static OperationResult apply(NamespaceDraft namespaceDraft, Rename request) {
+  static OperationResult apply(NamespaceDraft draft, Rename request) {
     CheckedPath from = CheckedPath.parse(request.getFrom());
     CheckedPath to = CheckedPath.parse(request.getTo());
     if (from.isRoot() || to.isRoot()) {
-      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "the root folder keeps its name");
+      throw badRequest("the root folder keeps its name");
     }
-    Inode moving = namespaceDraft.folderTree.require(from);
-    namespaceDraft.folderTree.requireFolder(to.parent());
-    Inode target = namespaceDraft.folderTree.find(to);
+    Inode moving = draft.tree.require(from);
+    draft.tree.requireFolder(to.parent());
+    Inode target = draft.tree.find(to);
     if (target != null && !request.getReplace()) {
       throw new DefiniteFailure(Failure.Code.ALREADY_EXISTS, "already exists: " + to);
     }
     if (!from.equals(to)) {
-      move(namespaceDraft, from, to, moving, target);
+      move(draft, from, to, moving, target);
     }
     return OperationResult.newBuilder().setFile(moving.info(to.toString())).build();
   }
 
   private static void move(
-      NamespaceDraft namespaceDraft,
+      NamespaceDraft draft,
       CheckedPath from,
       CheckedPath to,
       Inode moving,
       @Nullable Inode target) {
     if (to.isWithin(from)) {
-      throw new DefiniteFailure(
-          Failure.Code.BAD_REQUEST, "cannot move " + from + " into itself: " + to);
+      throw badRequest("cannot move " + from + " into itself: " + to);
     }
-    checkLimits(from, to, moving);
-    long filesBefore = namespaceDraft.folderTree.files();
+    if (to.depth() > from.depth() || to.bytes() > from.bytes()) {
+      checkBelow(to, to.depth(), to.bytes(), moving);
+    }
+    long filesBefore = draft.tree.files();
     if (target != null) {
       checkReplaceable(to, moving, target);
-      namespaceDraft.remove(to);
+      draft.remove(to);
     }
-    namespaceDraft.folderTree = namespaceDraft.folderTree.moved(from, to);
-    namespaceDraft.checkQuotas(to);
-    namespaceDraft.effects.add(
-        new Namespace.Effect.Renamed(
-            from.toString(),
-            to.toString(),
-            filesBefore - namespaceDraft.folderTree.files(),
-            namespaceDraft.index));
+    draft.tree = draft.tree.moved(from, to);
+    draft.checkQuotas(to);
+    long replaced = filesBefore - draft.tree.files();
+    draft.effects.add(
+        new Namespace.Effect.Renamed(from.toString(), to.toString(), replaced, draft.index));
   }
 
   private static void checkReplaceable(CheckedPath to, Inode moving, Inode target) {
@@ -64,17 +63,11 @@ final class ApplyRename {
       if (!(moving instanceof Folder)) {
         throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, "is a folder: " + to);
       }
-      if (!folder.folderEntries().isEmpty()) {
+      if (!folder.entries().isEmpty()) {
         throw new DefiniteFailure(Failure.Code.NOT_EMPTY, "folder " + to + " is not empty");
       }
     } else if (moving instanceof Folder) {
       throw FolderTree.notAFolder(to);
-    }
-  }
-
-  private static void checkLimits(CheckedPath from, CheckedPath to, Inode moving) {
-    if (to.depth() > from.depth() || to.bytes() > from.bytes()) {
-      checkBelow(to, to.depth(), to.bytes(), moving);
     }
   }
 
@@ -84,7 +77,7 @@ final class ApplyRename {
           Failure.Code.BAD_PATH, "a path below " + to + " would become too long");
     }
     if (inode instanceof Folder folder) {
-      for (var entry : folder.folderEntries()) {
+      for (var entry : folder.entries()) {
         checkBelow(
             to, depth + 1, bytes + 1 + CheckedPath.utf8Bytes(entry.getKey()), entry.getValue());
       }

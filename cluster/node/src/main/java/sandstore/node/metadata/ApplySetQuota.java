@@ -4,15 +4,14 @@ import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.OperationResult;
 import sandstore.proto.SetQuota;
 
-/** Limits a folder, or lifts its limits. What it holds already stays, even if that is more. */
+/** Sets or removes a folder's quota. Existing files stay, even if they exceed it. */
 final class ApplySetQuota {
   private ApplySetQuota() {}
 
-  static OperationResult apply(NamespaceDraft namespaceDraft, SetQuota request) {
+  static OperationResult apply(NamespaceDraft draft, SetQuota request) {
     CheckedPath path = CheckedPath.parse(request.getPath());
-    Folder limited =
-        namespaceDraft.folderTree.requireFolder(path).limited(FolderLimits.of(request.getQuota()));
-    namespaceDraft.folderTree = namespaceDraft.folderTree.limited(path, limited);
+    Folder limited = draft.tree.requireFolder(path).limited(FolderLimits.of(request.getQuota()));
+    draft.tree = draft.tree.limited(path, limited);
     return OperationResult.newBuilder().setFile(limited.info(path.toString())).build();
   }
 }

@@ -7,10 +7,10 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * A checked path: the names from the root down; none of them is the root itself.
+ * A validated path: the names from the root down. The root has no names.
  *
- * <p>A path is only a key of the namespace and never becomes a path of the operating system. It is
- * held to a narrow form all the same, since people and terminals must be able to show and type it.
+ * <p>A path is only a key in the namespace and never reaches the operating system. Its form is
+ * still restricted, so that terminals can show it and people can type it.
  *
  * @param names in NFC, each 1..255 bytes of UTF-8
  */
@@ -25,10 +25,10 @@ record CheckedPath(List<String> names) {
    */
   static CheckedPath parse(String text) {
     if (!text.startsWith("/")) {
-      throw bad("a path starts with /", text);
+      throw badPath("a path starts with /", text);
     }
     if (text.length() > MAX_PATH_BYTES) {
-      throw bad("a path has at most " + MAX_PATH_BYTES + " bytes", text);
+      throw badPath("a path has at most " + MAX_PATH_BYTES + " bytes", text);
     }
     String path = normalise(text);
     List<String> names = new ArrayList<>();
@@ -41,10 +41,10 @@ record CheckedPath(List<String> names) {
       from = to + 1;
     }
     if (bytes > MAX_PATH_BYTES) {
-      throw bad("a path has at most " + MAX_PATH_BYTES + " bytes", path);
+      throw badPath("a path has at most " + MAX_PATH_BYTES + " bytes", path);
     }
     if (names.size() > MAX_DEPTH) {
-      throw bad("a path has at most " + MAX_DEPTH + " names", path);
+      throw badPath("a path has at most " + MAX_DEPTH + " names", path);
     }
     return new CheckedPath(List.copyOf(names));
   }
@@ -59,23 +59,21 @@ record CheckedPath(List<String> names) {
     return text;
   }
 
-  /** Bytes of UTF-8 in the name at [from, to). */
+  /** Validates the name at [from, to) and returns its length in UTF-8 bytes. */
   private static int checkName(String path, int from, int to) {
-    int length = to - from;
-    if (length == 0) {
-      throw bad("a path has no empty names", path);
-    }
-    if (path.charAt(from) == '.'
-        && (length == 1 || (length == 2 && path.charAt(from + 1) == '.'))) {
-      throw bad("a path has no . or ..", path);
-    }
     String name = path.substring(from, to);
+    if (name.isEmpty()) {
+      throw badPath("a path has no empty names", path);
+    }
+    if (name.equals(".") || name.equals("..")) {
+      throw badPath("a path has no . or ..", path);
+    }
     if (!name.codePoints().allMatch(CheckedPath::isAllowed)) {
-      throw bad("a name has no control characters", path);
+      throw badPath("a name has no control characters", path);
     }
     int bytes = utf8Bytes(name);
     if (bytes > MAX_NAME_BYTES) {
-      throw bad("a name has at most " + MAX_NAME_BYTES + " bytes", path);
+      throw badPath("a name has at most " + MAX_NAME_BYTES + " bytes", path);
     }
     return bytes;
   }
@@ -84,16 +82,16 @@ record CheckedPath(List<String> names) {
     return !Character.isISOControl(c)
         // Half of a surrogate pair has no UTF-8.
         && (c < 0xD800 || c > 0xDFFF)
-        // Line and paragraph separators, and what turns the direction of writing around.
+        // Line and paragraph separators, and bidirectional controls.
         && (c < 0x2028 || c > 0x202E)
         && (c < 0x2066 || c > 0x2069);
   }
 
-  private static DefiniteFailure bad(String rule, String path) {
+  private static DefiniteFailure badPath(String rule, String path) {
     return new DefiniteFailure(Failure.Code.BAD_PATH, rule + ": " + printable(path));
   }
 
-  /** For a message: short, and without what a terminal would obey. */
+  /** Shortens a path for a message, and replaces control characters. */
   private static String printable(String path) {
     StringBuilder out = new StringBuilder();
     path.codePoints()
@@ -110,7 +108,7 @@ record CheckedPath(List<String> names) {
     return names.size();
   }
 
-  /** Of a path that is not the root. */
+  /** The last name. The path must not be the root. */
   String name() {
     return names.get(names.size() - 1);
   }

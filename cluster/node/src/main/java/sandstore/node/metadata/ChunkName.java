@@ -1,9 +1,10 @@
 package sandstore.node.metadata;
 
+import static sandstore.node.metadata.Results.badRequest;
+
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkId;
-import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -19,8 +20,7 @@ public record ChunkName(long upload, int index, int attempt) implements Comparab
   static ChunkName of(ChunkId id) {
     ChunkName name = orNull(id);
     if (name == null) {
-      throw new DefiniteFailure(
-          Failure.Code.BAD_REQUEST,
+      throw badRequest(
           "a chunk id has 16 hexadecimal digits, an index below 65536 and an attempt below 100000");
     }
     return name;

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * A path-copying map from chunk names to a few bits, as compact as an array: like {@link
- * FolderEntries}, a tree of pages of neighbours. A page is an array of records, each of two longs
- * or more: the upload; then index, attempt and 31 bits that are free; then whatever the owner
- * keeps.
+ * A path-copying map from chunk names to small records, about as compact as an array. Like {@link
+ * FolderEntries}, it is a tree of sorted pages. A page is an array of records, and a record has at
+ * least two longs. The first is the upload. The second holds index, attempt and 31 free bits. The
+ * caller defines the rest.
  */
 final class ChunkPages {
   /** Bits of a record's second long that do not belong to the name. */
@@ -20,8 +20,8 @@ final class ChunkPages {
 
   private static final int ATTEMPT_BITS = 17;
 
-  /** Longs a page. */
-  private static final int MOST = 128;
+  /** The maximum number of longs in a page. */
+  private static final int PAGE_LONGS = 128;
 
   private final TreePMap<ChunkName, long[]> pages;
   private final int stride;
@@ -33,9 +33,7 @@ final class ChunkPages {
     this.size = size;
   }
 
-  /**
-   * @param stride longs a record, 2 or more
-   */
+  /** An empty map whose records have {@code stride} longs, at least 2. */
   static ChunkPages empty(int stride) {
     return new ChunkPages(TreePMap.empty(), stride, 0);
   }
@@ -44,7 +42,7 @@ final class ChunkPages {
     return size;
   }
 
-  /** A new record of this name, all else 0. */
+  /** A new record with this name. All its other bits are 0. */
   long[] record(ChunkName name) {
     long[] record = new long[stride];
     record[0] = name.upload();
@@ -78,7 +76,7 @@ final class ChunkPages {
     return page != null && find(page.getValue(), name) >= 0;
   }
 
-  /** With this record, in the place of one of the same name if there is one. */
+  /** Adds the record, or replaces the one with the same name. */
   ChunkPages with(long[] record) {
     ChunkName name = name(record);
     if (pages.isEmpty()) {
@@ -96,10 +94,10 @@ final class ChunkPages {
     ChunkName first = found == null ? name : page.getKey();
     long[] grown = inserted(page.getValue(), -1 - at, record);
     int count = grown.length / stride;
-    if (grown.length <= MOST) {
+    if (grown.length <= PAGE_LONGS) {
       return new ChunkPages(others.plus(first, grown), stride, size + 1);
     }
-    // Names that come in order leave full pages behind.
+    // Split at the end for an append, so that ascending inserts fill their pages.
     int cut = stride * (-1 - at == count - 1 ? count - 1 : count / 2);
     long[] second = Arrays.copyOfRange(grown, cut, grown.length);
     return new ChunkPages(
@@ -130,7 +128,7 @@ final class ChunkPages {
     return grown;
   }
 
-  /** Where a name is in a page, or -1 - (where it belongs). */
+  /** The position of a name in a page, or -1 minus its insertion point. */
   private int find(long[] page, ChunkName name) {
     long place = place(name);
     int from = 0;
@@ -160,7 +158,7 @@ final class ChunkPages {
         record[0], (int) (place >>> ATTEMPT_BITS), (int) place & ((1 << ATTEMPT_BITS) - 1));
   }
 
-  /** What each record holds, in order of name. */
+  /** Iterates over the decoded records, sorted by name. */
   <T> Iterator<T> each(Function<long[], T> read) {
     Iterator<long[]> left = pages.values().iterator();
     return new Iterator<T>() {

@@ -1,22 +1,22 @@
 package sandstore.node.metadata;
 
+import static sandstore.node.metadata.Results.badRequest;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 import sandstore.node.metadata.Inode.FileVersion;
-import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * Which chunks belong to a file and who has them now, which belong to none any more, and which
- * nodes chunks are to leave.
+ * The replicated state of chunks.
  *
- * @param owned by name. A file version lists its chunks with the nodes that they were written to;
- *     who has them now is here, and part of the state
- * @param garbage part of the state
- * @param draining part of the state
- * @param placesHash sum over the places of all chunks
+ * @param owned the chunks of all files, with their current replicas. A file version lists only the
+ *     nodes to which its chunks were first written
+ * @param garbage chunks that no commit may name
+ * @param draining nodes whose chunks must move away
+ * @param placesHash the sum of {@link StateHash#place} over all owned chunks
  */
 record ChunkRecords(
     ChunkTable owned, GarbageMarks garbage, TreePSet<NodeId> draining, long placesHash) {
@@ -27,23 +27,23 @@ record ChunkRecords(
     return owned.contains(name);
   }
 
-  /** The chunk and who has it now; null when no file has it. */
+  /** The chunk with its current replicas; null if no file has it. */
   @Nullable PlacedChunk placed(ChunkName name) {
     return owned.find(name);
   }
 
-  /** The same chunk with who has it now. */
-  PlacedChunk now(PlacedChunk chunk) {
+  /** The same chunk with its current replicas. */
+  PlacedChunk current(PlacedChunk chunk) {
     PlacedChunk placed = placed(chunk.name());
     return placed == null ? chunk : placed;
   }
 
-  /** The same chunks with who has them now; the list itself when all are where they were. */
-  List<PlacedChunk> now(List<PlacedChunk> chunks) {
-    return haveMoved(chunks) ? chunks.stream().map(this::now).toList() : chunks;
+  /** The same chunks with their current replicas. Returns the argument if none has moved. */
+  List<PlacedChunk> current(List<PlacedChunk> chunks) {
+    return haveMoved(chunks) ? chunks.stream().map(this::current).toList() : chunks;
   }
 
-  /** Whether any of them is on other nodes now than those that are listed here. */
+  /** Whether the replicas of any of these chunks have changed. */
   boolean haveMoved(List<PlacedChunk> chunks) {
     for (PlacedChunk chunk : chunks) {
       if (owned.hasMoved(chunk.name(), chunk.replicas())) {
@@ -54,8 +54,7 @@ record ChunkRecords(
   }
 
   /**
-   * Makes all chunks of this version its own. One that the version before had as well stays where
-   * it is.
+   * Adds the chunks of a new file version. A chunk of the previous version keeps its replicas.
    *
    * @param before the version that it replaces, whose chunks it may keep
    * @throws DefiniteFailure BAD_REQUEST when a chunk is garbage or another file's, or has the name
@@ -70,21 +69,18 @@ record ChunkRecords(
       PlacedChunk kept = at < earlier.size() ? earlier.get(at) : null;
       if (kept != null && kept.name().equals(chunk.name())) {
         if (!kept.sameBytes(chunk)) {
-          throw bad("chunk " + chunk.name() + " is there with other bytes: chunks never change");
+          throw badRequest(
+              "chunk " + chunk.name() + " is there with other bytes: chunks never change");
         }
       } else if (owned.contains(chunk.name())) {
-        throw bad("chunk " + chunk.name() + " belongs to another file");
+        throw badRequest("chunk " + chunk.name() + " belongs to another file");
       } else if (garbage.contains(chunk.name())) {
-        throw bad("chunk " + chunk.name() + " is marked as garbage: upload it again");
+        throw badRequest("chunk " + chunk.name() + " is marked as garbage: upload it again");
       } else {
         claimed = claimed.plus(chunk);
       }
     }
     return claimed;
-  }
-
-  private static DefiniteFailure bad(String message) {
-    return new DefiniteFailure(Failure.Code.BAD_REQUEST, message);
   }
 
   private ChunkRecords plus(PlacedChunk chunk) {
@@ -97,7 +93,7 @@ record ChunkRecords(
         owned.without(chunk), garbage, draining, placesHash - StateHash.place(chunk));
   }
 
-  /** A chunk that a file has is now on these nodes. */
+  /** Sets the replicas of a chunk that a file has. */
   ChunkRecords place(PlacedChunk chunk) {
     PlacedChunk before = placed(chunk.name());
     if (before == null) {
@@ -108,9 +104,8 @@ record ChunkRecords(
   }
 
   /**
-   * Strikes a node out of the places of all chunks, and out of those that chunks are to leave. A
-   * chunk that was nowhere else has no place then: what a disk has lost is lost, whatever a list
-   * says.
+   * Removes a node from the replicas of all chunks, and from the draining nodes. A chunk that was
+   * only on this node then has no replica: its data is lost.
    */
   ChunkRecords forget(NodeId node) {
     ChunkRecords now = draining(node, false);
@@ -149,26 +144,15 @@ record ChunkRecords(
     return new ChunkRecords(owned, garbage, next, placesHash);
   }
 
-  /** What is owned, made anew from the tree as a snapshot has it. */
-  static ChunkRecords of(FolderTree folderTree, GarbageMarks garbage, TreePSet<NodeId> draining) {
-    Builder builder = new Builder(new ChunkRecords(ChunkTable.EMPTY, garbage, draining, 0));
-    FolderTree.forEachFile(folderTree.root(), file -> file.chunks().forEach(builder::add));
-    return builder.ledger;
+  /** Rebuilds the chunk table from the files of a snapshot. */
+  static ChunkRecords of(FolderTree tree, GarbageMarks garbage, TreePSet<NodeId> draining) {
+    ChunkRecords[] records = {new ChunkRecords(ChunkTable.EMPTY, garbage, draining, 0)};
+    FolderTree.forEachFile(
+        tree.root(), file -> file.chunks().forEach(chunk -> records[0] = records[0].plus(chunk)));
+    return records[0];
   }
 
-  private static final class Builder {
-    private ChunkRecords ledger;
-
-    Builder(ChunkRecords empty) {
-      ledger = empty;
-    }
-
-    void add(PlacedChunk chunk) {
-      ledger = ledger.plus(chunk);
-    }
-  }
-
-  /** The hash of places and draining nodes, computed anew. */
+  /** Computes {@link #hash} from scratch. */
   long recomputedHash() {
     long sum = 0;
     for (PlacedChunk chunk : owned) {

@@ -2,19 +2,21 @@ package sandstore.node.metadata;
 
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
 
 /**
- * Every chunk that a file has, with who has it now: path-copying, sorted by name, 24 bytes a chunk.
- * There are few lists of nodes and many chunks, so that each list is kept once, in the census, and
- * has a number there.
+ * The chunks of all files with their current replicas: path-copying, sorted by name, 24 bytes for
+ * each chunk. Many chunks share a replica list, so {@link ReplicaCounts} stores each list once, and
+ * a record holds its number.
  */
 final class ChunkTable implements Iterable<PlacedChunk> {
   static final ChunkTable EMPTY = new ChunkTable(ChunkPages.empty(3), ReplicaCounts.NONE);
 
-  /** No record has this in its last long: no list of nodes has a number below 0. */
+  /**
+   * Means "no record". The last long of a record is never -1, because list numbers are not
+   * negative.
+   */
   private static final long NOWHERE = -1;
 
   private static final long FREE = (1L << ChunkPages.FREE_BITS) - 1;
@@ -59,7 +61,7 @@ final class ChunkTable implements Iterable<PlacedChunk> {
         census.nodes((int) record[2]));
   }
 
-  /** With this chunk, in the place of one of the same name if there is one. */
+  /** Adds the chunk, or replaces the one with the same name. */
   ChunkTable with(PlacedChunk chunk) {
     PlacedChunk before = find(chunk.name());
     ReplicaCounts counted = (before == null ? census : census.minus(before)).plus(chunk);
@@ -69,14 +71,9 @@ final class ChunkTable implements Iterable<PlacedChunk> {
     return new ChunkTable(pages.with(record), counted);
   }
 
-  /** Without a chunk that is there. */
+  /** Removes a chunk that is in the table. */
   ChunkTable without(PlacedChunk chunk) {
     return new ChunkTable(pages.without(chunk.name()), census.minus(chunk));
-  }
-
-  @Override
-  public void forEach(Consumer<? super PlacedChunk> visitor) {
-    iterator().forEachRemaining(visitor);
   }
 
   /** In order of name. */

@@ -4,14 +4,14 @@ import org.pcollections.TreePMap;
 import sandstore.proto.OperationResult;
 
 /**
- * One client's memory in the namespace: which of its operations were applied, and what was answered
- * to those whose answer it may not have.
+ * Records which operations of a client were applied, and keeps the answers that the client may not
+ * have received.
  *
  * @param id the log index of the entry that opened it
- * @param client whom to show
- * @param timeoutMillis may expire after being idle for longer than this
+ * @param client the client's name, for display
+ * @param timeoutMillis the session may expire after this much idle time
  * @param activeMillis the time of its last operation
- * @param acknowledgedBelow the client has the answers to all sequences below this one
+ * @param acknowledgedBelow the client has the answers to all lower sequences
  * @param answers by sequence, all {@code >= acknowledgedBelow}
  */
 record ClientSession(
@@ -28,7 +28,22 @@ record ClientSession(
     return nowMillis - activeMillis > timeoutMillis;
   }
 
-  /** Of the session's own record and of all its answers. */
+  /** Records activity, and drops the answers that the client has acknowledged. */
+  ClientSession touch(long acknowledged, long nowMillis) {
+    TreePMap<Long, OperationResult> left = answers;
+    while (!left.isEmpty() && left.firstKey() < acknowledged) {
+      left = left.minusFirstEntry();
+    }
+    long below = Math.max(acknowledgedBelow, acknowledged);
+    return new ClientSession(id, client, timeoutMillis, nowMillis, below, left);
+  }
+
+  ClientSession withAnswer(long sequence, OperationResult result) {
+    var more = answers.plus(sequence, result);
+    return new ClientSession(id, client, timeoutMillis, activeMillis, acknowledgedBelow, more);
+  }
+
+  /** The hash of the session and all its answers. */
   long hash() {
     long sum = StateHash.session(this);
     for (var answer : answers.entrySet()) {

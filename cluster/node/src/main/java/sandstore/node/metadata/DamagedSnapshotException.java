@@ -2,7 +2,7 @@ package sandstore.node.metadata;
 
 import java.io.IOException;
 
-/** What should be a snapshot of the namespace is not, or not any more. */
+/** The bytes are not a valid snapshot of the namespace. */
 public final class DamagedSnapshotException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -1,20 +1,17 @@
 package sandstore.node.metadata;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
-import sandstore.node.metadata.Inode.Folder;
 
 /**
- * What is in a folder: a path-copying map in order of name (by code points, which is the order of
- * the bytes of UTF-8). The entries lie in {@link FolderPage}s of up to 32; a tree finds the page by
- * the name with which it began. An entry thus costs a few bytes beside its own, where a tree of
- * single entries costs a hundred, and a garbage collector meets two objects a page instead of ten a
- * file.
+ * The entries of a folder: a path-copying map, sorted by the code points of the names, which is
+ * also the order of their UTF-8 bytes. A {@link FolderPage} holds up to 32 entries, and a tree
+ * finds each page by its original first name. So an entry has a few bytes of overhead instead of a
+ * hundred, and the garbage collector sees two objects for a page instead of ten for a file.
  */
 final class FolderEntries implements Iterable<Map.Entry<String, Inode>> {
   static final FolderEntries EMPTY =
@@ -48,7 +45,7 @@ final class FolderEntries implements Iterable<Map.Entry<String, Inode>> {
       return new FolderEntries(
           pages.plus(name, FolderPage.EMPTY.inserted(0, bytes(name), child)), 1);
     }
-    // Before the first page lies nothing: what comes there goes into it.
+    // A name before the first page goes into the first page.
     Map.Entry<String, FolderPage> page = found == null ? pages.firstEntry() : found;
     byte[] key = bytes(name);
     int at = page.getValue().find(key);
@@ -58,10 +55,10 @@ final class FolderEntries implements Iterable<Map.Entry<String, Inode>> {
     TreePMap<String, FolderPage> others = found == null ? pages.minus(page.getKey()) : pages;
     String first = found == null ? name : page.getKey();
     FolderPage grown = page.getValue().inserted(-1 - at, key, child);
-    if (grown.size() <= FolderPage.MOST) {
+    if (grown.size() <= FolderPage.MAX_ENTRIES) {
       return new FolderEntries(others.plus(first, grown), size + 1);
     }
-    // Names that come in order leave full pages behind.
+    // Split at the end for an append, so that ascending inserts fill their pages.
     int cut = -1 - at == grown.size() - 1 ? grown.size() - 1 : grown.size() / 2;
     return new FolderEntries(
         others.plus(first, grown.part(0, cut)).plus(grown.name(cut), grown.part(cut, grown.size())),
@@ -85,7 +82,7 @@ final class FolderEntries implements Iterable<Map.Entry<String, Inode>> {
     return after(null);
   }
 
-  /** The entries whose names come after this one, which need not be there; null: all. */
+  /** The entries after this name, which need not exist. Null gives all entries. */
   Iterator<Map.Entry<String, Inode>> after(@Nullable String name) {
     Map.Entry<String, FolderPage> first = name == null ? null : pages.floorEntry(name);
     if (name == null || first == null) {
@@ -96,48 +93,31 @@ final class FolderEntries implements Iterable<Map.Entry<String, Inode>> {
         pages.tailMap(first.getKey(), true).values().iterator(), at < 0 ? -1 - at : at + 1);
   }
 
-  /** Sees every entry as it is kept. */
-  interface Visitor {
-    void folder(String name, Folder folder) throws IOException;
-
-    /** {@code packed}: as {@link Inode.FileVersion#packed} made it; not to be changed. */
-    void file(String name, byte[] packed) throws IOException;
-  }
-
-  /** Shows all entries, in order, without making objects of files. */
-  void visit(Visitor visitor) throws IOException {
-    for (FolderPage folderPage : pages.values()) {
-      for (int i = 0; i < folderPage.size(); i++) {
-        byte[] file = folderPage.packed(i);
-        if (file != null) {
-          visitor.file(folderPage.name(i), file);
-        } else if (folderPage.child(i) instanceof Folder folder) {
-          visitor.folder(folderPage.name(i), folder);
-        }
-      }
-    }
+  /** The pages in order, for a reader that does not want to unpack the files. */
+  Iterable<FolderPage> pages() {
+    return pages.values();
   }
 
   private static final class Walk implements Iterator<Map.Entry<String, Inode>> {
     private final Iterator<FolderPage> pages;
-    private FolderPage folderPage = FolderPage.EMPTY;
+    private FolderPage page = FolderPage.EMPTY;
     private int next;
 
     Walk(Iterator<FolderPage> pages, int first) {
       this.pages = pages;
       if (pages.hasNext()) {
-        folderPage = pages.next();
+        page = pages.next();
         next = first;
       }
     }
 
     @Override
     public boolean hasNext() {
-      while (next >= folderPage.size() && pages.hasNext()) {
-        folderPage = pages.next();
+      while (next >= page.size() && pages.hasNext()) {
+        page = pages.next();
         next = 0;
       }
-      return next < folderPage.size();
+      return next < page.size();
     }
 
     @Override
@@ -145,7 +125,7 @@ final class FolderEntries implements Iterable<Map.Entry<String, Inode>> {
       if (!hasNext()) {
         throw new NoSuchElementException();
       }
-      Map.Entry<String, Inode> entry = Map.entry(folderPage.name(next), folderPage.child(next));
+      Map.Entry<String, Inode> entry = Map.entry(page.name(next), page.child(next));
       next++;
       return entry;
     }
@@ -155,7 +135,7 @@ final class FolderEntries implements Iterable<Map.Entry<String, Inode>> {
     return name.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** UTF-16 has the characters beyond 0xFFFF before some that are not. */
+  /** Unlike {@link String#compareTo}, this sorts surrogate pairs after all other characters. */
   static int byCodePoints(String a, String b) {
     int most = Math.min(a.length(), b.length());
     for (int i = 0; i < most; i++) {

@@ -3,10 +3,9 @@ package sandstore.node.metadata;
 import sandstore.proto.Quota;
 
 /**
- * What a folder and all below it may hold at most.
+ * The quota of a folder and everything below it. -1 means no limit.
  *
- * @param files -1 = as many as may be
- * @param bytes of file contents, replicas not counted; -1 = as many as may be
+ * @param bytes of file contents, without replication
  */
 record FolderLimits(long files, long bytes) {
   static final FolderLimits NONE = new FolderLimits(-1, -1);

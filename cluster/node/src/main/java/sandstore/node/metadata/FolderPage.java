@@ -2,43 +2,46 @@ package sandstore.node.metadata;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
 
 /**
- * Some neighbouring entries of a folder, in as few objects as they can be: what stops all threads
- * is a collector that has to look at each object there is, so that a million files must not be a
- * million objects. One array has all names and all short files. Never changes.
+ * Consecutive entries of a folder. Immutable. One array holds all names and all short file records,
+ * because garbage collection pauses grow with the number of objects.
  */
 final class FolderPage {
-  static final int MOST = 32;
+  static final int MAX_ENTRIES = 32;
 
-  /** A longer file is kept beside the array, which is copied with every change of the page. */
-  private static final int MOST_INSIDE = 255;
+  /** A longer file record is stored outside the array, because each change copies the array. */
+  private static final int MAX_INLINE_BYTES = 255;
 
-  private static final byte[] BESIDE = {0};
+  private static final byte[] EXTERNAL = {0};
   private static final @Nullable Object[] NONE = {};
   static final FolderPage EMPTY = new FolderPage(0, new byte[0], NONE);
 
   private final int size;
 
-  /** Of each entry the name behind its length in a byte, and the file likewise; 0: it is beside. */
+  /**
+   * For each entry: a length byte and the name, then a length byte and the file record. A record
+   * length of 0 refers to {@link #external}.
+   */
   private final byte[] entries;
 
-  /** By position the folders and the long files; no array of any length where there are none. */
-  private final @Nullable Object[] beside;
+  /** Folders and long file records, by position. Empty if the page has none. */
+  private final @Nullable Object[] external;
 
-  private FolderPage(int size, byte[] entries, @Nullable Object[] beside) {
+  private FolderPage(int size, byte[] entries, @Nullable Object[] external) {
     this.size = size;
     this.entries = entries;
-    this.beside = beside;
+    this.external = external;
   }
 
   int size() {
     return size;
   }
 
-  /** Where a name is, or -1 - (where it belongs). */
+  /** The position of a name, or -1 minus its insertion point. */
   int find(byte[] name) {
     int at = 0;
     for (int i = 0; i < size; i++) {
@@ -62,52 +65,48 @@ final class FolderPage {
     if (file != null) {
       return FileVersion.unpacked(file);
     }
-    return (Inode) besideAt(i);
+    return (Inode) externalAt(i);
   }
 
-  /** The bytes of a file, which are not to be changed; null for a folder. */
+  /** The packed record of a file; null for a folder. The caller must not change it. */
   byte @Nullable [] packed(int i) {
     int at = after(offset(i));
     int length = entries[at] & 0xFF;
     if (length > 0) {
       return Arrays.copyOfRange(entries, at + 1, at + 1 + length);
     }
-    return besideAt(i) instanceof byte[] file ? file : null;
+    return externalAt(i) instanceof byte[] file ? file : null;
   }
 
-  private Object besideAt(int i) {
-    Object there = beside[i];
-    if (there == null) {
-      throw new IllegalStateException("entry " + i + " stands for nothing");
-    }
-    return there;
+  private Object externalAt(int i) {
+    return Objects.requireNonNull(external[i]);
   }
 
   FolderPage with(int i, Inode child) {
-    Object kept = kept(child);
+    Object stored = stored(child);
     int at = after(offset(i));
-    @Nullable Object[] others = besideOrNulls(size);
-    others[i] = isInside(kept) ? null : kept;
-    return new FolderPage(size, spliced(at, after(at), bytes(kept)), compact(others));
+    @Nullable Object[] others = copyExternal(size);
+    others[i] = isInline(stored) ? null : stored;
+    return new FolderPage(size, spliced(at, after(at), bytes(stored)), compact(others));
   }
 
   FolderPage inserted(int i, byte[] name, Inode child) {
-    Object kept = kept(child);
-    byte[] tail = bytes(kept);
+    Object stored = stored(child);
+    byte[] tail = bytes(stored);
     byte[] entry = new byte[1 + name.length + tail.length];
     entry[0] = (byte) name.length;
     System.arraycopy(name, 0, entry, 1, name.length);
     System.arraycopy(tail, 0, entry, 1 + name.length, tail.length);
     int at = offset(i);
-    @Nullable Object[] others = besideOrNulls(size + 1);
+    @Nullable Object[] others = copyExternal(size + 1);
     System.arraycopy(others, i, others, i + 1, size - i);
-    others[i] = isInside(kept) ? null : kept;
+    others[i] = isInline(stored) ? null : stored;
     return new FolderPage(size + 1, spliced(at, at, entry), compact(others));
   }
 
   FolderPage without(int i) {
     int at = offset(i);
-    @Nullable Object[] others = besideOrNulls(size);
+    @Nullable Object[] others = copyExternal(size);
     System.arraycopy(others, i + 1, others, i, size - i - 1);
     return new FolderPage(
         size - 1,
@@ -120,22 +119,22 @@ final class FolderPage {
     return new FolderPage(
         to - from,
         Arrays.copyOfRange(entries, offset(from), offset(to)),
-        compact(Arrays.copyOfRange(besideOrNulls(size), from, to)));
+        compact(Arrays.copyOfRange(copyExternal(size), from, to)));
   }
 
-  /** A folder as it is, a file packed. */
-  private static Object kept(Inode child) {
+  /** The stored form of a child: the folder itself, or the packed file. */
+  private static Object stored(Inode child) {
     return child instanceof FileVersion file ? file.packed() : child;
   }
 
-  private static boolean isInside(Object kept) {
-    return kept instanceof byte[] file && file.length <= MOST_INSIDE;
+  private static boolean isInline(Object stored) {
+    return stored instanceof byte[] file && file.length <= MAX_INLINE_BYTES;
   }
 
-  /** What stands behind the name. */
-  private static byte[] bytes(Object kept) {
-    if (!(kept instanceof byte[] file) || !isInside(kept)) {
-      return BESIDE;
+  /** The part of an entry that follows the name. */
+  private static byte[] bytes(Object stored) {
+    if (!(stored instanceof byte[] file) || !isInline(stored)) {
+      return EXTERNAL;
     }
     byte[] bytes = new byte[1 + file.length];
     bytes[0] = (byte) file.length;
@@ -152,8 +151,8 @@ final class FolderPage {
     return changed;
   }
 
-  private @Nullable Object[] besideOrNulls(int length) {
-    return Arrays.copyOf(beside, length);
+  private @Nullable Object[] copyExternal(int length) {
+    return Arrays.copyOf(external, length);
   }
 
   private static @Nullable Object[] compact(@Nullable Object[] others) {
@@ -173,7 +172,7 @@ final class FolderPage {
     return at;
   }
 
-  /** Behind the length and the bytes that begin here. */
+  /** The offset after the length byte at {@code at} and its data. */
   private int after(int at) {
     return at + 1 + (entries[at] & 0xFF);
   }

@@ -8,8 +8,7 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * All folders and files, path-copying: every change makes a new tree that shares what it left
- * alone.
+ * All folders and files. A change copies the path to the root and shares the rest.
  *
  * @param folders how many, the root included
  * @param hash the sum over the records of all folders, files and their names
@@ -31,7 +30,7 @@ record FolderTree(Folder root, long folders, long hash) {
     return root.files();
   }
 
-  /** Counts and hashes of what has come and gone. */
+  /** The change in the folder count and the hash. */
   private static final class Tally {
     long folders;
     long hash;
@@ -50,7 +49,7 @@ record FolderTree(Folder root, long folders, long hash) {
       } else if (inode instanceof Folder folder) {
         folders += sign;
         hash += sign * StateHash.folder(folder);
-        for (var entry : folder.folderEntries()) {
+        for (var entry : folder.entries()) {
           hash += sign * StateHash.entry(folder.id(), entry.getKey(), entry.getValue().id());
           count(entry.getValue(), sign);
         }
@@ -61,7 +60,7 @@ record FolderTree(Folder root, long folders, long hash) {
   @Nullable Inode find(CheckedPath path) {
     Inode at = root;
     for (String name : path.names()) {
-      at = at instanceof Folder folder ? folder.folderEntries().get(name) : null;
+      at = at instanceof Folder folder ? folder.entries().get(name) : null;
       if (at == null) {
         return null;
       }
@@ -79,7 +78,7 @@ record FolderTree(Folder root, long folders, long hash) {
       if (!(at instanceof Folder folder)) {
         throw notAFolder(path.prefix(depth));
       }
-      Inode child = folder.folderEntries().get(path.names().get(depth));
+      Inode child = folder.entries().get(path.names().get(depth));
       if (child == null) {
         throw depth == path.depth() - 1
             ? new DefiniteFailure(Failure.Code.NOT_FOUND, "no such file or folder: " + path)
@@ -113,14 +112,13 @@ record FolderTree(Folder root, long folders, long hash) {
   }
 
   /**
-   * With a new file or a new, empty folder at a path, or another version of the file that is there.
-   * The parent must exist.
+   * Adds a file or an empty folder, or replaces a file by its next version. The parent must exist.
    *
    * @throws DefiniteFailure NO_SPACE when the folder is full
    */
   FolderTree with(CheckedPath path, Inode inode) {
     Folder parent = requireFolder(path.parent());
-    Inode before = parent.folderEntries().get(path.name());
+    Inode before = parent.entries().get(path.name());
     FolderTree next = linked(path, inode);
     Tally tally = new Tally();
     tally.add(inode);
@@ -134,25 +132,23 @@ record FolderTree(Folder root, long folders, long hash) {
     return new FolderTree(root, folders + tally.folders, hash + tally.hash);
   }
 
-  /** Without what is at a path, and all below it. */
+  /** Removes the subtree at a path. */
   FolderTree without(CheckedPath path) {
     Tally tally = new Tally();
     tally.remove(require(path));
     return unlinked(path).counted(tally);
   }
 
-  /**
-   * With a file or folder under another name, where there must be none. Nothing below is copied.
-   */
+  /** Moves a file or folder to a path that must be free. Nothing below it is copied. */
   FolderTree moved(CheckedPath from, CheckedPath to) {
     return unlinked(from).linked(to, require(from));
   }
 
-  /** Changes what a name stands for; counts stay. */
+  /** Binds a name to an inode. It does not update the folder count. */
   private FolderTree linked(CheckedPath path, Inode inode) {
     Folder parent = requireFolder(path.parent());
-    Inode before = parent.folderEntries().get(path.name());
-    if (before == null && parent.folderEntries().size() >= MAX_ENTRIES) {
+    Inode before = parent.entries().get(path.name());
+    if (before == null && parent.entries().size() >= MAX_ENTRIES) {
       throw new DefiniteFailure(
           Failure.Code.NO_SPACE,
           "folder " + path.parent() + " is full: it has " + MAX_ENTRIES + " entries");
@@ -170,7 +166,7 @@ record FolderTree(Folder root, long folders, long hash) {
     return new FolderTree(copy(root, path, 0, parent.without(path.name())), folders, hash - old);
   }
 
-  /** With the folder at a path as it is, but for its limits. */
+  /** Replaces a folder by one that differs only in its quota. */
   FolderTree limited(CheckedPath path, Folder limited) {
     long change = StateHash.folder(limited) - StateHash.folder(requireFolder(path));
     Folder next = path.isRoot() ? limited : copy(root, path.inside(), 0, limited);
@@ -183,7 +179,7 @@ record FolderTree(Folder root, long folders, long hash) {
       return parent;
     }
     String name = path.names().get(depth);
-    if (!(at.folderEntries().get(name) instanceof Folder next)) {
+    if (!(at.entries().get(name) instanceof Folder next)) {
       throw new IllegalStateException("no folder on the way to " + path);
     }
     return at.with(name, copy(next, path, depth + 1, parent));
@@ -194,7 +190,7 @@ record FolderTree(Folder root, long folders, long hash) {
     if (inode instanceof FileVersion file) {
       visitor.accept(file);
     } else if (inode instanceof Folder folder) {
-      folder.folderEntries().forEach(entry -> forEachFile(entry.getValue(), visitor));
+      folder.entries().forEach(entry -> forEachFile(entry.getValue(), visitor));
     }
   }
 }

@@ -32,7 +32,7 @@ record GarbageMarks(
             young.plus(name), old, youngSinceMillis, youngHash + StateHash.garbage(name), oldHash);
   }
 
-  /** The marks as they are when this time has come. */
+  /** Starts a new generation if the young one is an hour old at this time. */
   GarbageMarks at(long nowMillis) {
     if (nowMillis - youngSinceMillis < GENERATION_MILLIS) {
       return this;
@@ -40,7 +40,7 @@ record GarbageMarks(
     return new GarbageMarks(ChunkSet.EMPTY, young, nowMillis, 0, youngHash);
   }
 
-  /** The same marks with their sums computed anew. */
+  /** Computes the hashes from scratch. */
   GarbageMarks recomputed() {
     return new GarbageMarks(young, old, youngSinceMillis, sum(young), sum(old));
   }

@@ -7,57 +7,54 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.FileInfo;
 import sandstore.proto.StoredFile;
 
-/** What a name in a folder stands for. A rename moves it and leaves it as it is. */
+/** A file or a folder. A rename does not change it. */
 sealed interface Inode {
-  /** Given once, never again; the root's is 1. */
+  /** An id that is never reused. The root has id 1. */
   long id();
 
   /** As {@code stat} shows it at this path. */
   FileInfo info(String path);
 
-  /** How many files it is or has below it. */
+  /** The number of files in this subtree. */
   long files();
 
-  /** Of all these files. */
+  /** The total length of these files. */
   long bytes();
 
   /**
-   * @param madeMillis the time that the operation carried
-   * @param files in it and below; {@code bytes} likewise. Both are derived, no part of the state
+   * A folder.
+   *
+   * @param madeMillis the time in the operation that made it
+   * @param files the files in its subtree; derived, like {@code bytes}, and not hashed
    * @param limits its quota
    */
   record Folder(
-      long id,
-      long madeMillis,
-      FolderEntries folderEntries,
-      long files,
-      long bytes,
-      FolderLimits folderLimits)
+      long id, long madeMillis, FolderEntries entries, long files, long bytes, FolderLimits limits)
       implements Inode {
     static Folder empty(long id, long madeMillis) {
       return new Folder(id, madeMillis, FolderEntries.EMPTY, 0, 0, FolderLimits.NONE);
     }
 
     Folder with(String name, Inode child) {
-      return changed(folderEntries.with(name, child), folderEntries.get(name), child);
+      return changed(entries.with(name, child), entries.get(name), child);
     }
 
     Folder without(String name) {
-      return changed(folderEntries.without(name), folderEntries.get(name), null);
+      return changed(entries.without(name), entries.get(name), null);
     }
 
-    private Folder changed(FolderEntries now, @Nullable Inode gone, @Nullable Inode come) {
+    private Folder changed(FolderEntries now, @Nullable Inode removed, @Nullable Inode added) {
       return new Folder(
           id,
           madeMillis,
           now,
-          files - (gone == null ? 0 : gone.files()) + (come == null ? 0 : come.files()),
-          bytes - (gone == null ? 0 : gone.bytes()) + (come == null ? 0 : come.bytes()),
-          folderLimits);
+          files - (removed == null ? 0 : removed.files()) + (added == null ? 0 : added.files()),
+          bytes - (removed == null ? 0 : removed.bytes()) + (added == null ? 0 : added.bytes()),
+          limits);
     }
 
     Folder limited(FolderLimits other) {
-      return new Folder(id, madeMillis, folderEntries, files, bytes, other);
+      return new Folder(id, madeMillis, entries, files, bytes, other);
     }
 
     @Override
@@ -67,11 +64,11 @@ sealed interface Inode {
               .setPath(path)
               .setFolder(true)
               .setModifiedMillis(madeMillis)
-              .setEntries(folderEntries.size())
+              .setEntries(entries.size())
               .setFilesBelow(files)
               .setBytesBelow(bytes);
-      if (!folderLimits.isNone()) {
-        info.setQuota(folderLimits.toProto());
+      if (!limits.isNone()) {
+        info.setQuota(limits.toProto());
       }
       return info.build();
     }
@@ -118,7 +115,7 @@ sealed interface Inode {
           .toByteArray();
     }
 
-    /** What {@link #packed} made. */
+    /** Reverses {@link #packed}. */
     static FileVersion unpacked(byte[] packed) {
       try {
         return of(StoredFile.parseFrom(packed));

@@ -1,7 +1,6 @@
 package sandstore.node.metadata;
 
 import java.util.Collection;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -12,12 +11,12 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * Who belongs to the cluster, in which life (generation), and what each has been seen to keep: the
- * part of the state by which a node that forgot something is found out. A founder is in it from its
- * first registration on, whoever joins from its admission on. A node that was removed stays in it:
- * its generation is used up.
+ * The members of the cluster, with the generation of each and what it is known to have stored. The
+ * cluster uses it to detect a node that has lost state. A founding node enters at its first
+ * registration, and any other node at its admission. A removed node stays in the table, so its
+ * generation is not reused.
  *
- * <p>Immutable. {@code hash} is the sum over the records.
+ * <p>Immutable. {@code hash} is the sum of the hashes of the entries.
  */
 public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
   public static final MemberTable EMPTY = new MemberTable(TreePMap.empty(), 0);
@@ -30,13 +29,13 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
     return Optional.ofNullable(entries.get(node));
   }
 
-  /** 0 for a node that was never heard of. */
+  /** The node's generation; 0 if it is not in the table. */
   public long generation(NodeId node) {
     MemberEntry entry = entries.get(node);
     return entry == null ? 0 : entry.getGeneration();
   }
 
-  /** True for a node whose present life is over; false for one that was never heard of. */
+  /** Whether the node was removed; false if it is not in the table. */
   public boolean removed(NodeId node) {
     MemberEntry entry = entries.get(node);
     return entry != null && entry.getState() == MemberEntry.State.REMOVED;
@@ -53,15 +52,15 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
     return new MemberTable(entries, entries.values().stream().mapToLong(StateHash::member).sum());
   }
 
-  /** What the operation makes of it; the same when it is none on members, or one that fails. */
+  /** Applies an operation on members. Any other or failing operation changes nothing. */
   public MemberTable after(Operation operation, long index) {
-    NamespaceDraft namespaceDraft =
+    NamespaceDraft draft =
         new NamespaceDraft(FolderTree.EMPTY, ChunkRecords.EMPTY, this, 0, index, 0);
     try {
       switch (operation.getKindCase()) {
-        case REGISTER_NODE -> ApplyMembers.register(namespaceDraft, operation.getRegisterNode());
-        case ADMIT_NODE -> ApplyMembers.admit(namespaceDraft, operation.getAdmitNode());
-        case RETIRE_NODE -> ApplyMembers.retire(namespaceDraft, operation.getRetireNode());
+        case REGISTER_NODE -> ApplyMembers.register(draft, operation.getRegisterNode());
+        case ADMIT_NODE -> ApplyMembers.admit(draft, operation.getAdmitNode());
+        case RETIRE_NODE -> ApplyMembers.retire(draft, operation.getRetireNode());
         default -> {
           return this;
         }
@@ -69,15 +68,14 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
     } catch (DefiniteFailure refused) {
       return this;
     }
-    return namespaceDraft.members;
+    return draft.members;
   }
 
   /**
-   * Why a process must not take part, as far as this table knows (damaged metadata): its life is
-   * over, or it has less than what it, or an earlier process of the same life, was seen to have. A
-   * folder that was put back from an earlier day is found out by its count of starts, if the node
-   * was started since; else by the index or the version of term and vote, if they were registered
-   * since.
+   * Says why a process must not take part: its generation has ended, or it has less state than this
+   * generation is known to have stored. An old copy of a data folder shows in the incarnation, if
+   * the node was started since the copy. Otherwise it shows in the log index or in the version of
+   * term and vote, if those were registered since.
    *
    * @return null when there is no objection
    */
@@ -87,44 +85,27 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
       return null;
     }
     if (claim.getGeneration() < known.getGeneration()) {
-      return String.format(
-          Locale.ROOT,
-          "%s lives in its generation %d now, and this is what is left of generation %d",
-          node,
-          known.getGeneration(),
-          claim.getGeneration());
+      return "%s lives in its generation %s now, and this is what is left of generation %s"
+          .formatted(node, known.getGeneration(), claim.getGeneration());
     }
     if (known.getState() == MemberEntry.State.REMOVED) {
-      return String.format(
-          Locale.ROOT,
-          "%s, generation %d, was removed from the cluster",
-          node,
-          known.getGeneration());
+      return node + ", generation " + known.getGeneration() + ", was removed from the cluster";
     }
-    return claim.getProcess() == known.getProcess() ? null : forgotten(claim, known);
+    return claim.getProcess() == known.getProcess() ? null : lostState(claim, known);
   }
 
-  private static @Nullable String forgotten(Claim claim, MemberEntry known) {
+  private static @Nullable String lostState(Claim claim, MemberEntry known) {
     if (claim.getIncarnation() <= known.getIncarnation()) {
-      return String.format(
-          Locale.ROOT,
-          "an older folder was put back: this is its start %d, and start %d was seen already",
-          claim.getIncarnation(),
-          known.getIncarnation());
+      return "an older folder was put back: this is its start %s, and start %s was seen already"
+          .formatted(claim.getIncarnation(), known.getIncarnation());
     }
     if (claim.getLastIndex() < known.getDurableIndex()) {
-      return String.format(
-          Locale.ROOT,
-          "it has kept entries up to %d, and now has them up to %d only",
-          known.getDurableIndex(),
-          claim.getLastIndex());
+      return "it has kept entries up to %s, and now has them up to %s only"
+          .formatted(known.getDurableIndex(), claim.getLastIndex());
     }
     if (claim.getMetaVersion() < known.getMetaVersion()) {
-      return String.format(
-          Locale.ROOT,
-          "its term and vote were seen in version %d, and now they are in version %d",
-          known.getMetaVersion(),
-          claim.getMetaVersion());
+      return "its term and vote were seen in version %s, and now they are in version %s"
+          .formatted(known.getMetaVersion(), claim.getMetaVersion());
     }
     return null;
   }

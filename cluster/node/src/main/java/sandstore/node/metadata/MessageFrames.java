@@ -13,8 +13,8 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of messages, one after the other: 8 bytes of magic and version, then each message behind
- * its length (4 bytes, big-endian), then a length of 0, then the CRC-32C of all that came before.
+ * The framing of a snapshot: 8 bytes of magic and version; each message, preceded by its length (4
+ * bytes, big-endian); a length of 0; and the CRC-32C of all earlier bytes.
  */
 final class MessageFrames {
   /** "SandNs" and the version of the format, 2. */
@@ -64,7 +64,7 @@ final class MessageFrames {
       }
     }
 
-    /** The next message; null at the end, which then has been checked. */
+    /** Returns the next message. At the end, it verifies the checksum and returns null. */
     byte @Nullable [] read() throws IOException {
       int size = in.readInt();
       if (size == 0) {

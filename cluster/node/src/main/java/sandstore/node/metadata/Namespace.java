@@ -1,5 +1,7 @@
 package sandstore.node.metadata;
 
+import static sandstore.node.metadata.Results.badRequest;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -18,8 +20,8 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PackedChunkList;
 
 /**
- * The state that the log of operations makes: immutable, deterministic, without I/O or clock. Every
- * thread may read it; a snapshot is a reference to it.
+ * The replicated state machine: immutable and deterministic, without I/O or a clock. Any thread may
+ * read it, and a snapshot is just a reference to it.
  *
  * <p>Reads throw {@link DefiniteFailure}: BAD_PATH, NOT_FOUND, NOT_A_FOLDER, IS_A_FOLDER.
  */
@@ -36,76 +38,71 @@ public final class Namespace {
 
   private static final int DEFAULT_LIST_LIMIT = 1000;
 
-  final FolderTree folderTree;
-  final ChunkRecords ledger;
-  final SessionTable sessionTable;
+  final FolderTree tree;
+  final ChunkRecords chunks;
+  final SessionTable sessions;
   private final MemberTable members;
   final long nextInode;
   private final long lastIndex;
   private final long lastAtMillis;
 
   Namespace(
-      FolderTree folderTree,
-      ChunkRecords ledger,
-      SessionTable sessionTable,
+      FolderTree tree,
+      ChunkRecords chunks,
+      SessionTable sessions,
       MemberTable members,
       long nextInode,
       long lastIndex,
       long lastAtMillis) {
-    this.folderTree = folderTree;
-    this.ledger = ledger;
-    this.sessionTable = sessionTable;
+    this.tree = tree;
+    this.chunks = chunks;
+    this.sessions = sessions;
     this.members = members;
     this.nextInode = nextInode;
     this.lastIndex = lastIndex;
     this.lastAtMillis = lastAtMillis;
   }
 
-  /** What applying one operation made. */
+  /** The result of applying one operation. */
   public record Step(Namespace next, OperationResult result, List<Effect> effects) {}
 
   /** Something that happened to the namespace, for events and for the chunk store. */
   public sealed interface Effect {
-    /**
-     * @param uploads whose chunks it consists of, each once
-     */
+    /** A file version became visible. {@code uploads} are the distinct uploads of its chunks. */
     record Committed(FileInfo file, long index, List<String> uploads) implements Effect {}
 
-    /**
-     * @param files how many; 0 for an empty folder
-     */
+    /** A subtree with this many files was removed. */
     record Removed(String path, long files, long index) implements Effect {}
 
-    /** {@code replaced}: files that went to make room. */
+    /** A file or folder moved. {@code replaced} counts the files that it overwrote. */
     record Renamed(String from, String to, long replaced, long index) implements Effect {}
 
     record Opened(long session, String client, long index) implements Effect {}
 
-    /** The session is no more: it was idle for too long, broke its window, or was closed. */
+    /** A session ended: it was idle too long, exceeded its window, or was closed. */
     record Expired(long session, long index) implements Effect {}
 
     /**
-     * These chunks belong to no file, and no later commit may name them. When a log is replayed,
-     * old effects are told again: whoever unlinks asks {@link #isReferenced} of the newest
-     * namespace first.
+     * These chunks belong to no file, and no later commit may name them. A log replay repeats old
+     * effects, so check {@link #isReferenced} on the newest namespace before deleting a chunk.
      */
     record Garbage(List<ChunkId> chunks, long index) implements Effect {}
 
-    /** A process of this node, not known before, takes part. */
+    /** A new process of this node was registered. */
     record Registered(NodeId node, long generation, long incarnation, long index)
         implements Effect {}
 
-    /** {@code forgotten}: places of chunks that its former life had. */
+    /** A generation began. {@code forgotten} counts the dropped replicas of the previous one. */
     record Admitted(NodeId node, long generation, String zone, long forgotten, long index)
         implements Effect {}
 
-    /** {@code forgotten}: places of chunks that do not count any more. */
+    /** A generation ended. {@code forgotten} counts its dropped replicas. */
     record Retired(NodeId node, long generation, long forgotten, long index) implements Effect {}
 
     /** This chunk is now listed as being on these nodes. */
     record Placed(ChunkId chunk, List<NodeId> replicas, long index) implements Effect {}
 
-    /** Chunks are to leave this node, or need not any more. */
+    /** The node started or stopped draining. */
     record Draining(NodeId node, boolean on, long index) implements Effect {}
   }
 
@@ -124,48 +121,48 @@ public final class Namespace {
     return new OperationApplier(this, operation, index).run();
   }
 
-  /** Of a file or folder. */
+  /** Describes a file or folder. */
   public FileInfo stat(String path) {
     CheckedPath parsed = CheckedPath.parse(path);
-    return folderTree.require(parsed).info(parsed.toString());
+    return tree.require(parsed).info(parsed.toString());
   }
 
   /**
-   * The file that a put there would replace, empty for none. What can be known before the bytes
-   * travel is refused as the put would be: no folder, a folder in its place, a quota.
+   * Checks a put before its data is sent. It fails as the put would if the parent is missing, the
+   * path is a folder, or a quota would be exceeded.
    *
-   * @param length of what is to be put; 0 if that is not known
+   * @param length the file's bytes; 0 if not known
+   * @return the file that the put would replace; the default instance if there is none
    */
   public FileInfo beforePut(String path, long length) {
     CheckedPath parsed = CheckedPath.parse(path);
     if (length < 0) {
-      throw new DefiniteFailure(
-          Failure.Code.BAD_REQUEST, "no file has " + Long.toUnsignedString(length) + " bytes");
+      throw badRequest("no file has " + Long.toUnsignedString(length) + " bytes");
     }
-    NamespaceDraft namespaceDraft =
-        new NamespaceDraft(folderTree, ledger, members, nextInode, lastIndex + 1, lastAtMillis);
-    FileVersion before = ApplyCommitFile.look(namespaceDraft, parsed, length);
+    NamespaceDraft draft =
+        new NamespaceDraft(tree, chunks, members, nextInode, lastIndex + 1, lastAtMillis);
+    FileVersion before = ApplyCommitFile.dryRun(draft, parsed, length);
     return before == null ? FileInfo.getDefaultInstance() : before.info(parsed.toString());
   }
 
-  /** What a reader of the current version must fetch, in order. */
+  /** Lists the chunks of the file's current version, in order. */
   public Manifest manifest(String path) {
     CheckedPath parsed = CheckedPath.parse(path);
-    if (!(folderTree.require(parsed) instanceof FileVersion file)) {
+    if (!(tree.require(parsed) instanceof FileVersion file)) {
       throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, "is a folder: " + parsed);
     }
     Manifest.Builder manifest = Manifest.newBuilder().setInfo(file.info(parsed.toString()));
     if (file.chunks().size() > PackedChunkList.PLAIN) {
-      manifest.setPacked(PlacedChunks.pack(now(file)));
+      manifest.setPacked(PlacedChunks.pack(current(file)));
     } else {
-      now(file).forEach(chunk -> manifest.addChunks(chunk.toProto()));
+      current(file).forEach(chunk -> manifest.addChunks(chunk.toProto()));
     }
     return manifest.build();
   }
 
-  /** The chunks of a file, with who has them now. */
-  private List<PlacedChunk> now(FileVersion file) {
-    return ledger.now(file.chunks());
+  /** The chunks of a file with their current replicas. */
+  private List<PlacedChunk> current(FileVersion file) {
+    return chunks.current(file.chunks());
   }
 
   /**
@@ -176,8 +173,8 @@ public final class Namespace {
    */
   public List<FileInfo> list(String folder, @Nullable String after, int limit) {
     CheckedPath path = CheckedPath.parse(folder);
-    Folder found = folderTree.requireFolder(path);
-    var entries = found.folderEntries().after(after);
+    Folder found = tree.requireFolder(path);
+    var entries = found.entries().after(after);
     List<FileInfo> infos = new ArrayList<>();
     int most = limit <= 0 ? DEFAULT_LIST_LIMIT : limit;
     while (entries.hasNext() && infos.size() < most) {
@@ -189,75 +186,71 @@ public final class Namespace {
 
   /** How many files. */
   public long files() {
-    return folderTree.files();
+    return tree.files();
   }
 
   /** How many folders, the root not counted. */
   public long folders() {
-    return folderTree.folders() - 1;
+    return tree.folders() - 1;
   }
 
   /** How many chunks all files have together. */
   public long chunks() {
-    return ledger.owned().size();
+    return chunks.owned().size();
   }
 
-  /** Who belongs to the cluster; empty in topologies whose members never change. */
+  /** The members of the cluster; empty in topologies whose members never change. */
   public MemberTable members() {
     return members;
   }
 
-  public int sessions() {
-    return sessionTable.byId().size();
-  }
-
-  /** Whether this very operation, by session and sequence, was applied and has its answer kept. */
+  /** Whether the operation with this session and sequence was applied and its answer is kept. */
   public boolean hasAnswered(Operation operation) {
-    return sessionTable.hasAnswered(operation);
+    return sessions.hasAnswered(operation);
   }
 
-  /** Whether a file has this chunk. False for an id that is none. */
+  /** Whether a file has this chunk. False for an invalid id. */
   public boolean isReferenced(ChunkId id) {
     ChunkName name = ChunkName.orNull(id);
-    return name != null && ledger.isReferenced(name);
+    return name != null && chunks.isReferenced(name);
   }
 
-  /** Whether a commit that names this chunk would be refused. False for an id that is none. */
+  /** Whether the chunk is marked as garbage. False for an invalid id. */
   public boolean isGarbage(ChunkId id) {
     ChunkName name = ChunkName.orNull(id);
-    return name != null && ledger.garbage().contains(name);
+    return name != null && chunks.garbage().contains(name);
   }
 
-  /** Every chunk of every file, with who has it now, in order of name. */
+  /** Visits the chunks of all files with their current replicas, sorted by name. */
   public void forEachChunk(Consumer<PlacedChunk> visitor) {
-    ledger.owned().forEach(visitor);
+    chunks.owned().forEach(visitor);
   }
 
-  /** The chunks of each file that has any, with who has them now, in order of path. */
+  /** Visits the chunks of each non-empty file with their current replicas, sorted by path. */
   public void forEachFile(Consumer<List<PlacedChunk>> visitor) {
     FolderTree.forEachFile(
-        folderTree.root(),
+        tree.root(),
         file -> {
           if (!file.chunks().isEmpty()) {
-            visitor.accept(now(file));
+            visitor.accept(current(file));
           }
         });
   }
 
-  /** A chunk that some file has, with who has it now; null when none has it. */
+  /** The chunk with its current replicas; null if no file has it. */
   public @Nullable PlacedChunk chunk(ChunkId id) {
     ChunkName name = ChunkName.orNull(id);
-    return name == null ? null : ledger.placed(name);
+    return name == null ? null : chunks.placed(name);
   }
 
-  /** How many chunks are on which nodes. Costs nothing: it is kept up to date. */
+  /** How many chunks are on which nodes. Takes constant time. */
   public ReplicaCounts census() {
-    return ledger.owned().census();
+    return chunks.owned().census();
   }
 
-  /** Nodes that chunks are to leave, in order. */
+  /** The nodes whose chunks must move away. */
   public SortedSet<NodeId> draining() {
-    return ledger.draining();
+    return chunks.draining();
   }
 
   /** The latest time that any operation carried. */
@@ -265,29 +258,29 @@ public final class Namespace {
     return lastAtMillis;
   }
 
-  /** Of the last operation applied; other entries of the log do not count. */
+  /** The log index of the last applied operation. Other kinds of entries do not count. */
   public long lastIndex() {
     return lastIndex;
   }
 
   /** Equal on nodes that have applied the same entries. Kept up to date with every operation. */
   public long stateHash() {
-    return folderTree.hash()
-        + ledger.hash()
-        + sessionTable.hash()
+    return tree.hash()
+        + chunks.hash()
+        + sessions.hash()
         + members.hash()
-        + scalars(ledger.garbage());
+        + scalars(chunks.garbage());
   }
 
   /** The same from scratch, in time linear in the size of the state. */
   public long recomputeHash() {
     long sum =
-        FolderTree.of(folderTree.root()).hash()
-            + ledger.recomputedHash()
-            + scalars(ledger.garbage().recomputed());
+        FolderTree.of(tree.root()).hash()
+            + chunks.recomputedHash()
+            + scalars(chunks.garbage().recomputed());
     sum += members.recomputed().hash();
-    for (ClientSession clientSession : sessionTable.byId().values()) {
-      sum += clientSession.hash();
+    for (ClientSession session : sessions.byId().values()) {
+      sum += session.hash();
     }
     return sum;
   }
@@ -300,11 +293,6 @@ public final class Namespace {
         garbage.youngSinceMillis(),
         garbage.youngHash(),
         garbage.oldHash());
-  }
-
-  /** A picture of all of it, for people and for tests; as long as the state is large. */
-  public String describe() {
-    return NamespaceText.of(this);
   }
 
   @Override

@@ -6,9 +6,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * A namespace as bytes: messages of {@code snapshot.proto} in {@link MessageFrames}, folders before
- * what they hold. Written and read as a stream: beside the namespace itself there is never more
- * than one message in memory.
+ * Writes and reads snapshots: messages of {@code snapshot.proto} in {@link MessageFrames}, each
+ * folder before its entries. Both directions stream, and hold only one message in memory besides
+ * the namespace.
  */
 public final class NamespaceCodec {
   private NamespaceCodec() {}

@@ -1,6 +1,6 @@
 package sandstore.node.metadata;
 
-import java.util.AbstractList;
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,20 +19,20 @@ final class NamespaceDraft {
   final long nowMillis;
   final List<Namespace.Effect> effects = new ArrayList<>();
   private final FolderTree before;
-  FolderTree folderTree;
+  FolderTree tree;
   ChunkRecords chunks;
   MemberTable members;
   private long nextInode;
 
   NamespaceDraft(
-      FolderTree folderTree,
+      FolderTree tree,
       ChunkRecords chunks,
       MemberTable members,
       long nextInode,
       long index,
       long nowMillis) {
-    this.before = folderTree;
-    this.folderTree = folderTree;
+    this.before = tree;
+    this.tree = tree;
     this.chunks = chunks;
     this.members = members;
     this.nextInode = nextInode;
@@ -49,29 +49,29 @@ final class NamespaceDraft {
   }
 
   void put(CheckedPath path, Inode inode) {
-    folderTree = folderTree.with(path, inode);
+    tree = tree.with(path, inode);
   }
 
   /**
-   * No folder on the way to a path may have grown beyond its quota. One that was beyond it before
-   * may stay there, and shrink.
+   * Checks that no folder above the path has grown beyond its quota. A folder that already exceeded
+   * its quota may keep its size or shrink.
    *
    * @throws DefiniteFailure QUOTA_EXCEEDED, naming the folder and the limit
    */
   void checkQuotas(CheckedPath path) {
     for (int depth = 0; depth < path.depth(); depth++) {
       CheckedPath at = path.prefix(depth);
-      Folder now = folderTree.requireFolder(at);
-      FolderLimits folderLimits = now.folderLimits();
-      if (folderLimits.isNone()) {
+      Folder now = tree.requireFolder(at);
+      FolderLimits limits = now.limits();
+      if (limits.isNone()) {
         continue;
       }
       Inode then = before.find(at);
-      if (exceeds(folderLimits.files(), now.files(), then == null ? 0 : then.files())) {
-        throw exceeded(at, counted(now.files(), "file"), counted(folderLimits.files(), "file"));
+      if (exceeds(limits.files(), now.files(), then == null ? 0 : then.files())) {
+        throw exceeded(at, counted(now.files(), "file"), counted(limits.files(), "file"));
       }
-      if (exceeds(folderLimits.bytes(), now.bytes(), then == null ? 0 : then.bytes())) {
-        throw exceeded(at, counted(now.bytes(), "byte"), counted(folderLimits.bytes(), "byte"));
+      if (exceeds(limits.bytes(), now.bytes(), then == null ? 0 : then.bytes())) {
+        throw exceeded(at, counted(now.bytes(), "byte"), counted(limits.bytes(), "byte"));
       }
     }
   }
@@ -90,19 +90,15 @@ final class NamespaceDraft {
         "folder " + path + " would hold " + would + ", and its quota is " + may);
   }
 
-  /**
-   * Takes away what is at a path and all below; its chunks become garbage.
-   *
-   * @return how many files
-   */
+  /** Removes a subtree, marks its chunks as garbage, and returns its number of files. */
   long remove(CheckedPath path) {
-    Inode gone = folderTree.require(path);
-    long before = folderTree.files();
-    folderTree = folderTree.without(path);
+    Inode gone = tree.require(path);
+    long before = tree.files();
+    tree = tree.without(path);
     List<ChunkName> garbage = new ArrayList<>();
     FolderTree.forEachFile(gone, file -> file.chunks().forEach(chunk -> garbage.add(chunk.name())));
     discard(garbage);
-    return before - folderTree.files();
+    return before - tree.files();
   }
 
   /** Lets the new version own its chunks, and discards those that only the old one had. */
@@ -126,32 +122,15 @@ final class NamespaceDraft {
     for (ChunkName name : garbage) {
       chunks = chunks.discard(name);
     }
-    tellGarbage(garbage);
+    reportGarbage(garbage);
   }
 
-  /** Tells the chunk store that it may unlink these. */
-  void tellGarbage(List<ChunkName> garbage) {
+  /** Reports that the chunk store may delete these chunks. */
+  void reportGarbage(List<ChunkName> garbage) {
     if (!garbage.isEmpty()) {
-      effects.add(new Namespace.Effect.Garbage(new ChunkIds(List.copyOf(garbage)), index));
-    }
-  }
-
-  /** A list of ids that makes each when it is asked for: a removed folder may have a million. */
-  private static final class ChunkIds extends AbstractList<ChunkId> {
-    private final List<ChunkName> names;
-
-    ChunkIds(List<ChunkName> names) {
-      this.names = names;
-    }
-
-    @Override
-    public ChunkId get(int i) {
-      return names.get(i).toProto();
-    }
-
-    @Override
-    public int size() {
-      return names.size();
+      // The list converts lazily, because a removed folder may have a million chunks.
+      List<ChunkId> ids = Lists.transform(List.copyOf(garbage), ChunkName::toProto);
+      effects.add(new Namespace.Effect.Garbage(ids, index));
     }
   }
 }

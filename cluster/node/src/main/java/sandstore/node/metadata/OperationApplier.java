@@ -1,25 +1,26 @@
 package sandstore.node.metadata;
 
+import static sandstore.node.metadata.Results.badRequest;
+
 import java.util.ArrayList;
 import java.util.List;
-import sandstore.proto.Done;
 import sandstore.proto.Failure;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * Applies one operation to a namespace: time first, then the session, then the operation itself,
- * then the answer is kept.
+ * Applies one operation in four steps: advance the time, check the session, run the operation, and
+ * store its answer.
  */
 final class OperationApplier {
   private final Operation operation;
   private final long index;
   private final long nowMillis;
   private final List<Namespace.Effect> effects = new ArrayList<>();
-  private FolderTree folderTree;
-  private ChunkRecords ledger;
-  private SessionTable sessionTable;
+  private FolderTree tree;
+  private ChunkRecords chunks;
+  private SessionTable sessions;
   private MemberTable members;
   private long nextInode;
 
@@ -27,45 +28,44 @@ final class OperationApplier {
     this.operation = operation;
     this.index = index;
     this.nowMillis = Math.max(before.lastAtMillis(), operation.getAtMillis());
-    this.folderTree = before.folderTree;
-    this.ledger = before.ledger.at(nowMillis);
-    this.sessionTable = before.sessionTable;
+    this.tree = before.tree;
+    this.chunks = before.chunks.at(nowMillis);
+    this.sessions = before.sessions;
     this.members = before.members();
     this.nextInode = before.nextInode;
   }
 
   Namespace.Step run() {
-    SessionTable.Expiry expiry = sessionTable.expire(nowMillis);
-    sessionTable = expiry.next();
-    expiry.expired().forEach(this::tellExpired);
-    OperationResult result = operation.getSession() == 0 ? outside() : inside();
+    SessionTable.Expiry expiry = sessions.expire(nowMillis);
+    sessions = expiry.next();
+    expiry.expired().forEach(this::reportExpired);
+    OperationResult result = operation.getSession() == 0 ? withoutSession() : inSession();
     return new Namespace.Step(
-        new Namespace(folderTree, ledger, sessionTable, members, nextInode, index, nowMillis),
+        new Namespace(tree, chunks, sessions, members, nextInode, index, nowMillis),
         result,
         List.copyOf(effects));
   }
 
-  private void tellExpired(long session) {
+  private void reportExpired(long session) {
     effects.add(new Namespace.Effect.Expired(session, index));
   }
 
-  /** Outside any session: only what may harmlessly be applied twice. */
-  private OperationResult outside() {
+  /** Without a session, only operations that are safe to apply twice are allowed. */
+  private OperationResult withoutSession() {
     return switch (operation.getKindCase()) {
       case OPEN_SESSION -> open();
       case MARK_GARBAGE, REPLACE_REPLICAS, SET_DRAINING, REGISTER_NODE, ADMIT_NODE, RETIRE_NODE ->
           perform();
-      default ->
-          failed(
-              new DefiniteFailure(
-                  Failure.Code.BAD_REQUEST,
-                  operation.getKindCase() + " needs a session, or a retry would apply it twice"));
+      default -> {
+        String problem = " needs a session, or a retry would apply it twice";
+        yield failed(badRequest(operation.getKindCase() + problem));
+      }
     };
   }
 
   private OperationResult open() {
     try {
-      sessionTable = sessionTable.open(operation.getOpenSession(), index, nowMillis);
+      sessions = sessions.open(operation.getOpenSession(), index, nowMillis);
     } catch (DefiniteFailure e) {
       return failed(e);
     }
@@ -73,75 +73,70 @@ final class OperationApplier {
     return OperationResult.newBuilder().setSession(index).build();
   }
 
-  private OperationResult inside() {
+  private OperationResult inSession() {
     SessionTable.Admission admission;
     try {
-      admission = sessionTable.admit(operation, nowMillis);
+      admission = sessions.admit(operation, nowMillis);
     } catch (DefiniteFailure e) {
       return failed(e);
     }
-    sessionTable = admission.next();
+    sessions = admission.next();
     if (admission.earlier() != null) {
       return admission.earlier();
     }
     if (operation.getKindCase() == Operation.KindCase.CLOSE_SESSION) {
       end();
-      return OperationResult.newBuilder().setDone(Done.getDefaultInstance()).build();
+      return Results.DONE;
     }
-    if (sessionTable.isWindowFull(operation.getSession())) {
-      // Refusing just this one would not do: a duplicate of it might pass once there is room.
+    if (sessions.isWindowFull(operation.getSession())) {
+      // End the session. If only this operation failed, a duplicate could succeed later.
       end();
-      return failed(
-          new DefiniteFailure(
-              Failure.Code.SESSION_EXPIRED,
-              "the session left more than "
-                  + ClientSession.MAX_WINDOW
-                  + " answers unacknowledged"));
+      String problem =
+          "the session left more than " + ClientSession.MAX_WINDOW + " answers unacknowledged";
+      return failed(new DefiniteFailure(Failure.Code.SESSION_EXPIRED, problem));
     }
     OperationResult result = perform();
-    sessionTable = sessionTable.remember(operation, result);
+    sessions = sessions.remember(operation, result);
     return result;
   }
 
   private void end() {
-    sessionTable = sessionTable.close(operation.getSession());
-    tellExpired(operation.getSession());
+    sessions = sessions.close(operation.getSession());
+    reportExpired(operation.getSession());
   }
 
   /** A failure leaves tree, chunks and effects as they were. */
   private OperationResult perform() {
-    NamespaceDraft namespaceDraft =
-        new NamespaceDraft(folderTree, ledger, members, nextInode, index, nowMillis);
+    NamespaceDraft draft = new NamespaceDraft(tree, chunks, members, nextInode, index, nowMillis);
     OperationResult result;
     try {
-      result = dispatch(namespaceDraft);
+      result = dispatch(draft);
     } catch (DefiniteFailure e) {
       return failed(e);
     }
-    folderTree = namespaceDraft.folderTree;
-    ledger = namespaceDraft.chunks;
-    members = namespaceDraft.members;
-    nextInode = namespaceDraft.nextInode();
-    effects.addAll(namespaceDraft.effects);
+    tree = draft.tree;
+    chunks = draft.chunks;
+    members = draft.members;
+    nextInode = draft.nextInode();
+    effects.addAll(draft.effects);
     return result;
   }
 
-  private OperationResult dispatch(NamespaceDraft namespaceDraft) {
+  private OperationResult dispatch(NamespaceDraft draft) {
     return switch (operation.getKindCase()) {
-      case MAKE_FOLDER -> ApplyMakeFolder.apply(namespaceDraft, operation.getMakeFolder());
-      case COMMIT_FILE -> ApplyCommitFile.apply(namespaceDraft, operation.getCommitFile());
-      case REMOVE -> ApplyRemove.apply(namespaceDraft, operation.getRemove());
-      case RENAME -> ApplyRename.apply(namespaceDraft, operation.getRename());
-      case SET_QUOTA -> ApplySetQuota.apply(namespaceDraft, operation.getSetQuota());
-      case MARK_GARBAGE -> ApplyMarkGarbage.apply(namespaceDraft, operation.getMarkGarbage());
-      case REGISTER_NODE -> ApplyMembers.register(namespaceDraft, operation.getRegisterNode());
-      case ADMIT_NODE -> ApplyMembers.admit(namespaceDraft, operation.getAdmitNode());
-      case RETIRE_NODE -> ApplyMembers.retire(namespaceDraft, operation.getRetireNode());
-      case REPLACE_REPLICAS ->
-          ApplyReplaceReplicas.apply(namespaceDraft, operation.getReplaceReplicas());
-      case SET_DRAINING -> ApplySetDraining.apply(namespaceDraft, operation.getSetDraining());
+      case MAKE_FOLDER -> ApplyMakeFolder.apply(draft, operation.getMakeFolder());
+      case COMMIT_FILE -> ApplyCommitFile.apply(draft, operation.getCommitFile());
+      case REMOVE -> ApplyRemove.apply(draft, operation.getRemove());
+      case RENAME -> ApplyRename.apply(draft, operation.getRename());
+      case SET_QUOTA -> ApplySetQuota.apply(draft, operation.getSetQuota());
+      case MARK_GARBAGE -> ApplyMarkGarbage.apply(draft, operation.getMarkGarbage());
+      case REGISTER_NODE -> ApplyMembers.register(draft, operation.getRegisterNode());
+      case ADMIT_NODE -> ApplyMembers.admit(draft, operation.getAdmitNode());
+      case RETIRE_NODE -> ApplyMembers.retire(draft, operation.getRetireNode());
+      case REPLACE_REPLICAS -> ApplyReplaceReplicas.apply(draft, operation.getReplaceReplicas());
+      case SET_DRAINING -> ApplySetDraining.apply(draft, operation.getSetDraining());
       case OPEN_SESSION, CLOSE_SESSION, KIND_NOT_SET ->
-          throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "not an operation within a session");
+          throw badRequest("not an operation within a session");
     };
   }
 

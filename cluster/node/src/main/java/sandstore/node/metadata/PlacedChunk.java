@@ -1,5 +1,7 @@
 package sandstore.node.metadata;
 
+import static sandstore.node.metadata.Results.badRequest;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -7,13 +9,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import sandstore.proto.ChunkRef;
-import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * A chunk of a file version: what its bytes are, and who has them. The namespace's own, compact
- * form of {@link ChunkRef}.
+ * A chunk with its checksum and its replicas: the compact form of {@link ChunkRef}.
  *
  * @param length bytes, 1..64 MiB
  * @param crc32c of all its bytes
@@ -23,7 +23,7 @@ import sandstore.wire.NodeId;
 public record PlacedChunk(ChunkName name, int length, int crc32c, List<NodeId> replicas) {
   static final int MAX_REPLICAS = 32;
 
-  /** So that a million chunks share a few names. */
+  /** Shared instances, so that a million chunks do not need a million node ids. */
   private static final NodeId[] BY_NUMBER =
       IntStream.rangeClosed(0, 64).mapToObj(NodeId::of).toArray(NodeId[]::new);
 
@@ -37,20 +37,21 @@ public record PlacedChunk(ChunkName name, int length, int crc32c, List<NodeId> r
    */
   static PlacedChunk of(ChunkRef ref) {
     if (ref.getReplicasCount() == 0) {
-      throw bad("a chunk is on 1 to " + MAX_REPLICAS + " nodes, not 0");
+      throw badRequest("a chunk is on 1 to " + MAX_REPLICAS + " nodes, not 0");
     }
     if (ref.getLength() < 1 || ref.getLength() > ApplyCommitFile.MAX_CHUNK_SIZE) {
-      throw bad("a chunk has 1 byte to 64 MiB, not " + Long.toUnsignedString(ref.getLength()));
+      throw badRequest(
+          "a chunk has 1 byte to 64 MiB, not " + Long.toUnsignedString(ref.getLength()));
     }
     int copies = ref.getReplicasCount();
     if (copies > MAX_REPLICAS) {
-      throw bad("a chunk is on 1 to " + MAX_REPLICAS + " nodes, not " + copies);
+      throw badRequest("a chunk is on 1 to " + MAX_REPLICAS + " nodes, not " + copies);
     }
     List<NodeId> replicas = new ArrayList<>(copies);
     for (String name : ref.getReplicasList()) {
       NodeId node = node(name);
       if (replicas.contains(node)) {
-        throw bad("a chunk names a node twice: " + ref.getReplicasList());
+        throw badRequest("a chunk names a node twice: " + ref.getReplicasList());
       }
       replicas.add(node);
     }
@@ -70,13 +71,9 @@ public record PlacedChunk(ChunkName name, int length, int crc32c, List<NodeId> r
     NodeId common = COMMON.get(name);
     NodeId node = common == null ? new NodeId(name) : common;
     if (common == null && !node.isNode()) {
-      throw bad("not the name of a node: '" + name + "'");
+      throw badRequest("not the name of a node: '" + name + "'");
     }
     return node;
-  }
-
-  private static DefiniteFailure bad(String message) {
-    return new DefiniteFailure(Failure.Code.BAD_REQUEST, message);
   }
 
   public ChunkRef toProto() {
@@ -91,7 +88,7 @@ public record PlacedChunk(ChunkName name, int length, int crc32c, List<NodeId> r
     return new PlacedChunk(name, length, crc32c, nodes);
   }
 
-  /** Whether both name the same bytes; the places may differ. */
+  /** Whether both have the same name, length and checksum. The replicas may differ. */
   boolean sameBytes(PlacedChunk other) {
     return name.equals(other.name) && length == other.length && crc32c == other.crc32c;
   }

@@ -8,7 +8,7 @@ import sandstore.proto.PackedChunks;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PackedChunkList;
 
-/** A version's chunks as they are stored: packed. One is made when it is asked for. */
+/** The packed chunks of a file version. Each access unpacks one chunk. */
 final class PlacedChunks extends AbstractList<PlacedChunk> implements RandomAccess {
   private final PackedChunks packed;
   private final PackedChunkList list;

@@ -1,6 +1,7 @@
 package sandstore.node.metadata;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
@@ -8,10 +9,10 @@ import org.pcollections.TreePMap;
 import sandstore.wire.NodeId;
 
 /**
- * How many chunks are on which nodes, as the namespace lists them: one count for each list of nodes
- * that some chunk is on. A million chunks on five nodes are in sixty lists, so that a question like
- * "how many chunks would have fewer than three copies without node2?" is answered by sixty
- * additions. Kept up to date with every operation; derived, no part of the state.
+ * Counts the chunks of each distinct replica list. A million chunks on five nodes have at most
+ * sixty lists of three. So sixty additions answer a question such as "how many chunks would have
+ * fewer than three copies without node2?". Every operation updates the counts. They are derived,
+ * and not hashed.
  */
 public final class ReplicaCounts {
   static final ReplicaCounts NONE = new ReplicaCounts(HashTreePMap.empty(), TreePMap.empty());
@@ -47,10 +48,7 @@ public final class ReplicaCounts {
   }
 
   ReplicaCounts minus(PlacedChunk chunk) {
-    Group before = groups.get(chunk.replicas());
-    if (before == null) {
-      throw new IllegalStateException("no chunk is on " + chunk.replicas());
-    }
+    Group before = group(chunk.replicas());
     return before.chunks() > 1
         ? counted(before, -1, -chunk.length())
         : new ReplicaCounts(groups.minus(before.nodes()), byNumber.minus(before.number()));
@@ -63,22 +61,18 @@ public final class ReplicaCounts {
     return new ReplicaCounts(groups.plus(before.nodes(), now), byNumber);
   }
 
-  /** Of a list that some chunk is on. */
+  private Group group(List<NodeId> nodes) {
+    return Objects.requireNonNull(groups.get(nodes), "no chunk has these replicas");
+  }
+
+  /** The number of a replica list that is in use. */
   int number(List<NodeId> nodes) {
-    Group group = groups.get(nodes);
-    if (group == null) {
-      throw new IllegalStateException("no chunk is on " + nodes);
-    }
-    return group.number();
+    return group(nodes).number();
   }
 
   /** The list that has this number. */
   List<NodeId> nodes(int number) {
-    List<NodeId> nodes = byNumber.get(number);
-    if (nodes == null) {
-      throw new IllegalStateException("no list of nodes has number " + number);
-    }
-    return nodes;
+    return Objects.requireNonNull(byNumber.get(number), "no replica list has this number");
   }
 
   /** Chunks whose list of nodes satisfies the condition. */
@@ -104,7 +98,7 @@ public final class ReplicaCounts {
     return chunks(nodes -> nodes.contains(node));
   }
 
-  /** Their bytes. */
+  /** The bytes of the chunks that are listed on a node. */
   public long bytesOn(NodeId node) {
     return bytes(nodes -> nodes.contains(node));
   }

@@ -1,5 +1,7 @@
 package sandstore.node.metadata;
 
+import static sandstore.node.metadata.Results.badRequest;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,19 +13,19 @@ import sandstore.proto.OperationResult;
 import sandstore.wire.DefiniteFailure;
 
 /**
- * Exactly once, after RIFL (Lee et al., "Implementing linearizability at large scale and low
- * latency", SOSP 2015): a client numbers its operations within a session, the session keeps what
- * was answered until the client says that it has the answer, and a retry is answered from there
- * without being applied again.
+ * Applies each operation exactly once, as in RIFL (Lee et al., "Implementing linearizability at
+ * large scale and low latency", SOSP 2015). A client numbers its operations within a session. The
+ * session keeps each answer until the client acknowledges it. A retry gets the stored answer and is
+ * not applied again.
  *
- * <p>A session lives in the state and in its snapshots like everything else, so every node that may
- * come to lead knows it. It is never made anew for an id that is not there: an operation under an
- * unknown session is refused, since nobody can say any more whether it was applied before.
+ * <p>Sessions are part of the replicated state and of snapshots, so every future leader knows them.
+ * An operation with an unknown session is refused, because the table cannot know whether it was
+ * applied before.
  *
- * @param byId all that are open
- * @param noneExpiresBefore no session can expire earlier; saves a look at each of them. It is
- *     derived, no part of the state
- * @param hash the sum over the records of all sessions
+ * @param byId the open sessions
+ * @param noneExpiresBefore a lower bound for the next expiry, which saves a scan of all sessions;
+ *     derived, and not hashed
+ * @param hash the sum of the hashes of all sessions
  */
 record SessionTable(TreePMap<Long, ClientSession> byId, long noneExpiresBefore, long hash) {
   static final int MAX_SESSIONS = 10_000;
@@ -32,10 +34,12 @@ record SessionTable(TreePMap<Long, ClientSession> byId, long noneExpiresBefore, 
   static final long MAX_TIMEOUT_MILLIS = 24 * 3_600_000L;
   static final SessionTable NONE = new SessionTable(TreePMap.empty(), Long.MAX_VALUE, 0);
 
-  /** How an operation fared at the door: applied before, or to be applied now. */
+  /**
+   * The result of the duplicate check. {@code earlier} is null if the operation must be applied.
+   */
   record Admission(SessionTable next, @Nullable OperationResult earlier) {}
 
-  /** Sessions that were closed because the time showed that they had been idle for too long. */
+  /** The result of closing the sessions that were idle for too long. */
   record Expiry(SessionTable next, List<Long> expired) {}
 
   Expiry expire(long nowMillis) {
@@ -45,20 +49,20 @@ record SessionTable(TreePMap<Long, ClientSession> byId, long noneExpiresBefore, 
     List<Long> expired = new ArrayList<>();
     SessionTable next = this;
     long earliest = Long.MAX_VALUE;
-    for (ClientSession clientSession : byId.values()) {
-      if (clientSession.isExpiredAt(nowMillis)) {
-        expired.add(clientSession.id());
-        next = next.close(clientSession.id());
+    for (ClientSession session : byId.values()) {
+      if (session.isExpiredAt(nowMillis)) {
+        expired.add(session.id());
+        next = next.close(session.id());
       } else {
-        earliest = Math.min(earliest, expiry(clientSession));
+        earliest = Math.min(earliest, expiry(session));
       }
     }
     return new Expiry(new SessionTable(next.byId, earliest, next.hash), expired);
   }
 
   /** The first millisecond at which it would be expired. */
-  private static long expiry(ClientSession clientSession) {
-    return clientSession.activeMillis() + clientSession.timeoutMillis() + 1;
+  private static long expiry(ClientSession session) {
+    return session.activeMillis() + session.timeoutMillis() + 1;
   }
 
   /**
@@ -70,87 +74,61 @@ record SessionTable(TreePMap<Long, ClientSession> byId, long noneExpiresBefore, 
           Failure.Code.NO_SPACE, MAX_SESSIONS + " sessions are open; try again later");
     }
     if (request.getClient().length() > MAX_CLIENT_LENGTH) {
-      throw new DefiniteFailure(
-          Failure.Code.BAD_REQUEST,
-          "a client's name has at most " + MAX_CLIENT_LENGTH + " characters");
+      throw badRequest("a client's name has at most " + MAX_CLIENT_LENGTH + " characters");
     }
     long asked = request.getTimeoutMillis();
-    long timeout = asked == 0 ? DEFAULT_TIMEOUT_MILLIS : asked < 0 ? MAX_TIMEOUT_MILLIS : asked;
+    long limited = asked < 0 ? MAX_TIMEOUT_MILLIS : Math.min(asked, MAX_TIMEOUT_MILLIS);
+    long timeout = asked == 0 ? DEFAULT_TIMEOUT_MILLIS : limited;
     return with(
-        new ClientSession(
-            id,
-            request.getClient(),
-            Math.min(timeout, MAX_TIMEOUT_MILLIS),
-            nowMillis,
-            1,
-            TreePMap.empty()));
+        new ClientSession(id, request.getClient(), timeout, nowMillis, 1, TreePMap.empty()));
   }
 
-  /** A session as it was, from a snapshot or just opened. */
-  SessionTable with(ClientSession clientSession) {
+  /** Adds a new session, or one from a snapshot. */
+  SessionTable with(ClientSession session) {
     return new SessionTable(
-        byId.plus(clientSession.id(), clientSession),
-        Math.min(noneExpiresBefore, expiry(clientSession)),
-        hash + clientSession.hash());
+        byId.plus(session.id(), session),
+        Math.min(noneExpiresBefore, expiry(session)),
+        hash + session.hash());
   }
 
   SessionTable close(long id) {
-    ClientSession clientSession = byId.get(id);
-    return clientSession == null
+    ClientSession session = byId.get(id);
+    return session == null
         ? this
-        : new SessionTable(byId.minus(id), noneExpiresBefore, hash - clientSession.hash());
+        : new SessionTable(byId.minus(id), noneExpiresBefore, hash - session.hash());
   }
 
   /**
-   * Notes that the client was here and what it has acknowledged, and looks for an earlier answer.
+   * Records the client's activity and acknowledgements, and finds an earlier answer.
    *
    * @throws DefiniteFailure SESSION_EXPIRED or BAD_REQUEST; each of these will be the answer to
    *     every retry, too
    */
   Admission admit(Operation operation, long nowMillis) {
     long sequence = operation.getSequence();
-    ClientSession clientSession = byId.get(operation.getSession());
-    if (clientSession == null) {
+    ClientSession session = byId.get(operation.getSession());
+    if (session == null) {
       throw new DefiniteFailure(
           Failure.Code.SESSION_EXPIRED,
           "session " + Long.toUnsignedString(operation.getSession()) + " is not open any more");
     }
     if (sequence < 1 || operation.getAcknowledgedBelow() > sequence) {
-      throw new DefiniteFailure(
-          Failure.Code.BAD_REQUEST,
-          "a sequence is 1 or more, and not yet acknowledged when it is sent");
+      throw badRequest("a sequence is 1 or more, and not yet acknowledged when it is sent");
     }
-    boolean forgetful = operation.getForgetful();
-    if (sequence < clientSession.acknowledgedBelow() && !forgetful) {
-      throw new DefiniteFailure(
-          Failure.Code.BAD_REQUEST,
+    boolean skipDedup = operation.getForgetful();
+    if (sequence < session.acknowledgedBelow() && !skipDedup) {
+      throw badRequest(
           "operation " + sequence + " is already acknowledged: this is a late duplicate");
     }
     SessionTable next =
-        replace(clientSession, touch(clientSession, operation.getAcknowledgedBelow(), nowMillis));
-    return new Admission(next, forgetful ? null : clientSession.answers().get(sequence));
+        replace(session, session.touch(operation.getAcknowledgedBelow(), nowMillis));
+    return new Admission(next, skipDedup ? null : session.answers().get(sequence));
   }
 
   /** Whether this operation was applied, and its answer is kept for a retry. */
   boolean hasAnswered(Operation operation) {
-    ClientSession clientSession = byId.get(operation.getSession());
-    return clientSession != null && clientSession.answers().containsKey(operation.getSequence());
-  }
-
-  /** Forgets the answers that the client says it has. */
-  private static ClientSession touch(
-      ClientSession clientSession, long acknowledgedBelow, long nowMillis) {
-    TreePMap<Long, OperationResult> answers = clientSession.answers();
-    while (!answers.isEmpty() && answers.firstKey() < acknowledgedBelow) {
-      answers = answers.minusFirstEntry();
-    }
-    return new ClientSession(
-        clientSession.id(),
-        clientSession.client(),
-        clientSession.timeoutMillis(),
-        nowMillis,
-        Math.max(clientSession.acknowledgedBelow(), acknowledgedBelow),
-        answers);
+    ClientSession session = byId.get(operation.getSession());
+    return session != null && session.answers().containsKey(operation.getSequence());
   }
 
   private SessionTable replace(ClientSession before, ClientSession after) {
@@ -163,33 +141,26 @@ record SessionTable(TreePMap<Long, ClientSession> byId, long noneExpiresBefore, 
 
   /** Whether one more answer would be more than a session may keep. */
   boolean isWindowFull(long id) {
-    ClientSession clientSession = byId.get(id);
-    return clientSession != null && clientSession.answers().size() >= ClientSession.MAX_WINDOW;
+    ClientSession session = byId.get(id);
+    return session != null && session.answers().size() >= ClientSession.MAX_WINDOW;
   }
 
   /**
-   * Keeps the answer for a retry: the latest, if it was applied more than once; none, if the client
-   * has one.
+   * Stores the answer for a retry, unless the client has acknowledged it. If the operation was
+   * applied more than once, the latest answer is kept.
    */
   SessionTable remember(Operation operation, OperationResult result) {
-    ClientSession clientSession = byId.get(operation.getSession());
+    ClientSession session = byId.get(operation.getSession());
     long sequence = operation.getSequence();
-    if (clientSession == null || sequence < clientSession.acknowledgedBelow()) {
+    if (session == null || sequence < session.acknowledgedBelow()) {
       return this;
     }
-    OperationResult before = clientSession.answers().get(sequence);
-    long forgotten = before == null ? 0 : StateHash.answer(clientSession.id(), sequence, before);
-    ClientSession after =
-        new ClientSession(
-            clientSession.id(),
-            clientSession.client(),
-            clientSession.timeoutMillis(),
-            clientSession.activeMillis(),
-            clientSession.acknowledgedBelow(),
-            clientSession.answers().plus(sequence, result));
+    OperationResult before = session.answers().get(sequence);
+    long forgotten = before == null ? 0 : StateHash.answer(session.id(), sequence, before);
+    ClientSession after = session.withAnswer(sequence, result);
     return new SessionTable(
-        byId.plus(clientSession.id(), after),
+        byId.plus(session.id(), after),
         noneExpiresBefore,
-        hash - forgotten + StateHash.answer(clientSession.id(), sequence, result));
+        hash - forgotten + StateHash.answer(session.id(), sequence, result));
   }
 }

@@ -22,26 +22,18 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * Builds a namespace from records. A folder is open, on the stack, until a record comes that is not
- * deeper; then it is put into its parent.
+ * Builds a namespace from records. A folder stays on the stack until a record arrives that is not
+ * below it. Then the folder is added to its parent.
  */
 final class SnapshotReader {
   /** A folder whose entries are still coming. */
-  private static final class Open {
-    final String name;
-    Folder folder;
+  private record OpenFolder(String name, Folder folder) {}
 
-    Open(String name, Folder folder) {
-      this.name = name;
-      this.folder = folder;
-    }
-  }
-
-  private final Deque<Open> open = new ArrayDeque<>();
+  private final Deque<OpenFolder> open = new ArrayDeque<>();
   private ChunkSet young = ChunkSet.EMPTY;
   private ChunkSet old = ChunkSet.EMPTY;
   private TreePSet<NodeId> draining = TreePSet.empty();
-  private SessionTable sessionTable = SessionTable.NONE;
+  private SessionTable sessions = SessionTable.NONE;
   private MemberTable members = MemberTable.EMPTY;
 
   Namespace read(MessageFrames.Reader in) throws IOException {
@@ -51,8 +43,8 @@ final class SnapshotReader {
     }
     try {
       SnapshotHeader header = SnapshotHeader.parseFrom(first);
-      FolderLimits folderLimits = FolderLimits.of(header.getRootQuota());
-      open.push(new Open("", Folder.empty(FolderTree.ROOT_ID, 0).limited(folderLimits)));
+      FolderLimits limits = FolderLimits.of(header.getRootQuota());
+      open.push(new OpenFolder("", Folder.empty(FolderTree.ROOT_ID, 0).limited(limits)));
       for (byte[] bytes = in.read(); bytes != null; bytes = in.read()) {
         add(SnapshotRecord.parseFrom(bytes));
       }
@@ -70,11 +62,10 @@ final class SnapshotReader {
       case GARBAGE -> addGarbage(record.getGarbage());
       case SESSION -> addSession(record.getSession());
       case MEMBER -> members = members.with(record.getMember());
-      case DRAINING ->
-          record
-              .getDraining()
-              .getNodesList()
-              .forEach(n -> draining = draining.plus(PlacedChunk.node(n)));
+      case DRAINING -> {
+        var nodes = record.getDraining().getNodesList().stream().map(PlacedChunk::node);
+        draining = draining.plusAll(nodes.toList());
+      }
       case KIND_NOT_SET -> throw new DamagedSnapshotException("a record of no known kind");
     }
   }
@@ -82,7 +73,7 @@ final class SnapshotReader {
   private void addFolder(SnapshotFolder record) throws IOException {
     closeDownTo(record.getDepth());
     Folder folder = Folder.empty(record.getId(), record.getMadeMillis());
-    open.push(new Open(record.getName(), folder.limited(FolderLimits.of(record.getQuota()))));
+    open.push(new OpenFolder(record.getName(), folder.limited(FolderLimits.of(record.getQuota()))));
   }
 
   private void addFile(SnapshotFile record) throws IOException {
@@ -91,8 +82,8 @@ final class SnapshotReader {
   }
 
   private void put(String name, Inode child) {
-    Open parent = open.element();
-    parent.folder = parent.folder.with(name, child);
+    OpenFolder parent = open.pop();
+    open.push(new OpenFolder(parent.name, parent.folder.with(name, child)));
   }
 
   /** Closes folders until one is open at each of the levels 1..depth. */
@@ -101,7 +92,7 @@ final class SnapshotReader {
       throw new DamagedSnapshotException("a record at depth " + depth + " has no folder");
     }
     while (open.size() > depth) {
-      Open closed = open.pop();
+      OpenFolder closed = open.pop();
       put(closed.name, closed.folder);
     }
   }
@@ -121,8 +112,8 @@ final class SnapshotReader {
     for (SnapshotAnswer answer : record.getAnswersList()) {
       answers = answers.plus(answer.getSequence(), answer.getResult());
     }
-    sessionTable =
-        sessionTable.with(
+    sessions =
+        sessions.with(
             new ClientSession(
                 record.getId(),
                 record.getClient(),
@@ -133,13 +124,13 @@ final class SnapshotReader {
   }
 
   private Namespace build(SnapshotHeader header) {
-    FolderTree folderTree = FolderTree.of(open.pop().folder);
+    FolderTree tree = FolderTree.of(open.pop().folder);
     GarbageMarks marks =
         new GarbageMarks(young, old, header.getYoungSinceMillis(), 0, 0).recomputed();
     return new Namespace(
-        folderTree,
-        ChunkRecords.of(folderTree, marks, draining),
-        sessionTable,
+        tree,
+        ChunkRecords.of(tree, marks, draining),
+        sessions,
         members,
         header.getNextInode(),
         header.getLastIndex(),

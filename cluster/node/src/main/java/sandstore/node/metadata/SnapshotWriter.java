@@ -16,27 +16,27 @@ import sandstore.proto.SnapshotSession;
 
 /** Walks a namespace and writes one record for each thing in it. */
 final class SnapshotWriter {
-  private static final int MARKS_A_RECORD = 1000;
+  private static final int MARKS_PER_RECORD = 1000;
 
   private final MessageFrames.Writer out;
-  private ChunkRecords ledger = ChunkRecords.EMPTY;
+  private ChunkRecords chunks = ChunkRecords.EMPTY;
 
   SnapshotWriter(MessageFrames.Writer out) {
     this.out = out;
   }
 
   void write(Namespace namespace) throws IOException {
-    ledger = namespace.ledger;
+    chunks = namespace.chunks;
     out.write(header(namespace));
-    writeEntries(namespace.folderTree.root(), 1);
-    GarbageMarks garbage = namespace.ledger.garbage();
+    writeEntries(namespace.tree.root(), 1);
+    GarbageMarks garbage = namespace.chunks.garbage();
     writeGarbage(garbage.old(), true);
     writeGarbage(garbage.young(), false);
-    if (!ledger.draining().isEmpty()) {
+    if (!chunks.draining().isEmpty()) {
       out.write(SnapshotRecord.newBuilder().setDraining(draining()).build());
     }
-    for (ClientSession clientSession : namespace.sessionTable.byId().values()) {
-      writeSession(clientSession);
+    for (ClientSession session : namespace.sessions.byId().values()) {
+      writeSession(session);
     }
     for (MemberEntry member : namespace.members().all()) {
       out.write(SnapshotRecord.newBuilder().setMember(member).build());
@@ -52,44 +52,40 @@ final class SnapshotWriter {
         .setFiles(namespace.files())
         .setFolders(namespace.folders())
         .setChunks(namespace.chunks())
-        .setYoungSinceMillis(namespace.ledger.garbage().youngSinceMillis())
+        .setYoungSinceMillis(namespace.chunks.garbage().youngSinceMillis())
         .setStateHash(namespace.stateHash())
-        .setRootQuota(namespace.folderTree.root().folderLimits().toProto())
+        .setRootQuota(namespace.tree.root().limits().toProto())
         .build();
   }
 
   private void writeEntries(Folder folder, int depth) throws IOException {
-    folder
-        .folderEntries()
-        .visit(
-            new FolderEntries.Visitor() {
-              @Override
-              public void folder(String name, Folder child) throws IOException {
-                writeFolder(name, child, depth);
-                writeEntries(child, depth + 1);
-              }
-
-              @Override
-              public void file(String name, byte[] packed) throws IOException {
-                writeFile(name, packed, depth);
-              }
-            });
+    for (FolderPage page : folder.entries().pages()) {
+      for (int i = 0; i < page.size(); i++) {
+        byte[] packed = page.packed(i);
+        if (packed != null) {
+          writeFile(page.name(i), packed, depth);
+        } else if (page.child(i) instanceof Folder child) {
+          writeFolder(page.name(i), child, depth);
+          writeEntries(child, depth + 1);
+        }
+      }
+    }
   }
 
   private void writeFolder(String name, Folder folder, int depth) throws IOException {
     SnapshotFolder.Builder record = SnapshotFolder.newBuilder();
     record.setDepth(depth).setName(name).setId(folder.id()).setMadeMillis(folder.madeMillis());
-    if (!folder.folderLimits().isNone()) {
-      record.setQuota(folder.folderLimits().toProto());
+    if (!folder.limits().isNone()) {
+      record.setQuota(folder.limits().toProto());
     }
     out.write(SnapshotRecord.newBuilder().setFolder(record).build());
   }
 
-  /** As it is kept, but for who has its chunks now: a file does not know when they have moved. */
+  /** Writes the stored record with the current replicas, which only the chunk table knows. */
   private void writeFile(String name, byte[] packed, int depth) throws IOException {
     FileVersion file = FileVersion.unpacked(packed);
     byte[] current =
-        ledger.haveMoved(file.chunks()) ? file.on(ledger.now(file.chunks())).packed() : packed;
+        chunks.haveMoved(file.chunks()) ? file.on(chunks.current(file.chunks())).packed() : packed;
     SnapshotFile.Builder record = SnapshotFile.newBuilder();
     record.setDepth(depth).setName(name);
     record.setFile(UnsafeByteOperations.unsafeWrap(current));
@@ -98,7 +94,7 @@ final class SnapshotWriter {
 
   private SnapshotDraining.Builder draining() {
     SnapshotDraining.Builder record = SnapshotDraining.newBuilder();
-    ledger.draining().forEach(node -> record.addNodes(node.name()));
+    chunks.draining().forEach(node -> record.addNodes(node.name()));
     return record;
   }
 
@@ -106,7 +102,7 @@ final class SnapshotWriter {
     SnapshotGarbage.Builder record = SnapshotGarbage.newBuilder().setOld(old);
     for (ChunkName name : marks) {
       record.addIds(name.toProto());
-      if (record.getIdsCount() == MARKS_A_RECORD) {
+      if (record.getIdsCount() == MARKS_PER_RECORD) {
         out.write(SnapshotRecord.newBuilder().setGarbage(record).build());
         record.clearIds();
       }
@@ -116,14 +112,12 @@ final class SnapshotWriter {
     }
   }
 
-  private void writeSession(ClientSession clientSession) throws IOException {
+  private void writeSession(ClientSession session) throws IOException {
     SnapshotSession.Builder record = SnapshotSession.newBuilder();
-    record.setId(clientSession.id()).setClient(clientSession.client());
-    record
-        .setTimeoutMillis(clientSession.timeoutMillis())
-        .setActiveMillis(clientSession.activeMillis());
-    record.setAcknowledgedBelow(clientSession.acknowledgedBelow());
-    for (var answer : clientSession.answers().entrySet()) {
+    record.setId(session.id()).setClient(session.client());
+    record.setTimeoutMillis(session.timeoutMillis()).setActiveMillis(session.activeMillis());
+    record.setAcknowledgedBelow(session.acknowledgedBelow());
+    for (var answer : session.answers().entrySet()) {
       record.addAnswers(
           SnapshotAnswer.newBuilder().setSequence(answer.getKey()).setResult(answer.getValue()));
     }

@@ -17,10 +17,10 @@ import sandstore.wire.NodeId;
  * against accidents, not against an adversary: it finds nodes that diverged.
  */
 final class StateHash {
-  /** 2^64 divided by the golden ratio: no two folds begin alike. */
+  /** 2^64 divided by the golden ratio. It separates the starting values of the hashes. */
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
-  // One kind of record never looks like another.
+  // Each kind of record has its own tag.
   private static final long ENTRY = 1;
   private static final long FOLDER = 2;
   private static final long FILE = 3;
@@ -42,8 +42,8 @@ final class StateHash {
   /** A folder's own record; its entries are records of their own. */
   static long folder(Folder folder) {
     long h = fold(fold(start(FOLDER), folder.id()), folder.madeMillis());
-    FolderLimits folderLimits = folder.folderLimits();
-    return folderLimits.isNone() ? h : fold(fold(h, folderLimits.files()), folderLimits.bytes());
+    FolderLimits limits = folder.limits();
+    return limits.isNone() ? h : fold(fold(h, limits.files()), limits.bytes());
   }
 
   static long file(FileVersion file) {
@@ -58,7 +58,10 @@ final class StateHash {
     return h;
   }
 
-  /** Who has a chunk now: a record of its own, since it changes while the file does not. */
+  /**
+   * The replicas of a chunk. They are a separate record, because they change while the file does
+   * not.
+   */
   static long place(PlacedChunk chunk) {
     return fold(fold(start(PLACE), chunk.name()), chunk.replicas());
   }
@@ -72,10 +75,10 @@ final class StateHash {
   }
 
   /** A session's own record; the answers that it keeps are records of their own. */
-  static long session(ClientSession clientSession) {
-    long h = fold(fold(start(SESSION), clientSession.id()), clientSession.client());
-    h = fold(fold(h, clientSession.timeoutMillis()), clientSession.activeMillis());
-    return fold(h, clientSession.acknowledgedBelow());
+  static long session(ClientSession session) {
+    long h = fold(fold(start(SESSION), session.id()), session.client());
+    h = fold(fold(h, session.timeoutMillis()), session.activeMillis());
+    return fold(h, session.acknowledgedBelow());
   }
 
   static long answer(long session, long sequence, OperationResult result) {
@@ -86,7 +89,7 @@ final class StateHash {
     return fold(start(MEMBER), entry.toByteString());
   }
 
-  /** What there is only once. */
+  /** The single values of the state, such as the last index. */
   static long scalars(long... values) {
     long h = start(SCALARS);
     for (long value : values) {

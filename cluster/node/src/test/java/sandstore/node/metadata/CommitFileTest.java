@@ -28,7 +28,7 @@ class CommitFileTest {
       assertThat(step.next().chunks()).isZero();
       assertThat(step.effects()).isEmpty();
     }
-    return Trace.tell(step.result());
+    return Trace.describe(step.result());
   }
 
   private static String answerChunk(int at, Consumer<ChunkRef.Builder> change) {

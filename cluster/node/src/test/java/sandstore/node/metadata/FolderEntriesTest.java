@@ -20,23 +20,23 @@ final class FolderEntriesTest {
   void entriesAreASortedMap(long seed) {
     Random random = new Random(seed);
     TreeMap<String, Long> model = new TreeMap<>(FolderEntries::byCodePoints);
-    FolderEntries folderEntries = FolderEntries.EMPTY;
+    FolderEntries entries = FolderEntries.EMPTY;
     for (long id = 1; id < 3000; id++) {
       String name = name(random);
       if (random.nextInt(4) == 0) {
         model.remove(name);
-        folderEntries = folderEntries.without(name);
+        entries = entries.without(name);
       } else {
         model.put(name, id);
-        folderEntries = folderEntries.with(name, Folder.empty(id, 0));
+        entries = entries.with(name, Folder.empty(id, 0));
       }
-      assertThat(folderEntries.size()).isEqualTo(model.size());
+      assertThat(entries.size()).isEqualTo(model.size());
       String asked = name(random);
-      Inode found = folderEntries.get(asked);
+      Inode found = entries.get(asked);
       assertThat(found == null ? null : found.id()).isEqualTo(model.get(asked));
       if (id % 100 == 0) {
-        assertThat(names(folderEntries.after(null))).containsExactlyElementsOf(model.keySet());
-        assertThat(names(folderEntries.after(asked)))
+        assertThat(names(entries.after(null))).containsExactlyElementsOf(model.keySet());
+        assertThat(names(entries.after(asked)))
             .containsExactlyElementsOf(model.tailMap(asked, false).keySet());
       }
     }
@@ -56,7 +56,7 @@ final class FolderEntriesTest {
     return names;
   }
 
-  /** Whoever holds an old one sees what it held. */
+  /** An old version keeps its entries. */
   @Test
   void anOldOneStaysAsItWas() {
     FolderEntries old = FolderEntries.EMPTY;

@@ -17,7 +17,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PackedChunkList;
 
-/** Names, operations, snapshots and manifests from anybody. */
+/** Names, operations, snapshots and manifests from an untrusted source. */
 final class FuzzedOperationsTest {
   private static final int NAMES = 3000;
   private static final int OPERATIONS = 4000;

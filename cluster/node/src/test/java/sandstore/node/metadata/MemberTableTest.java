@@ -79,12 +79,12 @@ class MemberTableTest {
     trace.run("open alice 1000000\nin 1\nput /a a,a 100000");
     namespace = trace.namespace;
     index = namespace.lastIndex();
-    String before = namespace.describe();
+    String before = NamespaceText.of(namespace);
     assertThat(before).contains("node2");
 
     assertThat(admit(2)).isEmpty();
 
-    assertThat(namespace.describe().lines().filter(l -> l.startsWith("    ")))
+    assertThat(NamespaceText.of(namespace).lines().filter(l -> l.startsWith("    ")))
         .isNotEmpty()
         .noneMatch(l -> l.contains("node2"));
     assertThat(namespace.recomputeHash()).isEqualTo(namespace.stateHash());

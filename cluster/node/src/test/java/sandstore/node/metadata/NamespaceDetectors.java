@@ -56,7 +56,7 @@ public final class NamespaceDetectors {
                         ChunkRef.newBuilder().setId(CHUNK).setLength(3).addReplicas("node1")))
             .build();
     if (!marked.apply(commit, 3).result().hasFailure()) {
-      throw new AssertionError("/f has a chunk that was told to be garbage before: it is deleted");
+      throw new AssertionError("/f has a chunk that was reported as garbage before: it is deleted");
     }
   }
 

@@ -143,8 +143,10 @@ class RandomOperationsTest {
         }
       }
       trace.run("ack " + Math.max(0, index - 10) + "\nat " + index * 10_000);
-      String told = trace.run(line);
-      assertThat(!told.contains("failed")).as("seed %d: %s", seed, told).isEqualTo(expected);
+      String reported = trace.run(line);
+      assertThat(!reported.contains("failed"))
+          .as("seed %d: %s", seed, reported)
+          .isEqualTo(expected);
       if (index % 150 == 0) {
         compare(trace.namespace, model);
       }
@@ -212,6 +214,6 @@ class RandomOperationsTest {
       assertThat(b.effects()).isEqualTo(a.effects());
       assertThat(other.stateHash()).isEqualTo(one.stateHash());
     }
-    assertThat(other.describe()).isEqualTo(one.describe());
+    assertThat(NamespaceText.of(other)).isEqualTo(NamespaceText.of(one));
   }
 }

@@ -48,7 +48,9 @@ class SnapshotTest {
   void whatIsReadIsWhatWasWritten() throws IOException {
     Namespace before = sample();
     Namespace after = reread(before);
-    assertThat(after.describe()).isEqualTo(before.describe()).contains("garbage, old", "answers");
+    assertThat(NamespaceText.of(after))
+        .isEqualTo(NamespaceText.of(before))
+        .contains("garbage, old", "answers");
     assertThat(after.stateHash()).isEqualTo(before.stateHash());
     assertThat(after.recomputeHash()).isEqualTo(before.stateHash());
     assertThat(after.lastIndex()).isEqualTo(before.lastIndex());
@@ -97,17 +99,10 @@ class SnapshotTest {
   @Test
   void aStateThatIsNotTheHashedOneIsNotWritten() {
     Namespace n = sample();
-    FolderTree wrong =
-        new FolderTree(n.folderTree.root(), n.folders() + 1, n.folderTree.hash() + 1);
+    FolderTree wrong = new FolderTree(n.tree.root(), n.folders() + 1, n.tree.hash() + 1);
     Namespace bad =
         new Namespace(
-            wrong,
-            n.ledger,
-            n.sessionTable,
-            n.members(),
-            n.nextInode,
-            n.lastIndex(),
-            n.lastAtMillis());
+            wrong, n.chunks, n.sessions, n.members(), n.nextInode, n.lastIndex(), n.lastAtMillis());
     assertThatThrownBy(() -> write(bad)).isInstanceOf(IllegalStateException.class);
   }
 }

@@ -87,7 +87,7 @@ class StateHashTest {
   void aRenameChangesOneRecord() {
     Trace trace = new Trace();
     trace.run(BEFORE + "put /d/f a 5");
-    FolderTree before = trace.namespace.folderTree;
+    FolderTree before = trace.namespace.tree;
     FolderTree after = before.moved(CheckedPath.parse("/d"), CheckedPath.parse("/e/d"));
     assertThat(after.find(CheckedPath.parse("/e/d")))
         .isSameAs(before.find(CheckedPath.parse("/d")));

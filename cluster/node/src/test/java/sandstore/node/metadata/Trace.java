@@ -1,5 +1,10 @@
 package sandstore.node.metadata;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +28,7 @@ import sandstore.proto.SetQuota;
 import sandstore.wire.chunk.ChunkKey;
 
 /**
- * Applies a script of operations and tells what came of each. Every line that is an operation is
+ * Applies a script of operations and prints the result of each. Every line that is an operation is
  * one entry of the log; {@code 64K} is one chunk.
  *
  * <pre>
@@ -34,14 +39,15 @@ import sandstore.wire.chunk.ChunkKey;
  * place UPLOAD-INDEX-ATTEMPT +NODE.. -NODE.. [least=COPIES] [since=INDEX]
  * drain NODE [off]           admit NODE GENERATION            retire NODE GENERATION
  * in SESSION                 seq NUMBER      ack NUMBER       again (the last operation, unchanged)
- * show                       anew (the last operation, by a proposer that does not look whether it was)
+ * show                       reapply (the last operation, with deduplication off)
  * </pre>
  */
 final class Trace {
   private static final int CHUNK = 64 << 10;
+  private static final String SEPARATOR = "----\n";
 
   Namespace namespace = Namespace.EMPTY;
-  private final StringBuilder told = new StringBuilder();
+  private final StringBuilder output = new StringBuilder();
   private long index;
   private long atMillis = 1000;
   private long session;
@@ -49,14 +55,27 @@ final class Trace {
   private long acknowledged;
   private Operation last = Operation.getDefaultInstance();
 
-  static String of(String script) {
-    return new Trace().run(script);
+  /**
+   * Plays a scenario file: a script, a line {@code ----}, and the expected trace. With {@code
+   * -Dgolden=write}, it rewrites the trace in the file.
+   */
+  static Trace verify(String scenario) throws IOException {
+    Path file = Path.of("src/test/resources/namespace", scenario + ".txt");
+    String script = Files.readString(file).split(SEPARATOR, 2)[0];
+    Trace trace = new Trace();
+    String actual = script + SEPARATOR + trace.run(script);
+    if ("write".equals(System.getProperty("golden"))) {
+      Files.writeString(file, actual);
+    }
+    assertThat(actual).as("%s; -Dgolden=write updates it", file).isEqualTo(Files.readString(file));
+    assertThat(trace.namespace.recomputeHash()).isEqualTo(trace.namespace.stateHash());
+    return trace;
   }
 
   String run(String script) {
     script.lines().map(String::strip).filter(l -> !l.isEmpty()).forEach(this::line);
-    String text = told.toString();
-    told.setLength(0);
+    String text = output.toString();
+    output.setLength(0);
     return text;
   }
 
@@ -67,9 +86,9 @@ final class Trace {
       case "in" -> session = Long.parseLong(words[1]);
       case "seq" -> sequence = Long.parseLong(words[1]);
       case "ack" -> acknowledged = Long.parseLong(words[1]);
-      case "show" -> told.append(namespace.describe());
+      case "show" -> output.append(NamespaceText.of(namespace));
       case "again" -> apply(line, last);
-      case "anew" -> apply(line, last.toBuilder().setForgetful(true).build());
+      case "reapply" -> apply(line, last.toBuilder().setForgetful(true).build());
       default -> apply(line, operation(words));
     }
   }
@@ -81,9 +100,9 @@ final class Trace {
     if (step.result().hasSession()) {
       session = step.result().getSession();
     }
-    told.append(index).append(": ").append(line).append("\n   ").append(tell(step.result()));
-    step.effects().forEach(e -> told.append("\n   ").append(tell(e)));
-    told.append('\n');
+    output.append(index).append(": ").append(line).append("\n   ").append(describe(step.result()));
+    step.effects().forEach(e -> output.append("\n   ").append(describe(e)));
+    output.append('\n');
   }
 
   Operation operation(String... words) {
@@ -204,7 +223,7 @@ final class Trace {
     return ChunkKey.parse("0".repeat(16 - text.indexOf('-')) + text).toProto();
   }
 
-  static String tell(OperationResult result) {
+  static String describe(OperationResult result) {
     return switch (result.getKindCase()) {
       case FAILURE ->
           "failed "
@@ -229,7 +248,7 @@ final class Trace {
     };
   }
 
-  private static String tell(Namespace.Effect effect) {
+  private static String describe(Namespace.Effect effect) {
     if (effect instanceof Namespace.Effect.Committed e) {
       return "committed " + e.file().getPath() + " " + e.file().getLength();
     } else if (effect instanceof Namespace.Effect.Removed e) {

@@ -21,31 +21,31 @@ import sandstore.wire.NodeId;
  * session 1 of alice: acknowledged below 3, answers 3 4
  * </pre>
  */
-final class NamespaceText {
+public final class NamespaceText {
   private final StringBuilder out = new StringBuilder();
-  private final ChunkRecords ledger;
+  private final ChunkRecords chunks;
 
-  private NamespaceText(ChunkRecords ledger) {
-    this.ledger = ledger;
+  private NamespaceText(ChunkRecords chunks) {
+    this.chunks = chunks;
   }
 
-  static String of(Namespace namespace) {
-    NamespaceText namespaceText = new NamespaceText(namespace.ledger);
-    namespaceText.out.append("/\n");
-    namespaceText.draw(namespace.folderTree.root(), "  ");
-    GarbageMarks garbage = namespace.ledger.garbage();
-    namespaceText.drawGarbage("garbage, old", garbage.old());
-    namespaceText.drawGarbage("garbage", garbage.young());
+  public static String of(Namespace namespace) {
+    NamespaceText text = new NamespaceText(namespace.chunks);
+    text.out.append("/\n");
+    text.draw(namespace.tree.root(), "  ");
+    GarbageMarks garbage = namespace.chunks.garbage();
+    text.drawGarbage("garbage, old", garbage.old());
+    text.drawGarbage("garbage", garbage.young());
     if (!namespace.draining().isEmpty()) {
-      namespaceText.out.append("draining ").append(names(namespace.draining())).append('\n');
+      text.out.append("draining ").append(names(namespace.draining())).append('\n');
     }
-    namespace.sessionTable.byId().values().forEach(namespaceText::draw);
-    namespace.members().all().forEach(namespaceText::draw);
-    return namespaceText.out.toString();
+    namespace.sessions.byId().values().forEach(text::draw);
+    namespace.members().all().forEach(text::draw);
+    return text.out.toString();
   }
 
   private void draw(Folder folder, String indent) {
-    for (var entry : folder.folderEntries()) {
+    for (var entry : folder.entries()) {
       out.append(indent).append(entry.getKey());
       if (entry.getValue() instanceof Folder child) {
         out.append("/\n");
@@ -60,7 +60,7 @@ final class NamespaceText {
     out.append("  v").append(file.version()).append(" etag ").append(file.etag());
     out.append(' ').append(file.length()).append(" bytes\n");
     for (PlacedChunk committed : file.chunks()) {
-      PlacedChunk chunk = ledger.now(committed);
+      PlacedChunk chunk = chunks.current(committed);
       out.append(indent).append(chunk.name()).append(' ').append(chunk.length()).append(' ');
       out.append(names(chunk.replicas()));
       out.append('\n');
@@ -86,12 +86,12 @@ final class NamespaceText {
     out.append(", has entries up to ").append(member.getDurableIndex()).append('\n');
   }
 
-  private void draw(ClientSession clientSession) {
-    out.append("session ").append(clientSession.id()).append(" of ").append(clientSession.client());
-    out.append(": acknowledged below ").append(clientSession.acknowledgedBelow());
-    if (!clientSession.answers().isEmpty()) {
+  private void draw(ClientSession session) {
+    out.append("session ").append(session.id()).append(" of ").append(session.client());
+    out.append(": acknowledged below ").append(session.acknowledgedBelow());
+    if (!session.answers().isEmpty()) {
       out.append(", answers");
-      clientSession.answers().keySet().forEach(sequence -> out.append(' ').append(sequence));
+      session.answers().keySet().forEach(sequence -> out.append(' ').append(sequence));
     }
     out.append('\n');
   }

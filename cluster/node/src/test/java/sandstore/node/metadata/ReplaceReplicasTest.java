@@ -5,30 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import sandstore.wire.NodeId;
 
-/** Who has a chunk changes without the file. */
-final class PlacesTest {
+/** The replicas of a chunk change, and the file keeps its version. */
+final class ReplaceReplicasTest {
   private static final String FILE = "open alice 60000\nput /f a,a 65537\n";
 
   @Test
-  void aListIsCorrectedAndTheFileStaysTheSameVersion() {
-    Trace trace = new Trace();
-    trace.run(FILE);
+  void aListIsCorrectedAndTheFileStaysTheSameVersion() throws Exception {
+    Trace trace = Trace.verify("replace-replicas");
 
-    assertThat(trace.run("place a-0-0 +node4 -node1\nplace a-0-0 +node4 -node1\nshow"))
-        .isEqualTo(
-            """
-            3: place a-0-0 +node4 -node1
-               done
-               placed a-0-0 on [node2, node4]
-            4: place a-0-0 +node4 -node1
-               done
-               placed a-0-0 on [node2, node4]
-            /
-              f  v1 etag 2 65537 bytes
-                000000000000000a-0-0 65536 node2 node4
-                000000000000000a-1-0 1 node2 node3
-            session 1 of alice: acknowledged below 1, answers 1
-            """);
     assertThat(trace.namespace.manifest("/f").getChunks(0).getReplicasList())
         .containsExactly("node2", "node4");
   }
@@ -39,7 +23,7 @@ final class PlacesTest {
     trace.run(FILE);
     assertThat(trace.run("place a-0-0 -node1 -node2")).contains("failed BAD_REQUEST");
     assertThat(trace.run("place b-0-0 +node4")).contains("failed NOT_FOUND");
-    assertThat(trace.run("place a-0-0 +somebody")).contains("failed BAD_REQUEST");
+    assertThat(trace.run("place a-0-0 +stranger")).contains("failed BAD_REQUEST");
     trace.run("rm /f");
     assertThat(trace.run("place a-0-0 +node4")).contains("failed NOT_FOUND");
   }
@@ -57,7 +41,7 @@ final class PlacesTest {
 
   /** Between a copy and the entry that lists it, the disk that has it may be replaced. */
   @Test
-  void aCopyOfAFormerLifeIsNotListed() {
+  void aCopyOfAnEarlierGenerationIsNotListed() {
     Trace trace = new Trace();
     trace.run(FILE);
     long before = trace.namespace.lastIndex();
@@ -67,7 +51,7 @@ final class PlacesTest {
     assertThat(trace.run("place a-0-0 +node4 since=" + (before + 1))).contains("node4]");
   }
 
-  /** Between the look at the copies of a new file and its entry, a node may go, or begin anew. */
+  /** A node may leave or be wiped between the verification of a file and its commit. */
   @Test
   void aFileDoesNotListCopiesOfNodesThatHaveLeft() {
     Trace trace = new Trace();
@@ -90,7 +74,7 @@ final class PlacesTest {
   }
 
   @Test
-  void whoIsForgottenIsInNoPlaceAndDoesNotDrain() throws Exception {
+  void aRetiredNodeHasNoReplicaAndDoesNotDrain() throws Exception {
     Trace trace = new Trace();
     trace.run(FILE + "place a-0-0 +node3\ndrain node1\nretire node1 1");
     Namespace after = trace.namespace;
@@ -113,7 +97,7 @@ final class PlacesTest {
   }
 
   @Test
-  void theCensusFollows() {
+  void theReplicaCountsFollow() {
     Trace trace = new Trace();
     trace.run(FILE);
     assertThat(census(trace)).containsExactly(1, 2, 1, 0);
@@ -138,7 +122,9 @@ final class PlacesTest {
     trace.run(FILE + "drain node2\ndrain node3\nplace a-1-0 +node4 -node3\ndrain node3 off");
     Namespace after = SnapshotTest.reread(trace.namespace);
     assertThat(after.draining()).containsExactly(NodeId.of(2));
-    assertThat(after.describe()).isEqualTo(trace.namespace.describe()).contains("draining node2\n");
+    assertThat(NamespaceText.of(after))
+        .isEqualTo(NamespaceText.of(trace.namespace))
+        .contains("draining node2\n");
     assertThat(after.stateHash()).isEqualTo(trace.namespace.stateHash());
   }
 }
