@@ -4,201 +4,122 @@ import com.google.auto.service.AutoService;
 import java.util.List;
 
 /**
- * Figure 7 of the extended Raft paper: what logs may look like when a leader comes to power. Of its
- * six followers five nodes have room for four: one lacks the last entry (a), one nearly all of them
- * (b), one has some that the leader has not (d), one both (f). The paper's (c) is (d) with one
- * entry of the same term, its (e) is (f) with other numbers.
+ * Figure 7 of the extended Raft paper: the logs that a new leader may find. Five nodes can show
+ * four of its six followers: one lacks the last entry (a), one lacks nearly all (b), one has extra
+ * entries (d), and one has both missing and extra entries (f). The paper's (c) is like (d) with one
+ * entry of the same term. Its (e) is like (f) with other numbers.
  */
 @AutoService(Scene.class)
-public final class Figure7 implements Scene {
-  private static final String WRITES = " --timeout 500ms";
+public final class Figure7 extends Scene {
+  private static final String TIMEOUT = " --timeout 500ms";
 
-  @Override
-  public String name() {
-    return "fig7";
+  public Figure7() {
+    super("fig7", "Raft, Figure 7: what a new leader may find in the logs of the others", 5);
   }
 
   @Override
-  public String title() {
-    return "Raft, Figure 7: what a new leader may find in the logs of the others";
-  }
-
-  @Override
-  public int nodes() {
-    return 5;
-  }
-
-  @Override
-  public List<SceneStep> acts() {
+  List<SceneStep> acts() {
     return List.of(
         new SceneStep(
-            "f",
-            "",
-            "node5 leads twice, dies each time, and nothing of what it writes gets across",
-            at ->
-                List.of(
-                    "hold AppendEntries node5 -> node1,node2,node3,node4",
-                    "elect node5",
-                    "wait leader == 'node5' within 10s",
-                    "! mkdir /fig7-f --at node5" + WRITES,
-                    "kill node5",
-                    "start node5",
-                    "elect node5",
-                    "wait leader == 'node5' within 10s",
-                    "! mkdir /fig7-ff --at node5" + WRITES,
-                    "kill node5"),
-            Figure7::f),
+            "f", "", Figure7::f, "node5 leads twice, replicates nothing, and dies each time"),
         new SceneStep(
-            "b",
-            "f",
-            "node1 leads, and node3 gets no more than the first entry of its term",
-            at ->
-                List.of(
-                    "hold AppendEntries node1 -> node3 where index >= " + (at.index() + 2),
-                    "elect node1",
-                    "wait leader == 'node1' within 10s",
-                    "mkdir -p /fig7-b --timeout 20s"),
-            Figure7::b),
-        new SceneStep(
-            "a",
-            "b",
-            "node1 writes one more, which node2 does not get",
-            at ->
-                List.of(
-                    "hold AppendEntries node1 -> node2 where index >= "
-                        + (NodeLogs.last(at.before(), 1) + 1),
-                    "! mkdir /fig7-a --at node1" + WRITES),
-            Figure7::a),
+            "b", "f", Figure7::b, "node1 leads, and node3 gets only the first entry of its term"),
+        new SceneStep("a", "b", Figure7::a, "node1 writes one more, which node2 does not get"),
         new SceneStep(
             "d",
             "a",
-            "node4, which has it all, leads, writes what nobody gets, and dies",
-            at ->
-                List.of(
-                    "hold AppendEntries node4 -> node1,node2,node3,node5",
-                    "elect node4",
-                    "wait leader == 'node4' within 10s",
-                    "! mkdir /fig7-d --at node4" + WRITES,
-                    "kill node4"),
-            Figure7::d),
-        new SceneStep(
-            "leader",
-            "d",
-            "node1 comes to power: the moment that the figure shows",
-            at ->
-                List.of(
-                    "hold AppendEntries node1 -> node2,node3,node4,node5",
-                    "elect node1",
-                    "wait leader == 'node1' within 10s",
-                    "start node4,node5"),
-            Figure7::leader),
+            Figure7::d,
+            "node4 is up to date, leads, writes only to its own log, and dies"),
+        new SceneStep("leader", "d", Figure7::leader, "node1 is elected: the figure shows this"),
         new SceneStep(
             "after",
             "leader",
-            "node1 may speak: it finds where each log is as its own, and makes the rest so",
-            at -> List.of("heal holds"),
-            Figure7::after));
+            Figure7::after,
+            "node1 finds where each log matches its own, and replaces the rest"));
   }
 
-  private static List<SceneExpectation> f(SceneContext at) {
-    long first = at.index() + 1;
-    return List.of(
-        new SceneExpectation(
-            "node5 has entries of terms " + (at.term() + 1) + " and " + (at.term() + 2),
-            v ->
-                NodeLogs.has(v, 5, first, at.term() + 1)
-                    && NodeLogs.has(v, 5, NodeLogs.last(v, 5), at.term() + 2)),
-        new SceneExpectation(
-            "the logs of all others end at " + at.index(),
-            v ->
-                NodeLogs.last(v, 1) == at.index()
-                    && NodeLogs.last(v, 2) == at.index()
-                    && NodeLogs.last(v, 3) == at.index()
-                    && NodeLogs.last(v, 4) == at.index()));
+  private static void f(SceneContext at, ActScript act) {
+    act.run("hold AppendEntries node5 -> node1,node2,node3,node4");
+    act.elect("node5");
+    act.run("! mkdir /fig7-f --at node5" + TIMEOUT, "kill node5", "start node5");
+    act.elect("node5");
+    act.run("! mkdir /fig7-ff --at node5" + TIMEOUT, "kill node5");
+    act.expect(
+        "node5 has entries of terms " + (at.term() + 1) + " and " + (at.term() + 2),
+        logs -> node5HasItsOwnEntries(logs, at));
+    act.expect(
+        "the logs of all others end at " + at.index(), logs -> logs.endAt(at.index(), 1, 2, 3, 4));
   }
 
-  private static List<SceneExpectation> b(SceneContext at) {
+  private static boolean node5HasItsOwnEntries(NodeLogs logs, SceneContext at) {
+    return logs.has(5, at.index() + 1, at.term() + 1) && logs.has(5, logs.last(5), at.term() + 2);
+  }
+
+  private static void b(SceneContext at, ActScript act) {
     long first = at.index() + 1;
     long term = at.term() + 3;
-    return List.of(
-        new SceneExpectation("node1 leads in term " + term, v -> NodeLogs.leads(v, 1, term)),
-        new SceneExpectation(
-            "what it wrote is committed: node2 and node4 have it",
-            v ->
-                NodeLogs.last(v, 1) > first
-                    && NodeLogs.committed(v, 1) == NodeLogs.last(v, 1)
-                    && NodeLogs.last(v, 2) == NodeLogs.last(v, 1)
-                    && NodeLogs.last(v, 4) == NodeLogs.last(v, 1)),
-        new SceneExpectation(
-            "node3 has entry " + first + " of it and no more",
-            v -> NodeLogs.has(v, 3, first, term) && NodeLogs.last(v, 3) == first));
+    act.run("hold AppendEntries node1 -> node3 where index >= " + (first + 1));
+    act.elect("node1");
+    act.run("mkdir -p /fig7-b --timeout 20s");
+    act.expectLeader(1, term);
+    act.expect(
+        "what it wrote is committed: node2 and node4 have it",
+        logs -> logs.last(1) > first && logs.endAt(logs.committed(1), 1, 2, 4));
+    act.expect(
+        "node3 has entry " + first + " of it and no more",
+        logs -> logs.has(3, first, term) && logs.last(3) == first);
   }
 
-  private static List<SceneExpectation> a(SceneContext at) {
-    long entry = NodeLogs.last(at.before(), 1) + 1;
+  private static void a(SceneContext at, ActScript act) {
+    long entry = at.before().last(1) + 1;
     long term = at.term() + 3;
-    return List.of(
-        new SceneExpectation(
-            "node1 and node4 have entry " + entry + ", node2 ends before it",
-            v ->
-                NodeLogs.has(v, 1, entry, term)
-                    && NodeLogs.has(v, 4, entry, term)
-                    && NodeLogs.last(v, 2) == entry - 1),
-        new SceneExpectation(
-            "nobody knows it to be committed", v -> NodeLogs.nobodyKnowsCommitted(v, entry)));
+    act.run("hold AppendEntries node1 -> node2 where index >= " + entry);
+    act.run("! mkdir /fig7-a --at node1" + TIMEOUT);
+    act.expect(
+        "node1 and node4 have entry " + entry + ", node2 ends before it",
+        logs -> logs.has(1, entry, term) && logs.has(4, entry, term) && logs.last(2) == entry - 1);
+    act.expect("no node has committed it", logs -> logs.uncommitted(entry));
   }
 
-  private static List<SceneExpectation> d(SceneContext at) {
-    long last = NodeLogs.last(at.before(), 1);
-    return List.of(
-        new SceneExpectation(
-            "node4 has all that node1 has, and entries of term " + (at.term() + 4) + " behind it",
-            v -> NodeLogs.has(v, 4, last + 1, at.term() + 4)),
-        new SceneExpectation("node1's log ends at " + last, v -> NodeLogs.last(v, 1) == last));
+  private static void d(SceneContext at, ActScript act) {
+    long last = at.before().last(1);
+    act.run("hold AppendEntries node4 -> node1,node2,node3,node5");
+    act.elect("node4");
+    act.run("! mkdir /fig7-d --at node4" + TIMEOUT, "kill node4");
+    act.expect(
+        "node4 has all that node1 has, and then entries of term " + (at.term() + 4),
+        logs -> logs.has(4, last + 1, at.term() + 4));
+    act.expect("node1's log ends at " + last, logs -> logs.last(1) == last);
   }
 
-  private static List<SceneExpectation> leader(SceneContext at) {
+  private static void leader(SceneContext at, ActScript act) {
     long first = at.index() + 1;
-    long last = NodeLogs.last(at.before(), 1);
-    long term = at.term() + 5;
-    return List.of(
-        new SceneExpectation("node1 leads in term " + term, v -> NodeLogs.leads(v, 1, term)),
-        new SceneExpectation(
-            "(a) node2 lacks entry " + last + ", the last before this term",
-            v -> NodeLogs.last(v, 2) == last - 1),
-        new SceneExpectation(
-            "(b) node3 lacks all behind " + first,
-            v -> NodeLogs.last(v, 3) == first && first < last),
-        new SceneExpectation(
-            "(d) node4 has entries of term " + (at.term() + 4) + ", which node1 has not",
-            v -> NodeLogs.has(v, 4, last + 1, at.term() + 4) && alive(v, 4)),
-        new SceneExpectation(
-            "(f) node5 has entries of terms "
-                + (at.term() + 1)
-                + " and "
-                + (at.term() + 2)
-                + ", and none of node1's from "
-                + first
-                + " on",
-            v ->
-                NodeLogs.has(v, 5, first, at.term() + 1)
-                    && NodeLogs.has(v, 5, NodeLogs.last(v, 5), at.term() + 2)
-                    && alive(v, 5)));
+    long last = at.before().last(1);
+    act.run("hold AppendEntries node1 -> node2,node3,node4,node5");
+    act.elect("node1");
+    act.run("start node4,node5");
+    act.expectLeader(1, at.term() + 5);
+    act.expect(
+        "(a) node2 lacks entry " + last + ", the last before this term",
+        logs -> logs.last(2) == last - 1);
+    act.expect("(b) node3 lacks all after " + first, logs -> logs.last(3) == first && first < last);
+    act.expect(
+        "(d) node4 has entries of term " + (at.term() + 4) + ", which node1 lacks",
+        logs -> logs.has(4, last + 1, at.term() + 4) && logs.isRunning(4));
+    act.expect(
+        "(f) node5 has entries of terms %s and %s, and none of node1's from %s on"
+            .formatted(at.term() + 1, at.term() + 2, first),
+        logs -> node5HasItsOwnEntries(logs, at) && logs.isRunning(5));
   }
 
-  private static boolean alive(sandstore.lab.view.ClusterView view, int node) {
-    return view.running().stream().anyMatch(n -> n.id().number() == node);
-  }
-
-  private static List<SceneExpectation> after(SceneContext at) {
+  private static void after(SceneContext at, ActScript act) {
     long first = at.index() + 1;
-    long last = NodeLogs.last(at.before(), 1);
-    return List.of(
-        new SceneExpectation("all five logs are the same, and committed", NodeLogs::allOne),
-        new SceneExpectation(
-            "node5's own entries are struck out, from " + first + " on",
-            v -> NodeLogs.has(v, 5, first, at.term() + 3)),
-        new SceneExpectation(
-            "node4's are, from " + last + " on", v -> NodeLogs.has(v, 4, last, at.term() + 5)));
+    long last = at.before().last(1);
+    act.run("heal holds");
+    act.expect("all five logs are the same, and committed", NodeLogs::converged);
+    act.expect(
+        "node5's own entries are replaced, from " + first + " on",
+        logs -> logs.has(5, first, at.term() + 3));
+    act.expect("so are node4's, from " + last + " on", logs -> logs.has(4, last, at.term() + 5));
   }
 }

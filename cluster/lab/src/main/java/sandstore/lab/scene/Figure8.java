@@ -2,204 +2,133 @@ package sandstore.lab.scene;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
-import sandstore.lab.view.ClusterView;
+import java.util.stream.IntStream;
 import sandstore.lab.view.NodeView;
-import sandstore.wire.NodeId;
 
 /**
- * Figure 8 of the extended Raft paper: an entry of an earlier term that a majority has is not
- * committed by that (d); it is once an entry of the leader's own term is (e). The paper's S1 is
- * node1, its term 2 the one in which node1 leads as the scene begins.
+ * Figure 8 of the extended Raft paper. A majority does not commit an entry of an earlier term (d).
+ * That entry is committed only together with an entry of the leader's own term (e). The paper's S1
+ * is node1. Its term 2 is the term in which node1 leads when the scene begins.
  *
- * <p>Here a leader's own first entry is the list of members, which JRaft writes when a term begins;
- * it stands where the paper's leaders write a client's.
+ * <p>JRaft appends the list of members when a term begins. That entry stands for the client's entry
+ * that a new leader appends in the paper.
  */
 @AutoService(Scene.class)
-public final class Figure8 implements Scene {
-  @Override
-  public String name() {
-    return "fig8";
+public final class Figure8 extends Scene {
+  public Figure8() {
+    super("fig8", "Raft, Figure 8: a majority has an entry, and it is not committed", 5);
   }
 
   @Override
-  public String title() {
-    return "Raft, Figure 8: a majority has an entry, and it is not committed";
-  }
-
-  @Override
-  public int nodes() {
-    return 5;
-  }
-
-  @Override
-  public List<SceneStep> acts() {
+  List<SceneStep> acts() {
     return List.of(
         new SceneStep(
-            "a",
-            "",
-            "node1 leads and writes an entry, which only node2 gets",
-            at ->
-                List.of(
-                    "hold AppendEntries node1 -> node3,node4,node5",
-                    "! mkdir /fig8-" + (at.index() + 1) + " --at node1 --timeout 3s"),
-            Figure8::a),
+            "a", "", Figure8::a, "node1 leads and writes an entry, which only node2 gets"),
         new SceneStep(
             "b",
             "a",
-            "node1 dies; node5 leads, with the votes of node3 and node4, and writes another there",
-            at ->
-                List.of(
-                    "kill node1",
-                    "hold AppendEntries node5 -> node1,node2,node3,node4",
-                    "elect node5",
-                    "wait leader == 'node5' within 10s"),
-            Figure8::b),
+            Figure8::b,
+            "node1 dies; node5 leads, with the votes of node3 and node4, and writes another there"),
         new SceneStep(
             "c",
             "b",
+            Figure8::c,
             "node5 dies; node1 comes back, leads, and brings its old entry to node3, too. Its first"
-                + " campaign is for a term in which two have voted already",
-            at ->
-                List.of(
-                    "kill node5",
-                    "hold AppendEntries node1 -> node2,node3 where index >= " + (at.index() + 2),
-                    "start node1",
-                    "elect node1",
-                    "elect node1",
-                    "wait leader == 'node1' within 10s"),
-            Figure8::c),
+                + " campaign is for a term in which two have voted already"),
         new SceneStep(
             "d",
             "c",
+            Figure8::d,
             "node1 dies; node5 comes back, leads with the votes of node2, node3 and node4, and"
-                + " overwrites what a majority has",
-            at ->
-                List.of(
-                    "kill node1",
-                    "heal holds",
-                    "start node5",
-                    "elect node5",
-                    "elect node5",
-                    "wait leader == 'node5' within 10s"),
-            Figure8::d),
+                + " overwrites what a majority has"),
         new SceneStep(
             "e",
             "c",
-            "or node1 first brings an entry of its own term to a majority; then node5 cannot win",
-            at ->
-                List.of(
-                    "heal node1 -> node2,node3",
-                    "wait node('node1').commitIndex >= " + (at.index() + 2) + " within 10s",
-                    "kill node1",
-                    "start node5",
-                    "elect node5",
-                    "elect node5"),
-            Figure8::e));
+            Figure8::e,
+            "or node1 first brings an entry of its own term to a majority; then node5 cannot win"));
   }
 
-  private static List<SceneExpectation> a(SceneContext at) {
+  private static void a(SceneContext at, ActScript act) {
     long entry = at.index() + 1;
-    long term = at.term();
-    return List.of(
-        new SceneExpectation("node1 leads in term " + term, v -> NodeLogs.leads(v, 1, term)),
-        new SceneExpectation(
-            "node1 and node2 have entry " + entry + ", of term " + term,
-            v -> NodeLogs.has(v, 1, entry, term) && NodeLogs.has(v, 2, entry, term)),
-        new SceneExpectation(
-            "the logs of node3, node4 and node5 end before it",
-            v ->
-                NodeLogs.last(v, 3) < entry
-                    && NodeLogs.last(v, 4) < entry
-                    && NodeLogs.last(v, 5) < entry),
-        new SceneExpectation(
-            "nobody knows it to be committed", v -> NodeLogs.nobodyKnowsCommitted(v, entry)));
+    act.run("hold AppendEntries node1 -> node3,node4,node5");
+    act.run("! mkdir /fig8-" + entry + " --at node1 --timeout 3s");
+    act.expectLeader(1, at.term());
+    act.expect(
+        "node1 and node2 have entry " + entry + ", of term " + at.term(),
+        logs -> logs.has(1, entry, at.term()) && logs.has(2, entry, at.term()));
+    act.expect(
+        "the logs of node3, node4 and node5 end before it",
+        logs -> logs.last(3) < entry && logs.last(4) < entry && logs.last(5) < entry);
+    act.expect("no node has committed it", logs -> logs.uncommitted(entry));
   }
 
-  private static List<SceneExpectation> b(SceneContext at) {
+  private static void b(SceneContext at, ActScript act) {
     long entry = at.index() + 1;
     long term = at.term() + 1;
-    return List.of(
-        new SceneExpectation("node5 leads in term " + term, v -> NodeLogs.leads(v, 5, term)),
-        new SceneExpectation(
-            "its entry " + entry + " is of term " + term + ", that of node2 of term " + at.term(),
-            v -> NodeLogs.has(v, 5, entry, term) && NodeLogs.has(v, 2, entry, at.term())),
-        new SceneExpectation(
-            "the logs of node3 and node4 end before it",
-            v -> NodeLogs.last(v, 3) < entry && NodeLogs.last(v, 4) < entry));
+    act.run("kill node1", "hold AppendEntries node5 -> node1,node2,node3,node4");
+    act.elect("node5");
+    act.expectLeader(5, term);
+    act.expect(
+        "its entry " + entry + " is of term " + term + ", that of node2 of term " + at.term(),
+        logs -> logs.has(5, entry, term) && logs.has(2, entry, at.term()));
+    act.expect(
+        "the logs of node3 and node4 end before it",
+        logs -> logs.last(3) < entry && logs.last(4) < entry);
   }
 
-  private static List<SceneExpectation> c(SceneContext at) {
+  private static void c(SceneContext at, ActScript act) {
     long entry = at.index() + 1;
     long term = at.term() + 2;
-    return List.of(
-        new SceneExpectation("node1 leads in term " + term, v -> NodeLogs.leads(v, 1, term)),
-        new SceneExpectation(
-            "entry "
-                + entry
-                + " of term "
-                + at.term()
-                + " is on node1, node2 and node3: a majority",
-            v -> theOldEntryIsOnThree(v, at)),
-        new SceneExpectation(
-            "nobody knows it to be committed, node1 neither",
-            v -> NodeLogs.nobodyKnowsCommitted(v, entry)),
-        new SceneExpectation(
-            "entry " + (entry + 1) + ", the first of term " + term + ", is on node1 alone",
-            v ->
-                NodeLogs.has(v, 1, entry + 1, term)
-                    && NodeLogs.last(v, 2) == entry
-                    && NodeLogs.last(v, 3) == entry));
+    act.run("kill node5", "hold AppendEntries node1 -> node2,node3 where index >= " + (entry + 1));
+    act.run("start node1", "elect node1"); // this first election fails
+    act.elect("node1");
+    act.expectLeader(1, term);
+    act.expect(
+        "entry " + entry + " of term " + at.term() + " is on node1, node2 and node3: a majority",
+        logs -> majorityHasOldEntry(logs, at));
+    act.expect("no node has committed it, not even node1", logs -> logs.uncommitted(entry));
+    act.expect(
+        "entry " + (entry + 1) + ", the first of term " + term + ", is on node1 alone",
+        logs -> logs.has(1, entry + 1, term) && logs.endAt(entry, 2, 3));
   }
 
-  private static boolean theOldEntryIsOnThree(ClusterView view, SceneContext at) {
+  private static boolean majorityHasOldEntry(NodeLogs logs, SceneContext at) {
+    return IntStream.of(1, 2, 3).allMatch(node -> logs.has(node, at.index() + 1, at.term()));
+  }
+
+  private static void d(SceneContext at, ActScript act) {
     long entry = at.index() + 1;
-    return NodeLogs.has(view, 1, entry, at.term())
-        && NodeLogs.has(view, 2, entry, at.term())
-        && NodeLogs.has(view, 3, entry, at.term());
+    act.run("kill node1", "heal holds", "start node5", "elect node5"); // this first election fails
+    act.elect("node5");
+    act.expectLeader(5, at.term() + 3);
+    act.expect(
+        "entry %s of term %s is gone from node2 and node3; that of term %s is there"
+            .formatted(entry, at.term(), at.term() + 1),
+        logs -> logs.has(2, entry, at.term() + 1) && logs.has(3, entry, at.term() + 1));
+    act.expect("that one is committed", logs -> logs.committed(5) > entry);
   }
 
-  private static List<SceneExpectation> d(SceneContext at) {
-    long entry = at.index() + 1;
-    long term = at.term() + 3;
-    return List.of(
-        new SceneExpectation("node5 leads in term " + term, v -> NodeLogs.leads(v, 5, term)),
-        new SceneExpectation(
-            "entry "
-                + entry
-                + " of term "
-                + at.term()
-                + " is gone from node2 and node3; that of term "
-                + (at.term() + 1)
-                + " is there",
-            v ->
-                NodeLogs.has(v, 2, entry, at.term() + 1)
-                    && NodeLogs.has(v, 3, entry, at.term() + 1)),
-        new SceneExpectation("that one is committed", v -> NodeLogs.committed(v, 5) > entry));
-  }
-
-  private static List<SceneExpectation> e(SceneContext at) {
+  private static void e(SceneContext at, ActScript act) {
     long entry = at.index() + 1;
     long term = at.term() + 3;
-    return List.of(
-        new SceneExpectation(
-            "entry "
-                + (entry + 1)
-                + " of node1's own term "
-                + (at.term() + 2)
-                + " was committed, and entry "
-                + entry
-                + " with it",
-            v -> NodeLogs.committed(v, 1) > entry && theOldEntryIsOnThree(v, at)),
-        new SceneExpectation(
-            "node5 campaigned in term " + term + ", and nobody leads in it",
-            v -> v.elections().stream().anyMatch(e -> e.term() == term && e.leader().isEmpty())),
-        new SceneExpectation(
-            "node2 and node3 heard it, and gave it no vote",
-            v -> refused(v, 2, term) && refused(v, 3, term)));
+    act.run("heal node1 -> node2,node3");
+    act.run("wait node('node1').commitIndex >= " + (entry + 1) + " within 10s");
+    act.run("kill node1", "start node5", "elect node5", "elect node5");
+    act.expect(
+        "entry %s of node1's own term %s was committed, and entry %s with it"
+            .formatted(entry + 1, at.term() + 2, entry),
+        logs -> logs.committed(1) > entry && majorityHasOldEntry(logs, at));
+    act.expect(
+        "node5 campaigned in term " + term + ", and that term has no leader",
+        logs ->
+            logs.view().elections().stream()
+                .anyMatch(e -> e.term() == term && e.leader().isEmpty()));
+    act.expect(
+        "node2 and node3 got its request, and gave it no vote",
+        logs -> refused(logs.node(2), term) && refused(logs.node(3), term));
   }
 
-  private static boolean refused(ClusterView view, int node, long term) {
-    NodeView voter = view.node(NodeId.of(node)).orElseThrow();
+  private static boolean refused(NodeView voter, long term) {
     return voter.term() == term && voter.votedFor().isEmpty();
   }
 }

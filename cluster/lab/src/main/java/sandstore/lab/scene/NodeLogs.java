@@ -1,73 +1,68 @@
 package sandstore.lab.scene;
 
-import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
-/** What nodes have in their logs, as far as they have told. Nodes are their numbers. Pure. */
-final class NodeLogs {
-  private NodeLogs() {}
-
-  private static NodeView node(ClusterView view, int node) {
+/** Queries on the logs, as the nodes have reported them. A node is given by its number. Pure. */
+record NodeLogs(ClusterView view) {
+  NodeView node(int node) {
     return view.node(NodeId.of(node)).orElseThrow();
   }
 
-  /** The last index; of a dead node, what it has on its disk. */
-  static long last(ClusterView view, int node) {
-    return node(view, node).lastIndex();
+  boolean isRunning(int node) {
+    return view.running().contains(node(node));
   }
 
-  static long committed(ClusterView view, int node) {
-    return node(view, node).commitIndex();
+  /** The last index. For a dead node, the last one on its disk. */
+  long last(int node) {
+    return node(node).lastIndex();
   }
 
-  /** Whether the entry at that index is there, and of that term. */
-  static boolean has(ClusterView view, int node, long index, long term) {
-    return termAt(view, node, index).equals(OptionalLong.of(term));
+  long committed(int node) {
+    return node(node).commitIndex();
   }
 
-  /** Empty where the log has no such entry. */
-  static OptionalLong termAt(ClusterView view, int node, long index) {
-    NodeView n = node(view, node);
-    return index < n.firstIndex() || index > n.lastIndex()
-        ? OptionalLong.empty()
-        : OptionalLong.of(LogTerms.termAt(n.terms(), index));
+  /** Whether the logs of these nodes all end at the index. */
+  boolean endAt(long index, int... nodes) {
+    return IntStream.of(nodes).allMatch(node -> last(node) == index);
   }
 
-  /** Whether it leads in that term, and has the entry with which its term begins. */
-  static boolean leads(ClusterView view, int node, long term) {
-    NodeView n = node(view, node);
-    return n.leads()
-        && n.term() == term
-        && termAt(view, node, n.lastIndex()).equals(OptionalLong.of(term));
+  /** Whether the node has an entry with this index and term. */
+  boolean has(int node, long index, long term) {
+    NodeView n = node(node);
+    return index >= n.firstIndex()
+        && index <= n.lastIndex()
+        && LogTerms.termAt(n.terms(), index) == term;
   }
 
-  /** Whether nobody who runs knows that entry to be committed. */
-  static boolean nobodyKnowsCommitted(ClusterView view, long index) {
+  /** Whether the node leads in this term, and has appended an entry of it. */
+  boolean leads(int node, long term) {
+    return node(node).leads() && node(node).term() == term && has(node, last(node), term);
+  }
+
+  /** Whether the commit index of every running node is below the index. */
+  boolean uncommitted(long index) {
     return view.running().stream().allMatch(n -> n.commitIndex() < index);
   }
 
   /**
-   * Whether the logs of all nodes are one, and all of it is committed. Logs that have the same last
-   * entry are the same (Raft 5.3, log matching).
+   * Whether all logs are equal and committed. Logs with the same last entry are equal (Raft 5.3,
+   * log matching).
    */
-  static boolean allOne(ClusterView view) {
-    return view.leader().filter(leader -> allAre(view, leader)).isPresent();
+  boolean converged() {
+    return view.leader()
+        .filter(leader -> leader.commitIndex() == leader.lastIndex())
+        .filter(leader -> view.nodes().values().stream().allMatch(n -> matches(n, leader)))
+        .isPresent();
   }
 
-  private static boolean allAre(ClusterView view, NodeView leader) {
-    long last = leader.lastIndex();
-    OptionalLong term = OptionalLong.of(LogTerms.termAt(leader.terms(), last));
-    return leader.commitIndex() == last
-        && term.getAsLong() == leader.term()
-        && view.nodes().values().stream()
-            .allMatch(
-                n ->
-                    n.alive()
-                        && n.known()
-                        && n.lastIndex() == last
-                        && termAt(view, n.id().number(), last).equals(term));
+  private boolean matches(NodeView node, NodeView leader) {
+    return node.alive()
+        && node.known()
+        && node.lastIndex() == leader.lastIndex()
+        && has(node.id().number(), leader.lastIndex(), leader.term());
   }
 }

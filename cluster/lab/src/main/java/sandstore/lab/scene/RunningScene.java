@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.cluster.Cluster;
@@ -17,140 +16,128 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
-import sandstore.proto.TermRun;
 import sandstore.wire.NodeId;
 
-/** The scene that is on, on one cluster: which acts were played, and from where. */
+/** The current scene of one cluster, and the acts that it has played. */
 final class RunningScene implements AutoCloseable {
   private static final String FIRST_LEADER = "node1";
-  private static final Duration SOON = Duration.ofSeconds(15);
-  private static final Duration VOTES = Duration.ofSeconds(2);
-  private static final int MOST_CAMPAIGNS = 5;
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration ELECTION_WAIT = Duration.ofSeconds(2);
+  private static final int MAX_CAMPAIGNS = 5;
   private static final int WIDTH = 100;
 
-  private String scene = "";
-  private List<String> played = List.of();
-  private SceneContext sceneContext = new SceneContext(0, 0, ClusterView.EMPTY);
+  private final List<String> played = new ArrayList<>();
+  private String current = "";
+  private long baseIndex;
+  private long baseTerm;
 
   static RunningScene on(Cluster cluster) {
     return cluster.along(RunningScene.class, c -> new RunningScene());
   }
 
-  /** The act that was played last of this scene; empty if none was. */
-  synchronized String standsAt(Scene of) {
-    return of.name().equals(scene) && !played.isEmpty() ? played.get(played.size() - 1) : "";
+  /** The last act that was played of this scene; empty if there is none. */
+  synchronized String lastAct(Scene scene) {
+    return scene.name().equals(current) && !played.isEmpty() ? played.get(played.size() - 1) : "";
   }
 
-  /** All acts, in the scene's order. */
-  synchronized void whole(CommandContext commandContext, Scene of) throws InterruptedException {
-    scene = "";
-    for (SceneStep sceneStep : of.acts()) {
-      to(commandContext, of, sceneStep.name());
+  /** Plays all acts from the start. */
+  synchronized void playAll(CommandContext context, Scene scene) throws InterruptedException {
+    current = "";
+    for (String act : scene.actNames()) {
+      playTo(context, scene, act);
     }
   }
 
-  /** The act that follows the last one; after the last, the first again. */
-  synchronized void next(CommandContext commandContext, Scene of) throws InterruptedException {
-    List<String> names = of.acts().stream().map(SceneStep::name).toList();
-    int next = names.indexOf(standsAt(of)) + 1;
-    to(commandContext, of, names.get(next == names.size() ? 0 : next));
+  /** Plays the next act. After the last act, it plays the first again. */
+  synchronized void playNext(CommandContext context, Scene scene) throws InterruptedException {
+    List<String> names = scene.actNames();
+    playTo(context, scene, names.get((names.indexOf(lastAct(scene)) + 1) % names.size()));
   }
 
-  /** That act, and before it whatever leads there from where the scene stands. */
-  synchronized void to(CommandContext commandContext, Scene of, String act)
+  /** Plays the acts that lead from the current state to this act, and then the act itself. */
+  synchronized void playTo(CommandContext context, Scene scene, String act)
       throws InterruptedException {
-    List<SceneStep> path = path(of, act);
+    List<SceneStep> path = path(scene, act);
     List<String> names = path.stream().map(SceneStep::name).toList();
     boolean onTheWay =
-        of.name().equals(scene)
+        scene.name().equals(current)
             && played.size() < names.size()
             && names.subList(0, played.size()).equals(played);
     if (!onTheWay || played.isEmpty()) {
-      begin(commandContext, of);
+      begin(context, scene);
     }
     for (SceneStep next : path.subList(played.size(), path.size())) {
-      play(commandContext, of, next);
+      play(context, scene, next);
     }
   }
 
-  private static List<SceneStep> path(Scene of, String name) {
+  private static List<SceneStep> path(Scene scene, String act) {
     List<SceneStep> path = new ArrayList<>();
-    String wanted = name;
-    while (!wanted.isEmpty()) {
-      SceneStep sceneStep = named(of, wanted);
-      path.add(0, sceneStep);
-      wanted = sceneStep.after();
+    for (String name = act; !name.isEmpty(); name = path.get(0).after()) {
+      int index = scene.actNames().indexOf(name);
+      if (index < 0) {
+        throw new UsageException(
+            scene.name() + " has no act " + Style.harmless(name),
+            "it has " + String.join(", ", scene.actNames()) + "; next plays the one that follows");
+      }
+      path.add(0, scene.acts().get(index));
     }
     return path;
   }
 
-  private static SceneStep named(Scene of, String name) {
-    return of.acts().stream()
-        .filter(a -> a.name().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    of.name() + " has no act " + Style.harmless(name),
-                    "it has "
-                        + String.join(", ", of.acts().stream().map(SceneStep::name).toList())
-                        + "; next plays the one that follows"));
-  }
-
-  /** Brings the nodes together: all run, all logs are one, node1 leads. */
-  private void begin(CommandContext commandContext, Scene of) throws InterruptedException {
-    refuseUnfit(commandContext, of);
-    scene = "";
-    played = List.of();
-    ClusterView view = commandContext.view();
+  /** Sets up the start of a scene: all nodes run, all logs are equal, and node1 leads. */
+  private void begin(CommandContext context, Scene scene) throws InterruptedException {
+    requireSuitableCluster(context, scene);
+    current = "";
+    played.clear();
+    ClusterView view = context.view();
     if (!view.faults().isEmpty() || !view.heldMessagesView().rules().isEmpty()) {
-      type(commandContext, "heal");
+      runLine(context, "heal");
     }
     for (NodeView node : view.nodes().values()) {
       switch (node.process()) {
-        case PAUSED -> type(commandContext, "resume " + node.id());
-        case EXITED -> type(commandContext, "start " + node.id());
+        case PAUSED -> runLine(context, "resume " + node.id());
+        case EXITED -> runLine(context, "start " + node.id());
         default -> {}
       }
     }
-    together(commandContext);
-    if (commandContext.view().leader().filter(n -> n.id().name().equals(FIRST_LEADER)).isEmpty()) {
-      type(commandContext, "elect " + FIRST_LEADER);
-      type(commandContext, "wait leader == '" + FIRST_LEADER + "' within 10s");
-      together(commandContext);
+    converge(context);
+    if (context.view().leader().filter(n -> n.id().name().equals(FIRST_LEADER)).isEmpty()) {
+      runLine(context, "elect " + FIRST_LEADER);
+      runLine(context, "wait leader == '" + FIRST_LEADER + "' within 10s");
+      converge(context);
     }
-    NodeView leader = commandContext.view().leader().orElseThrow();
-    sceneContext = new SceneContext(leader.lastIndex(), leader.term(), commandContext.view());
-    scene = of.name();
+    NodeView leader = context.view().leader().orElseThrow();
+    baseIndex = leader.lastIndex();
+    baseTerm = leader.term();
+    current = scene.name();
   }
 
-  private static void refuseUnfit(CommandContext commandContext, Scene of) {
-    boolean fits =
-        commandContext.cluster().clusterSpec().manual()
-            && commandContext.cluster().nodes().size() == of.nodes()
-            && commandContext.view().voters().size() == of.nodes();
-    if (!fits) {
+  private static void requireSuitableCluster(CommandContext context, Scene scene) {
+    int nodes = scene.nodes();
+    if (!context.cluster().clusterSpec().manual()
+        || context.cluster().nodes().size() != nodes
+        || context.view().voters().size() != nodes) {
       throw new UsageException(
-          of.name() + " wants " + of.nodes() + " nodes that vote, and no timer that disturbs it",
-          "up raft --nodes " + of.nodes() + " --pace manual (down; reset takes this one away)");
+          scene.name() + " needs " + nodes + " voters, and no election timers",
+          "up raft --nodes " + nodes + " --pace manual (down; reset removes this cluster)");
     }
   }
 
-  /** With no timers somebody has to be made leader; who lacks nothing can be. */
-  private static void together(CommandContext commandContext) throws InterruptedException {
-    for (int i = 0; i < MOST_CAMPAIGNS && commandContext.view().leader().isEmpty(); i++) {
-      type(commandContext, "elect " + mostComplete(commandContext.view()));
-      var unused = commandContext.cluster().await(v -> v.leader().isPresent(), VOTES);
+  /** Waits for equal logs. No timer starts an election, so this elects a leader if necessary. */
+  private static void converge(CommandContext context) throws InterruptedException {
+    for (int i = 0; i < MAX_CAMPAIGNS && context.view().leader().isEmpty(); i++) {
+      runLine(context, "elect " + mostUpToDate(context.view()));
+      context.cluster().await(v -> v.leader().isPresent(), ELECTION_WAIT);
     }
-    if (!commandContext.cluster().await(NodeLogs::allOne, SOON)) {
-      throw new ExpectationFailedException(
-          "the logs of all nodes do not become one; log shows them");
+    if (!context.cluster().await(view -> new NodeLogs(view).converged(), TIMEOUT)) {
+      throw new ExpectationFailedException("the logs did not become equal; log shows them");
     }
   }
 
-  private static NodeId mostComplete(ClusterView view) {
+  private static NodeId mostUpToDate(ClusterView view) {
     Comparator<NodeView> order =
-        Comparator.<NodeView>comparingLong(n -> lastTerm(n.terms(), n.lastIndex()))
+        Comparator.<NodeView>comparingLong(n -> LogTerms.termAt(n.terms(), n.lastIndex()))
             .thenComparingLong(NodeView::lastIndex)
             .thenComparing(NodeView::id, Comparator.reverseOrder());
     return view.running().stream()
@@ -159,60 +146,57 @@ final class RunningScene implements AutoCloseable {
         .orElseThrow(() -> new UsageException("no node is running", "start all"));
   }
 
-  private static long lastTerm(List<TermRun> terms, long last) {
-    return LogTerms.termAt(terms, last);
-  }
-
-  private void play(CommandContext commandContext, Scene of, SceneStep sceneStep)
+  private void play(CommandContext context, Scene scene, SceneStep step)
       throws InterruptedException {
-    SceneContext at = sceneContext.at(commandContext.view());
-    commandContext.note(Style.STRONG.of("(" + sceneStep.name() + ")") + " " + sceneStep.says());
-    List<String> lines = sceneStep.lines().apply(at);
-    for (String line : lines) {
-      type(commandContext, line);
+    ActScript act = new ActScript();
+    step.script().accept(new SceneContext(baseIndex, baseTerm, new NodeLogs(context.view())), act);
+    context.note(Style.STRONG.of("(" + step.name() + ")") + " " + step.description());
+    for (String line : act.lines) {
+      runLine(context, line);
     }
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
-    Optional<SceneExpectation> broken = Optional.empty();
-    for (SceneExpectation sceneExpectation : sceneStep.claims().apply(at)) {
-      // Once one is known not to hold, the others are only looked at.
-      Duration patience = broken.isEmpty() ? SOON : Duration.ZERO;
-      boolean holds = commandContext.cluster().await(sceneExpectation.holds(), patience);
-      text.add("  " + (holds ? Style.GOOD.of("✔ ") : Style.BAD.of("✗ ")) + sceneExpectation.says());
-      fields.add(Map.of("says", sceneExpectation.says(), "holds", holds));
-      broken = holds || broken.isPresent() ? broken : Optional.of(sceneExpectation);
+    List<String> failed = new ArrayList<>();
+    for (ActScript.Claim claim : act.claims) {
+      // After the first failure, the other claims are checked without waiting.
+      Duration timeout = failed.isEmpty() ? TIMEOUT : Duration.ZERO;
+      boolean holds = context.cluster().await(v -> claim.holds().test(new NodeLogs(v)), timeout);
+      text.add("  " + (holds ? Style.GOOD.of("✔ ") : Style.BAD.of("✗ ")) + claim.text());
+      fields.add(Map.of("says", claim.text(), "holds", holds));
+      if (!holds) {
+        failed.add(claim.text());
+      }
     }
-    text.addAll(LogPicture.draw(commandContext.view(), WIDTH));
+    text.addAll(LogPicture.draw(context.view(), WIDTH));
     Map<String, Object> result = new LinkedHashMap<>();
-    result.put("scene", of.name());
-    result.put("act", sceneStep.name());
-    result.put("says", sceneStep.says());
-    result.put("lines", lines);
+    result.put("scene", scene.name());
+    result.put("act", step.name());
+    result.put("says", step.description());
+    result.put("lines", act.lines);
     result.put("claims", fields);
-    commandContext.result("scene", result, text);
-    if (broken.isPresent()) {
-      scene = "";
+    context.result("scene", result, text);
+    if (!failed.isEmpty()) {
+      current = "";
       throw new ExpectationFailedException(
-          of.name() + " (" + sceneStep.name() + "): not so: " + broken.get().says());
+          scene.name() + " (" + step.name() + "): this does not hold: " + failed.get(0));
     }
-    List<String> now = new ArrayList<>(played);
-    now.add(sceneStep.name());
-    played = List.copyOf(now);
+    played.add(step.name());
   }
 
-  /** As a person would; what goes well is not worth a word here. */
-  private static void type(CommandContext commandContext, String line) throws InterruptedException {
-    boolean fails = line.startsWith("! ");
-    String typed = fails ? line.substring(2) : line;
-    commandContext.note(Style.DIM.of("  > " + typed));
-    CommandResult ending = commandContext.run(typed, reply -> {});
+  /** Prints a command, and runs it without showing its replies. */
+  private static void runLine(CommandContext context, String line) throws InterruptedException {
+    boolean mustFail = line.startsWith("! ");
+    String typed = mustFail ? line.substring(2) : line;
+    context.note(Style.DIM.of("  > " + typed));
+    CommandResult result = context.run(typed, reply -> {});
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    boolean asMeant = fails ? ending.status() == 1 || ending.status() == 3 : ending.status() == 0;
-    if (!asMeant) {
+    boolean asExpected =
+        mustFail ? result.status() == 1 || result.status() == 3 : result.status() == 0;
+    if (!asExpected) {
       throw new ExpectationFailedException(
-          typed + (fails ? " was meant to fail, and did not" : " failed: " + ending.message()));
+          typed + (mustFail ? " was meant to fail, and did not" : " failed: " + result.message()));
     }
   }
 

@@ -1,18 +1,32 @@
 package sandstore.lab.scene;
 
 import java.util.List;
+import sandstore.lab.catalog.CatalogEntry;
+import sandstore.lab.catalog.ServiceCatalog;
 
-/** A situation out of a paper, and how to come to it. */
-public interface Scene {
-  /** The word that names it: {@code fig8}. */
-  String name();
+/**
+ * A situation from a paper, and the acts that lead to it. To add one, write a subclass with
+ * {@code @AutoService}.
+ */
+public abstract class Scene extends CatalogEntry {
+  static final ServiceCatalog<Scene> CATALOG = new ServiceCatalog<>(Scene.class, "scene");
 
-  /** What it shows, and where it is from: {@code Raft, Figure 8: ..}. */
-  String title();
+  private final int nodes;
 
-  /** How many nodes it wants, all of which vote; {@code node1} leads as it begins. */
-  int nodes();
+  Scene(String name, String title, int nodes) {
+    super(name, title);
+    this.nodes = nodes;
+  }
 
-  /** In the order in which they are played one by one. */
-  List<SceneStep> acts();
+  /** The number of nodes that it needs. All are voters, and node1 leads at the start. */
+  final int nodes() {
+    return nodes;
+  }
+
+  /** The acts, in the order in which {@code next} plays them. */
+  abstract List<SceneStep> acts();
+
+  final List<String> actNames() {
+    return acts().stream().map(SceneStep::name).toList();
+  }
 }

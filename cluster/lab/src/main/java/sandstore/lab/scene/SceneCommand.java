@@ -12,16 +12,15 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.reply.Style;
 
-/** Plays situations out of papers. */
+/** Plays situations from papers. */
 @AutoService(LabCommand.class)
 @Command(
     name = "scene",
     headerHeading = "Network",
-    description =
-        "Brings the running Raft into a situation out of a paper, and says how it stands.",
+    description = "Brings the running Raft into a situation from a paper, and shows the logs.",
     footer = {
-      "It types what you could type, shows it, and looks at every log after each act. Indexes and terms",
-      "count from what is there. It wants pace manual, where no timer interferes.",
+      "It runs and prints ordinary commands, and checks every log after each act. Indexes and terms",
+      "count from the current log. It needs pace manual, so that no timer interferes.",
       "",
       "  up raft --nodes 5 --pace manual",
       "  scene",
@@ -37,7 +36,7 @@ public final class SceneCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "SCENE",
       completionCandidates = Names.class,
-      description = "one of those that scene lists")
+      description = "the scene; without it, the command lists all scenes")
   private @Nullable String name;
 
   @Parameters(
@@ -45,53 +44,46 @@ public final class SceneCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "ACT",
       completionCandidates = Acts.class,
-      description = "next: one act; a, b ..: up to that one; all of them if not said")
+      description = "next: one act; a, b ..: up to that act; default: all acts")
   private @Nullable String act;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    String named = name;
-    if (named == null) {
-      list(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    if (name == null) {
+      list(context);
       return;
     }
-    Scene scene = Scenes.named(named);
-    RunningScene runningScene = RunningScene.on(commandContext.cluster());
-    String wanted = act;
-    if (wanted == null) {
-      runningScene.whole(commandContext, scene);
-    } else if (wanted.equals(NEXT)) {
-      runningScene.next(commandContext, scene);
+    Scene scene = Scene.CATALOG.named(name);
+    RunningScene running = RunningScene.on(context.cluster());
+    if (act == null) {
+      running.playAll(context, scene);
+    } else if (act.equals(NEXT)) {
+      running.playNext(context, scene);
     } else {
-      runningScene.to(commandContext, scene, wanted);
+      running.playTo(context, scene, act);
     }
   }
 
-  private static void list(CommandContext commandContext) {
+  private static void list(CommandContext context) {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
-    for (Scene scene : Scenes.all()) {
-      String at =
-          commandContext.lab().cluster().map(c -> RunningScene.on(c).standsAt(scene)).orElse("");
-      List<String> acts = scene.acts().stream().map(SceneStep::name).toList();
-      text.add(
-          Style.STRONG.of(scene.name())
-              + "  "
-              + scene.title()
-              + "; acts "
-              + String.join(" ", acts)
-              + (at.isEmpty() ? "" : Style.GOOD.of("; stands at " + at)));
+    for (Scene scene : Scene.CATALOG.all()) {
+      String at = context.lab().cluster().map(c -> RunningScene.on(c).lastAct(scene)).orElse("");
+      List<String> acts = scene.actNames();
+      String title = Style.STRONG.of(scene.name()) + "  " + scene.description();
+      String state = at.isEmpty() ? "" : Style.GOOD.of("; stands at " + at);
+      text.add(title + "; acts " + String.join(" ", acts) + state);
       fields.add(
-          Map.of("name", scene.name(), "title", scene.title(), "acts", acts, "standsAt", at));
+          Map.of("name", scene.name(), "title", scene.description(), "acts", acts, "standsAt", at));
     }
-    commandContext.result("scenes", Map.of("scenes", fields), text);
+    context.result("scenes", Map.of("scenes", fields), text);
   }
 
   /** For completion. */
   static final class Names implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return Scenes.names().iterator();
+      return Scene.CATALOG.names().iterator();
     }
   }
 
@@ -100,7 +92,7 @@ public final class SceneCommand implements LabCommand {
     @Override
     public Iterator<String> iterator() {
       List<String> all = new ArrayList<>(List.of(NEXT));
-      Scenes.all().forEach(s -> s.acts().forEach(a -> all.add(a.name())));
+      Scene.CATALOG.all().forEach(scene -> all.addAll(scene.actNames()));
       return all.stream().distinct().iterator();
     }
   }

@@ -1,16 +1,10 @@
 package sandstore.lab.scene;
 
-import sandstore.lab.view.ClusterView;
-
 /**
- * Where a scene stands.
+ * The base from which an act counts indexes and terms.
  *
- * @param index of the last entry that all nodes had as the scene began
- * @param term of that entry, in which node1 led
- * @param before the view as the act begins
+ * @param index the last entry that all nodes had when the scene began
+ * @param term the term of that entry, in which node1 was the leader
+ * @param before the logs when the act begins
  */
-public record SceneContext(long index, long term, ClusterView before) {
-  SceneContext at(ClusterView now) {
-    return new SceneContext(index, term, now);
-  }
-}
+record SceneContext(long index, long term, NodeLogs before) {}

@@ -1,20 +1,14 @@
 package sandstore.lab.scene;
 
-import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 
 /**
- * A part of a scene.
+ * One act of a scene.
  *
- * @param name as the paper names it: {@code a}
- * @param after the act that has to have been played just before; empty: it begins the scene
- * @param says what is done and why, in one sentence
- * @param lines what is typed; one that begins with {@code ! } is meant to fail
- * @param claims what must be seen afterwards
+ * @param name its name in the paper, for example {@code a}
+ * @param after the act that must come just before it; empty for the first act
+ * @param script writes its commands and claims
+ * @param description what happens and why, in one sentence
  */
-public record SceneStep(
-    String name,
-    String after,
-    String says,
-    Function<SceneContext, List<String>> lines,
-    Function<SceneContext, List<SceneExpectation>> claims) {}
+record SceneStep(
+    String name, String after, BiConsumer<SceneContext, ActScript> script, String description) {}
