@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: Apache-2.0 -->
-<!-- HDFS, to be compared with: see README.md beside this. Only the profile `hdfs` of the reactor knows
-     this module, so nobody downloads Hadoop who does not ask for it. It has no parent: HDFS is to run
-     with the libraries that it was released with, not with ours. -->
+<!-- The HDFS side of the comparison: see README.md. Only the profile `hdfs` includes this module, so a
+     normal build does not download Hadoop. It has no parent, because HDFS must run with the library
+     versions of its own release. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -14,7 +14,7 @@
   <name>Sandstore: HDFS to compare with</name>
 
   <properties>
-    <!-- More words for the command compare. -->
+    <!-- More arguments for the command compare. -->
     <compare/>
     <hadoop.version>3.5.0</hadoop.version>
     <maven.compiler.release>17</maven.compiler.release>

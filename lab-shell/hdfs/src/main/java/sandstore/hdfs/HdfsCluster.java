@@ -18,14 +18,15 @@ import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants.DatanodeReportType;
 
 /**
- * One namenode and three datanodes, each a JVM of its own with the flags that a JVM has by itself,
- * all on loopback and below one folder. Settings are the defaults but for what is listed in {@link
- * #settings}: ports, folders, blocks as large as our chunks, and blocks that are fsynced when they
- * are closed, as ours are.
+ * One namenode and three datanodes, on loopback and in one folder. Each is a JVM with default
+ * flags. {@link #settings} changes ports and folders, and makes blocks like Sandstore's chunks:
+ * they have 8 MiB, and are fsynced on close.
  */
 final class HdfsCluster implements AutoCloseable {
+  private static final String NAMENODE = "org.apache.hadoop.hdfs.server.namenode.NameNode";
+  private static final String DATANODE = "org.apache.hadoop.hdfs.server.datanode.DataNode";
   private static final int DATANODES = 3;
-  private static final long PATIENCE_SECONDS = 600;
+  private static final long START_TIMEOUT_SECONDS = 600;
 
   private final Path folder;
   private final int port;
@@ -38,28 +39,20 @@ final class HdfsCluster implements AutoCloseable {
 
   static HdfsCluster start(Path folder) throws IOException, InterruptedException {
     HdfsCluster cluster = new HdfsCluster(folder, freePort());
-    boolean up = false;
     try {
       Path name = cluster.configure("namenode");
-      Process format =
-          cluster.java(name, "org.apache.hadoop.hdfs.server.namenode.NameNode", "-format", "-force");
-      if (format.waitFor() != 0) {
+      if (cluster.java(name, NAMENODE, "-format", "-force").waitFor() != 0) {
         throw new IOException("the namenode could not be formatted; see " + name);
       }
-      cluster.processes.add(
-          cluster.java(name, "org.apache.hadoop.hdfs.server.namenode.NameNode"));
+      cluster.processes.add(cluster.java(name, NAMENODE));
       for (int i = 1; i <= DATANODES; i++) {
-        Path data = cluster.configure("datanode" + i);
-        cluster.processes.add(
-            cluster.java(data, "org.apache.hadoop.hdfs.server.datanode.DataNode"));
+        cluster.processes.add(cluster.java(cluster.configure("datanode" + i), DATANODE));
       }
       cluster.awaitDatanodes();
-      up = true;
       return cluster;
-    } finally {
-      if (!up) {
-        cluster.close();
-      }
+    } catch (Throwable e) {
+      cluster.close();
+      throw e;
     }
   }
 
@@ -69,15 +62,15 @@ final class HdfsCluster implements AutoCloseable {
     }
   }
 
-  private Map<String, String> settings(Path own) {
+  private Map<String, String> settings(Path home) {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("fs.defaultFS", "hdfs://127.0.0.1:" + port);
     settings.put("dfs.replication", String.valueOf(DATANODES));
     settings.put("dfs.blocksize", String.valueOf(8 << 20));
     settings.put("dfs.datanode.synconclose", "true");
-    settings.put("hadoop.tmp.dir", own.resolve("tmp").toString());
-    settings.put("dfs.namenode.name.dir", own.resolve("name").toUri().toString());
-    settings.put("dfs.datanode.data.dir", own.resolve("data").toUri().toString());
+    settings.put("hadoop.tmp.dir", home.resolve("tmp").toString());
+    settings.put("dfs.namenode.name.dir", home.resolve("name").toUri().toString());
+    settings.put("dfs.datanode.data.dir", home.resolve("data").toUri().toString());
     settings.put("dfs.namenode.http-address", "127.0.0.1:0");
     settings.put("dfs.datanode.address", "127.0.0.1:0");
     settings.put("dfs.datanode.http.address", "127.0.0.1:0");
@@ -88,62 +81,56 @@ final class HdfsCluster implements AutoCloseable {
     return settings;
   }
 
-  /** A folder of its own with the configuration in it. */
+  /** Creates the folder of a process, with its configuration files. */
   private Path configure(String process) throws IOException {
-    Path own = Files.createDirectories(folder.resolve(process));
+    Path home = Files.createDirectories(folder.resolve(process));
     // The servers refuse to start without the pages of their web interface, which no jar has.
-    Files.createDirectories(own.resolve("webapps").resolve("hdfs"));
-    Files.createDirectories(own.resolve("webapps").resolve("datanode"));
+    Files.createDirectories(home.resolve("webapps").resolve("hdfs"));
+    Files.createDirectories(home.resolve("webapps").resolve("datanode"));
+    String property = "  <property><name>%s</name><value>%s</value></property>\n";
     String xml =
-        settings(own).entrySet().stream()
-            .map(
-                e ->
-                    "  <property><name>"
-                        + e.getKey()
-                        + "</name><value>"
-                        + e.getValue()
-                        + "</value></property>\n")
+        settings(home).entrySet().stream()
+            .map(e -> property.formatted(e.getKey(), e.getValue()))
             .collect(Collectors.joining("", "<configuration>\n", "</configuration>\n"));
-    Files.writeString(own.resolve("core-site.xml"), xml);
-    Files.writeString(own.resolve("hdfs-site.xml"), xml);
+    Files.writeString(home.resolve("core-site.xml"), xml);
+    Files.writeString(home.resolve("hdfs-site.xml"), xml);
     Files.writeString(
-        own.resolve("log4j.properties"),
+        home.resolve("log4j.properties"),
         "log4j.rootLogger=WARN,file\n"
             + "log4j.appender.file=org.apache.log4j.FileAppender\n"
             + "log4j.appender.file.File="
-            + own.resolve("log")
+            + home.resolve("log")
             + "\n"
             + "log4j.appender.file.layout=org.apache.log4j.PatternLayout\n"
             + "log4j.appender.file.layout.ConversionPattern=%d %p %c: %m%n\n",
         StandardCharsets.ISO_8859_1);
-    return own;
+    return home;
   }
 
-  private Process java(Path own, String main, String... arguments) throws IOException {
+  private Process java(Path home, String main, String... arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    // Its web servers unpack themselves, and leave that behind when they are killed.
-    command.add("-Djava.io.tmpdir=" + Files.createDirectories(own.resolve("tmp")));
+    // The web servers unpack files there, and leave them behind when they are killed.
+    command.add("-Djava.io.tmpdir=" + Files.createDirectories(home.resolve("tmp")));
     command.add("-cp");
-    command.add(own + ":" + System.getProperty("java.class.path"));
+    command.add(home + ":" + System.getProperty("java.class.path"));
     command.add(main);
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command);
-    builder.redirectErrorStream(true).redirectOutput(own.resolve("output").toFile());
+    builder.redirectErrorStream(true).redirectOutput(home.resolve("output").toFile());
     return builder.start();
   }
 
   private void awaitDatanodes() throws IOException, InterruptedException {
-    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_SECONDS);
     try (FileSystem fs = client()) {
       while (live(fs) < DATANODES) {
-        for (Process process : processes) {
-          if (!process.isAlive()) {
-            throw new IOException("a process of HDFS ended; see " + folder);
-          }
+        if (!processes.stream().allMatch(Process::isAlive)) {
+          throw new IOException("a process of HDFS ended; see " + folder);
         }
         if (System.nanoTime() - until > 0) {
-          throw new IOException("HDFS was not up in " + PATIENCE_SECONDS + " s; see " + folder);
+          throw new IOException(
+              "HDFS was not up in " + START_TIMEOUT_SECONDS + " s; see " + folder);
         }
         TimeUnit.MILLISECONDS.sleep(200);
       }
@@ -158,14 +145,14 @@ final class HdfsCluster implements AutoCloseable {
     }
   }
 
-  /** To be closed by whoever asked for it. */
+  /** A new client. The caller closes it. */
   FileSystem client() throws IOException {
     Configuration conf = new Configuration();
     settings(folder.resolve("client")).forEach(conf::set);
     return FileSystem.newInstance(conf);
   }
 
-  /** Of all processes, separated by blanks. */
+  /** The ids of all processes, separated by spaces. */
   String pids() {
     return processes.stream().map(p -> Long.toString(p.pid())).collect(Collectors.joining(" "));
   }

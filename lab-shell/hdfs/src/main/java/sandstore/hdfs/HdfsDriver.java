@@ -20,34 +20,36 @@ import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
 
 /**
- * A client of HDFS that does what it is told, and the cluster that it is a client of.
+ * Starts an HDFS cluster, and runs commands from standard input as its client.
  *
- * <p>Lines on standard input, each answered by one on standard output: {@code put N BYTES}, {@code
- * get N BYTES} (N files at once), {@code create N MILLIS}, {@code stat N MILLIS} (N clients for so
- * long). The answer is {@code ok OPERATIONS NANOSECONDS}, the time from before the first to after
- * the last, or {@code failed WHY}. The first line of output is {@code ready PID..}, the processes
- * of the cluster. When input ends, everything ends.
+ * <p>The commands are {@code put N BYTES} and {@code get N BYTES} (N files at once), and {@code
+ * create N MILLIS} and {@code stat N MILLIS} (N clients for that time). Each gets one line on
+ * standard output: {@code ok OPERATIONS NANOSECONDS} with the total time, or {@code failed WHY}.
+ * The first line of output is {@code ready PID..}, with the processes of the cluster. The driver
+ * stops the cluster and exits when the input ends.
  */
 public final class HdfsDriver {
   private static final int BUFFER = 1 << 20;
 
-  /** Files in one folder; a namenode takes 1,048,576 (dfs.namenode.fs-limits.max-directory-items). */
-  private static final long FOLDER = 500_000;
+  /**
+   * Files in one folder; a namenode takes 1,048,576 (dfs.namenode.fs-limits.max-directory-items).
+   */
+  private static final long FILES_PER_FOLDER = 500_000;
 
   private final FileSystem fs;
-  private final byte[] noise = new byte[BUFFER];
+  private final byte[] randomBytes = new byte[BUFFER];
   private final ExecutorService workers = Executors.newCachedThreadPool();
   private final AtomicLong created = new AtomicLong();
 
   private HdfsDriver(FileSystem fs) {
     this.fs = fs;
-    new SplittableRandom(1).nextBytes(noise);
+    new SplittableRandom(1).nextBytes(randomBytes);
   }
 
   /** Argument: the folder in which the cluster keeps everything; it must be empty. */
   public static void main(String[] args) throws Exception {
     PrintStream out = System.out;
-    System.setOut(System.err); // what the libraries print is no answer
+    System.setOut(System.err); // keeps the output of libraries out of the protocol
     try (HdfsCluster cluster = HdfsCluster.start(Path.of(args[0]));
         FileSystem fs = cluster.client();
         BufferedReader in =
@@ -73,19 +75,16 @@ public final class HdfsDriver {
     int clients = Integer.parseInt(words[1]);
     long amount = Long.parseLong(words[2]);
     try {
-      switch (words[0]) {
-        case "put":
-          return timed(clients, number -> put(number, amount));
-        case "get":
-          return timed(clients, number -> get(number, amount));
-        case "create":
-          return timed(clients, number -> forSoLong(amount, this::create));
-        case "stat":
+      return switch (words[0]) {
+        case "put" -> timed(clients, number -> put(number, amount));
+        case "get" -> timed(clients, number -> get(number, amount));
+        case "create" -> timed(clients, number -> repeatFor(amount, this::create));
+        case "stat" -> {
           fs.create(path("statted")).close();
-          return timed(clients, number -> forSoLong(amount, this::stat));
-        default:
-          return "failed no such command";
-      }
+          yield timed(clients, number -> repeatFor(amount, this::stat));
+        }
+        default -> "failed no such command";
+      };
     } catch (ExecutionException | IOException | UncheckedIOException e) {
       return "failed " + String.valueOf(e).replace('\n', ' ');
     }
@@ -109,7 +108,7 @@ public final class HdfsDriver {
     void run() throws IOException;
   }
 
-  private static long forSoLong(long millis, Step step) throws IOException {
+  private static long repeatFor(long millis, Step step) throws IOException {
     long until = System.nanoTime() + millis * 1_000_000;
     long count = 0;
     while (System.nanoTime() - until < 0) {
@@ -122,7 +121,7 @@ public final class HdfsDriver {
   private long put(int number, long bytes) throws IOException {
     try (FSDataOutputStream to = fs.create(file(number, bytes), true)) {
       for (long left = bytes; left > 0; left -= BUFFER) {
-        to.write(noise, 0, (int) Math.min(BUFFER, left));
+        to.write(randomBytes, 0, (int) Math.min(BUFFER, left));
       }
     }
     return 1;
@@ -144,14 +143,14 @@ public final class HdfsDriver {
 
   private void create() throws IOException {
     long n = created.incrementAndGet();
-    fs.create(path("created" + n / FOLDER + "/" + n), false).close();
+    fs.create(path("created" + n / FILES_PER_FOLDER + "/" + n), false).close();
   }
 
   private void stat() throws IOException {
     fs.getFileStatus(path("statted"));
   }
 
-  /** Tasks with files of different sizes keep apart. */
+  /** The name includes the size, so that tasks do not share files. */
   private static org.apache.hadoop.fs.Path file(int number, long bytes) {
     return path("file" + number + "-" + bytes);
   }

@@ -1,59 +1,55 @@
 package sandstore.lab.bench;
 
+import static sandstore.lab.bench.OperationKind.CREATE;
+import static sandstore.lab.bench.OperationKind.GET;
+import static sandstore.lab.bench.OperationKind.PUT;
+import static sandstore.lab.bench.OperationKind.STAT;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * What is asked of the store.
+ * The load of a benchmark.
  *
- * @param threads each with one operation under way
- * @param size bytes of a file that is put or fetched
- * @param time how long operations are begun that count
- * @param warmUp how long before that; their figures are discarded
+ * @param threads each thread has one operation in progress
+ * @param size bytes of each file that is written or read
+ * @param time how long the threads start measured operations
+ * @param warmUp how long they run before that, without measurement
  */
 public record BenchmarkLoad(Work work, int threads, long size, Duration time, Duration warmUp) {
-  /** Which operations. */
+  /** The mix of operations. */
   public enum Work {
-    /** Files of the given size, each thread overwriting its own. */
-    PUTS(OperationKind.PUT),
-    /** Whole files of the given size, verified, thrown away. */
-    GETS(OperationKind.GET),
-    /** Empty files, each a new one. */
-    CREATES(OperationKind.CREATE),
+    /** Each thread overwrites its own file. */
+    PUTS(PUT),
+    /** Reads whole files, verifies them, and discards the bytes. */
+    GETS(GET),
+    /** Creates new, empty files. */
+    CREATES(CREATE),
     /** Linearizable stat of a file. */
-    STATS(OperationKind.STAT),
-    /** Of ten operations 5 stats, 3 gets and 2 puts. */
-    MIXED(
-        OperationKind.STAT,
-        OperationKind.STAT,
-        OperationKind.STAT,
-        OperationKind.STAT,
-        OperationKind.STAT,
-        OperationKind.GET,
-        OperationKind.GET,
-        OperationKind.GET,
-        OperationKind.PUT,
-        OperationKind.PUT);
+    STATS(STAT),
+    /** 50 % stats, 30 % gets and 20 % puts. */
+    MIXED(STAT, STAT, STAT, STAT, STAT, GET, GET, GET, PUT, PUT);
 
-    private final List<OperationKind> tenth;
+    private final List<OperationKind> mix;
 
-    Work(OperationKind... tenth) {
-      this.tenth = List.of(tenth);
+    Work(OperationKind... mix) {
+      this.mix = List.of(mix);
     }
 
-    /** Which operation comes next. */
-    OperationKind kind(int chance) {
-      return tenth.get(Math.floorMod(chance, tenth.size()));
+    /** Draws the next operation. */
+    OperationKind draw() {
+      return mix.get(ThreadLocalRandom.current().nextInt(mix.size()));
     }
 
     public List<OperationKind> kinds() {
-      return tenth.stream().distinct().toList();
+      return mix.stream().distinct().toList();
     }
 
     /** Whether bytes are moved, so that the size of a file matters. */
     public boolean moves() {
-      return tenth.contains(OperationKind.PUT) || tenth.contains(OperationKind.GET);
+      return mix.contains(PUT) || mix.contains(GET);
     }
 
     /** Lower case. */

@@ -11,48 +11,42 @@ import sandstore.client.Progress;
 import sandstore.client.StoreClient;
 import sandstore.lab.figures.RandomBytes;
 
-/**
- * The operations of a load, on a folder of its own: what they need is made before, and everything
- * goes with the folder. Threads share it.
- */
+/** The operations of a benchmark. All their files are in one folder. Thread-safe. */
 final class BenchmarkOperations {
-  /** So many files are there to be read, or one a thread if those are more. */
+  /** The number of files to read, or one for each thread if there are fewer threads. */
   private static final int FILES = 4;
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** A transfer that is slower than this is taken for stuck. */
-  private static final long SLOWEST_BYTES_A_SECOND = 4 << 20;
+  /** A slower transfer times out. */
+  private static final long MIN_BYTES_PER_SECOND = 4 << 20;
 
   private final StoreClient client;
   private final String folder;
-  private final BenchmarkLoad benchmarkLoad;
+  private final BenchmarkLoad load;
   private final Call call;
   private final int files;
   private final AtomicLong created = new AtomicLong();
 
-  BenchmarkOperations(StoreClient client, String folder, BenchmarkLoad benchmarkLoad) {
+  BenchmarkOperations(StoreClient client, String folder, BenchmarkLoad load) {
     this.client = client;
     this.folder = folder;
-    this.benchmarkLoad = benchmarkLoad;
-    this.call =
-        new Call(
-            Optional.empty(),
-            PATIENCE.plusSeconds(benchmarkLoad.size() / SLOWEST_BYTES_A_SECOND),
-            false);
-    this.files = Math.min(FILES, benchmarkLoad.threads());
+    this.load = load;
+    Duration timeout = TIMEOUT.plusSeconds(load.size() / MIN_BYTES_PER_SECOND);
+    this.call = new Call(Optional.empty(), timeout, false);
+    this.files = Math.min(FILES, load.threads());
   }
 
-  /** What will be read must be there. */
+  /** Creates the folders, and the files that the benchmark reads. */
   void prepare() throws InterruptedException {
     client.makeFolder(folder, false, call);
-    for (int i = 0; i < benchmarkLoad.threads(); i++) {
+    for (int i = 0; i < load.threads(); i++) {
       client.makeFolder(folder + "/" + i, false, call);
     }
-    boolean reads = benchmarkLoad.work().kinds().contains(OperationKind.GET);
-    boolean stats = benchmarkLoad.work().kinds().contains(OperationKind.STAT);
+    boolean reads = load.work().kinds().contains(OperationKind.GET);
+    boolean stats = load.work().kinds().contains(OperationKind.STAT);
     for (int i = 0; i < files && (reads || stats); i++) {
-      put(source(i), reads ? benchmarkLoad.size() : 0);
+      put(source(i), reads ? load.size() : 0);
     }
   }
 
@@ -62,33 +56,24 @@ final class BenchmarkOperations {
   }
 
   /**
-   * Carries out one.
+   * Runs one operation.
    *
-   * @param thread which of them asks, from 0
+   * @param thread the number of the calling thread, from 0
    * @return bytes moved
    */
-  long run(OperationKind operationKind, int thread) throws InterruptedException {
-    switch (operationKind) {
-      case PUT:
-        put(folder + "/" + thread + "/file", benchmarkLoad.size());
-        return benchmarkLoad.size();
-      case GET:
-        client.get(any(), OutputStream.nullOutputStream(), Optional.empty(), call, Progress.NONE);
-        return benchmarkLoad.size();
-      case CREATE:
-        client.put(
-            InputStream.nullInputStream(),
-            0,
-            folder + "/" + thread + "/" + created.incrementAndGet(),
-            0L,
-            call,
-            Progress.NONE);
-        return 0;
-      case STAT:
-        var unused = client.stat(any(), call);
-        return 0;
+  long run(OperationKind kind, int thread) throws InterruptedException {
+    switch (kind) {
+      case PUT -> put(folder + "/" + thread + "/file", load.size());
+      case GET ->
+          client.get(
+              anySource(), OutputStream.nullOutputStream(), Optional.empty(), call, Progress.NONE);
+      case CREATE -> {
+        String path = folder + "/" + thread + "/" + created.incrementAndGet();
+        client.put(InputStream.nullInputStream(), 0, path, 0L, call, Progress.NONE);
+      }
+      case STAT -> client.stat(anySource(), call);
     }
-    throw new IllegalArgumentException(operationKind.word());
+    return kind.movesBytes() ? load.size() : 0;
   }
 
   private void put(String path, long size) throws InterruptedException {
@@ -99,7 +84,7 @@ final class BenchmarkOperations {
     return folder + "/source" + number;
   }
 
-  private String any() {
+  private String anySource() {
     return source(ThreadLocalRandom.current().nextInt(files));
   }
 }

@@ -7,24 +7,22 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What was measured under a {@link BenchmarkLoad}, and under which circumstances.
+ * The measurements of a {@link BenchmarkLoad}, and their conditions.
  *
- * @param promise what each answer has promised
- * @param seconds from the first operation's begin to the last one's end
- * @param failures how many operations failed, by code
- * @param cpuSeconds by process
- * @param residentMiB by process, the most that was seen
+ * @param promise the guarantee behind each answer
+ * @param seconds from the start of the first operation to the end of the last
+ * @param failures the number of failed operations, by code
+ * @param cpuSeconds processor time, by process
+ * @param residentMiB the largest memory sample, by process
  */
 public record BenchmarkResult(
-    BenchmarkLoad benchmarkLoad,
+    BenchmarkLoad load,
     String promise,
     double seconds,
     Map<OperationKind, LatencyHistogram> latencies,
     Map<String, Long> failures,
     Map<String, Double> cpuSeconds,
     Map<String, Double> residentMiB) {
-  private static final double MILLI = 1e6;
-
   /** The first line of a file of {@link #csv} lines. */
   public static final String CSV_HEADER =
       "work,operation,threads,size_bytes,seconds,operations,failed,operations_per_s,bytes_per_s,"
@@ -48,49 +46,44 @@ public record BenchmarkResult(
 
   /** One line for each kind of operation; processor time is that of all of them together. */
   public List<String> csv() {
-    List<String> lines = new ArrayList<>();
-    latencies.forEach(
-        (operationKind, of) ->
-            lines.add(
-                String.format(
-                    Locale.ROOT,
-                    "%s,%s,%d,%d,%.3f,%d,%d,%.1f,%.0f,%.3f,%.3f,%.3f,%.3f,%.3f,%.2f,%s,%s,\"%s\"",
-                    benchmarkLoad.work().word(),
-                    operationKind.word(),
-                    benchmarkLoad.threads(),
-                    benchmarkLoad.size(),
-                    seconds,
-                    of.count(),
-                    failed(),
-                    of.count() / seconds,
-                    of.bytes() / seconds,
-                    of.p50() / MILLI,
-                    of.p90() / MILLI,
-                    of.p99() / MILLI,
-                    of.p999() / MILLI,
-                    of.max() / MILLI,
-                    cpu(),
-                    each(bytes() / 1e9),
-                    each(operations() / 1e3),
-                    promise)));
-    return lines;
+    return latencies.entrySet().stream().map(e -> csvLine(e.getKey(), e.getValue())).toList();
   }
 
-  /** Processor time for each of so many; empty for none. */
-  private String each(double amount) {
+  private String csvLine(OperationKind kind, LatencyHistogram latency) {
+    return String.join(
+        ",",
+        "%s,%s,%s,%s".formatted(load.work().word(), kind.word(), load.threads(), load.size()),
+        String.format(Locale.ROOT, "%.3f,%d,%d", seconds, latency.count(), failed()),
+        rates("%.1f,%.0f", latency, 1),
+        latency.columns("%.3f,%.3f,%.3f,%.3f,%.3f"),
+        String.format(Locale.ROOT, "%.2f", cpu()),
+        cpuPer(bytes() / 1e9),
+        cpuPer(operations() / 1e3),
+        "\"" + promise + "\"");
+  }
+
+  /** Formats the operations per second, and the units of {@code unitBytes} per second. */
+  private String rates(String format, LatencyHistogram latency, double unitBytes) {
+    return String.format(
+        Locale.ROOT, format, latency.count() / seconds, latency.bytes() / seconds / unitBytes);
+  }
+
+  /** Processor seconds divided by the amount; empty if the amount is 0. */
+  private String cpuPer(double amount) {
     return amount == 0 ? "" : String.format(Locale.ROOT, "%.3f", cpu() / amount);
   }
 
+  /** The result for {@code --json}. */
   public Map<String, Object> fields() {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("work", benchmarkLoad.work().word());
-    fields.put("threads", benchmarkLoad.threads());
-    fields.put("size", benchmarkLoad.size());
-    fields.put("warmUpSeconds", benchmarkLoad.warmUp().toMillis() / 1e3);
+    fields.put("work", load.work().word());
+    fields.put("threads", load.threads());
+    fields.put("size", load.size());
+    fields.put("warmUpSeconds", load.warmUp().toMillis() / 1e3);
     fields.put("seconds", seconds);
     fields.put("promise", promise);
     List<Map<String, Object>> kinds = new ArrayList<>();
-    latencies.forEach((operationKind, of) -> kinds.add(fields(operationKind, of)));
+    latencies.forEach((kind, latency) -> kinds.add(fields(kind, latency)));
     fields.put("operations", kinds);
     fields.put("failures", failures);
     fields.put("cpuSeconds", cpuSeconds);
@@ -104,52 +97,32 @@ public record BenchmarkResult(
     return fields;
   }
 
-  private Map<String, Object> fields(OperationKind operationKind, LatencyHistogram of) {
+  private Map<String, Object> fields(OperationKind kind, LatencyHistogram latency) {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("operation", operationKind.word());
-    fields.put("count", of.count());
-    fields.put("bytes", of.bytes());
-    fields.put("perSecond", of.count() / seconds);
-    fields.put("bytesPerSecond", of.bytes() / seconds);
-    fields.put("p50Millis", of.p50() / MILLI);
-    fields.put("p90Millis", of.p90() / MILLI);
-    fields.put("p99Millis", of.p99() / MILLI);
-    fields.put("p999Millis", of.p999() / MILLI);
-    fields.put("maxMillis", of.max() / MILLI);
+    fields.put("operation", kind.word());
+    fields.put("count", latency.count());
+    fields.put("bytes", latency.bytes());
+    fields.put("perSecond", latency.count() / seconds);
+    fields.put("bytesPerSecond", latency.bytes() / seconds);
+    fields.put("p50Millis", latency.millis(50));
+    fields.put("p90Millis", latency.millis(90));
+    fields.put("p99Millis", latency.millis(99));
+    fields.put("p999Millis", latency.millis(99.9));
+    fields.put("maxMillis", latency.millis(100));
     return fields;
   }
 
-  /** For people, a line for each kind and then the costs. */
+  /** The result as text: one line for each kind of operation, then the costs. */
   public List<String> describe() {
     List<String> lines = new ArrayList<>();
     lines.add(
-        String.format(
-            Locale.ROOT,
-            "%-7s %9s %9s %10s   %9s %9s %9s %9s %9s",
-            "",
-            "count",
-            "ops/s",
-            "MB/s",
-            "p50 ms",
-            "p90",
-            "p99",
-            "p99.9",
-            "max"));
+        "            count     ops/s       MB/s      p50 ms       p90       p99     p99.9       max");
     latencies.forEach(
-        (operationKind, of) ->
+        (kind, latency) ->
             lines.add(
-                String.format(
-                    Locale.ROOT,
-                    "%-7s %9d %9.1f %10.1f   %9.2f %9.2f %9.2f %9.2f %9.2f",
-                    operationKind.word(),
-                    of.count(),
-                    of.count() / seconds,
-                    of.bytes() / seconds / 1e6,
-                    of.p50() / MILLI,
-                    of.p90() / MILLI,
-                    of.p99() / MILLI,
-                    of.p999() / MILLI,
-                    of.max() / MILLI)));
+                "%-7s %9s ".formatted(kind.word(), latency.count())
+                    + rates("%9.1f %10.1f   ", latency, 1e6)
+                    + latency.columns("%9.2f %9.2f %9.2f %9.2f %9.2f")));
     lines.add("promised: " + promise);
     lines.add(costs());
     lines.add("memory at most: " + join(residentMiB, "%.0f MiB"));
@@ -160,13 +133,10 @@ public record BenchmarkResult(
   }
 
   private String costs() {
-    String each = each(operations() / 1e3);
-    String text =
-        "processor: "
-            + join(cpuSeconds, "%.2f s")
-            + (each.isEmpty() ? "" : "; " + each)
-            + (each.isEmpty() ? "" : " s per 1000 operations");
-    return bytes() == 0 ? text : text + ", " + each(bytes() / 1e9) + " s per GB";
+    return "processor: "
+        + join(cpuSeconds, "%.2f s")
+        + (operations() == 0 ? "" : "; " + cpuPer(operations() / 1e3) + " s per 1000 operations")
+        + (bytes() == 0 ? "" : ", " + cpuPer(bytes() / 1e9) + " s per GB");
   }
 
   private static String join(Map<String, Double> by, String format) {

@@ -1,39 +1,34 @@
 package sandstore.lab.bench;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.DaemonThreads;
 import sandstore.wire.StoreException;
 
-/** All threads of a load at work for a while. */
+/** Runs all threads of a load for a fixed time. */
 final class BenchmarkRound {
   private static final long TICK_MILLIS = 200;
 
-  private final BenchmarkOperations benchmarkOperations;
-  private final BenchmarkLoad benchmarkLoad;
-  private final Duration time;
-  private final OperationCounter operationCounter;
-  private final AtomicReference<@Nullable RuntimeException> broken = new AtomicReference<>();
+  private final BenchmarkOperations operations;
+  private final BenchmarkLoad load;
+  private final OperationCounter counter;
+  private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
   private volatile boolean stopped;
 
-  BenchmarkRound(
-      BenchmarkOperations benchmarkOperations,
-      BenchmarkLoad benchmarkLoad,
-      Duration time,
-      OperationCounter operationCounter) {
-    this.benchmarkOperations = benchmarkOperations;
-    this.benchmarkLoad = benchmarkLoad;
-    this.time = time;
-    this.operationCounter = operationCounter;
+  BenchmarkRound(BenchmarkOperations operations, BenchmarkLoad load, OperationCounter counter) {
+    this.operations = operations;
+    this.load = load;
+    this.counter = counter;
   }
 
-  /** Called about five times a second while it lasts. */
+  /** Called about five times per second during the round. */
   interface Tick {
     void at(double seconds) throws IOException, InterruptedException;
   }
@@ -44,15 +39,14 @@ final class BenchmarkRound {
    * @return seconds that it took
    * @throws InterruptedException after the threads were interrupted and have ended
    */
-  double run(Tick tick) throws InterruptedException, IOException {
-    CountDownLatch running = new CountDownLatch(benchmarkLoad.threads());
+  double run(Duration time, Tick tick) throws InterruptedException, IOException {
+    CountDownLatch running = new CountDownLatch(load.threads());
     long started = System.nanoTime();
     long until = started + time.toNanos();
     List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < benchmarkLoad.threads(); i++) {
+    for (int i = 0; i < load.threads(); i++) {
       int number = i;
-      Thread thread = new Thread(() -> work(number, until, running), "bench-" + i);
-      thread.setDaemon(true);
+      Thread thread = new DaemonThreads("bench-" + i).newThread(() -> work(number, until, running));
       threads.add(thread);
       thread.start();
     }
@@ -61,11 +55,13 @@ final class BenchmarkRound {
         tick.at((System.nanoTime() - started) / 1e9);
       }
     } finally {
-      stop(threads);
+      stopped = true;
+      threads.forEach(Thread::interrupt); // cancels the operations in progress
+      threads.forEach(Uninterruptibles::joinUninterruptibly);
     }
-    RuntimeException why = broken.get();
-    if (why != null) {
-      throw why;
+    RuntimeException cause = failure.get();
+    if (cause != null) {
+      throw cause;
     }
     return (System.nanoTime() - started) / 1e9;
   }
@@ -73,48 +69,27 @@ final class BenchmarkRound {
   private void work(int number, long until, CountDownLatch running) {
     try {
       while (!stopped && System.nanoTime() - until < 0) {
-        one(benchmarkLoad.work().kind(ThreadLocalRandom.current().nextInt(10)), number);
+        runOperation(load.work().draw(), number);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the round is over; so is this thread
+      Thread.currentThread().interrupt(); // the round is over
     } catch (RuntimeException e) {
-      broken.compareAndSet(null, e);
+      failure.compareAndSet(null, e);
       stopped = true;
     } finally {
       running.countDown();
     }
   }
 
-  private void one(OperationKind operationKind, int number) throws InterruptedException {
+  private void runOperation(OperationKind kind, int number) throws InterruptedException {
     long started = System.nanoTime();
     try {
-      long bytes = benchmarkOperations.run(operationKind, number);
-      operationCounter.done(operationKind, System.nanoTime() - started, bytes);
+      long bytes = operations.run(kind, number);
+      counter.done(kind, System.nanoTime() - started, bytes);
     } catch (StoreException e) {
       if (!stopped) {
-        operationCounter.failed(e);
+        counter.failed(e);
       }
-    }
-  }
-
-  /** Interrupted threads cancel what they wait for, and end; this is not to be interrupted. */
-  private void stop(List<Thread> threads) {
-    stopped = true;
-    boolean interrupted = false;
-    for (Thread thread : threads) {
-      thread.interrupt();
-    }
-    for (Thread thread : threads) {
-      while (thread.isAlive()) {
-        try {
-          thread.join();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 }

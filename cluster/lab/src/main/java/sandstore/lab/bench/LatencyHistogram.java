@@ -1,21 +1,27 @@
 package sandstore.lab.bench;
 
-import org.HdrHistogram.AbstractHistogram;
+import java.util.Locale;
+import org.HdrHistogram.Histogram;
 
 /**
- * How long operations took, in nanoseconds, to three digits.
+ * The latencies of one kind of operation.
  *
- * @param bytes moved by all of them
+ * @param nanos the latencies in nanoseconds, to three digits; it must not change
+ * @param bytes the bytes that these operations transferred
  */
-record LatencyHistogram(long count, long bytes, long p50, long p90, long p99, long p999, long max) {
-  static LatencyHistogram of(AbstractHistogram nanos, long bytes) {
-    return new LatencyHistogram(
-        nanos.getTotalCount(),
-        bytes,
-        nanos.getValueAtPercentile(50),
-        nanos.getValueAtPercentile(90),
-        nanos.getValueAtPercentile(99),
-        nanos.getValueAtPercentile(99.9),
-        nanos.getMaxValue());
+record LatencyHistogram(Histogram nanos, long bytes) {
+  long count() {
+    return nanos.getTotalCount();
+  }
+
+  /** The latency in milliseconds at a percentile from 0 to 100. */
+  double millis(double percentile) {
+    return nanos.getValueAtPercentile(percentile) / 1e6;
+  }
+
+  /** Formats p50, p90, p99, p99.9 and the maximum, in milliseconds. */
+  String columns(String format) {
+    return String.format(
+        Locale.ROOT, format, millis(50), millis(90), millis(99), millis(99.9), millis(100));
   }
 }

@@ -2,147 +2,117 @@ package sandstore.lab.bench;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.UnrecordedClient;
-import sandstore.lab.view.NodeView;
 import sandstore.wire.StoreException;
 
-/** A load on a cluster, from making its folder to removing it. */
-public final class Measurement {
-  private final Cluster cluster;
-  private final BenchmarkLoad benchmarkLoad;
-  private final Watcher watcher;
-
-  /** Told how far it is. */
+/** Runs one benchmark on a cluster, in a temporary folder. */
+public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) {
+  /** Receives the progress. */
   public interface Watcher {
     /**
+     * Reports that {@code seconds} of {@code of} seconds have passed.
+     *
      * @param task e.g. {@code bench puts, warming up}
      * @param rates e.g. {@code 12.1 ops/s, 96.8 MB/s, p99 120 ms}
      */
     void moved(String task, long seconds, long of, String rates);
 
-    /** Something a person should know. */
+    /** Reports a message for the user. */
     void note(String text);
   }
 
-  public Measurement(Cluster cluster, BenchmarkLoad benchmarkLoad, Watcher watcher) {
-    this.cluster = cluster;
-    this.benchmarkLoad = benchmarkLoad;
-    this.watcher = watcher;
-  }
-
   /**
-   * The folder is removed however it ends; when even that fails the watcher is told.
+   * Runs the benchmark. It always tries to remove the folder, and reports it if that fails.
    *
-   * @throws StoreException what is needed could not be made
-   * @throws InterruptedException no thread of it is left
+   * @throws StoreException if the files could not be prepared or removed
+   * @throws InterruptedException after all its threads have ended
    */
   public BenchmarkResult run() throws InterruptedException, IOException {
     String folder =
         "/bench-" + Long.toHexString(ThreadLocalRandom.current().nextLong() >>> 1 | 1L << 62);
-    try (UnrecordedClient unrecordedClient = cluster.visitor("bench")) {
-      BenchmarkOperations benchmarkOperations =
-          new BenchmarkOperations(unrecordedClient.client(), folder, benchmarkLoad);
+    try (UnrecordedClient connection = cluster.visitor("bench")) {
+      BenchmarkOperations operations = new BenchmarkOperations(connection.client(), folder, load);
       boolean done = false;
       try {
-        benchmarkOperations.prepare();
-        BenchmarkResult benchmarkResult = measured(benchmarkOperations);
+        operations.prepare();
+        BenchmarkResult result = measure(operations);
         done = true;
-        return benchmarkResult;
+        return result;
       } finally {
-        clear(benchmarkOperations, folder, done);
+        clear(operations, folder, done);
       }
     }
   }
 
-  private BenchmarkResult measured(BenchmarkOperations benchmarkOperations)
+  private BenchmarkResult measure(BenchmarkOperations operations)
       throws InterruptedException, IOException {
     round(
-        benchmarkOperations,
-        benchmarkLoad.warmUp(),
-        ", warming up",
-        new OperationCounter(benchmarkLoad.work().kinds()),
-        null);
-    Map<String, Long> pids = new LinkedHashMap<>();
-    for (NodeView node : cluster.view().running()) {
-      pids.put(node.id().name(), node.pid());
-    }
-    pids.put("client and lab", ProcessHandle.current().pid());
-    ResourceUsage resourceUsage = new ResourceUsage(pids);
-    OperationCounter operationCounter = new OperationCounter(benchmarkLoad.work().kinds());
-    double seconds =
-        round(benchmarkOperations, benchmarkLoad.time(), "", operationCounter, resourceUsage);
-    resourceUsage.look();
-    Map<OperationKind, LatencyHistogram> latencies = new EnumMap<>(OperationKind.class);
-    benchmarkLoad
-        .work()
-        .kinds()
-        .forEach(operationKind -> latencies.put(operationKind, operationCounter.of(operationKind)));
+        operations, load.warmUp(), ", warming up", new OperationCounter(load.work().kinds()), null);
+    ResourceUsage usage = new ResourceUsage(ResourceUsage.pids(cluster));
+    OperationCounter counter = new OperationCounter(load.work().kinds());
+    double seconds = round(operations, load.time(), "", counter, usage);
+    usage.sampleMemory();
+    String guarantee = WriteGuarantee.of(load.work(), cluster.clusterSpec());
+    var latencies = counter.latencies();
     return new BenchmarkResult(
-        benchmarkLoad,
-        WriteGuarantee.of(benchmarkLoad.work(), cluster.clusterSpec()),
+        load,
+        guarantee,
         seconds,
         latencies,
-        operationCounter.failures(),
-        resourceUsage.cpuSeconds(),
-        resourceUsage.mostMiB());
+        counter.failures(),
+        usage.cpuSeconds(),
+        usage.peakMiB());
   }
 
   private double round(
-      BenchmarkOperations benchmarkOperations,
+      BenchmarkOperations operations,
       Duration time,
       String phase,
-      OperationCounter operationCounter,
-      @Nullable ResourceUsage resourceUsage)
+      OperationCounter counter,
+      @Nullable ResourceUsage usage)
       throws InterruptedException, IOException {
     if (time.isZero()) {
       return 0;
     }
-    String task = "bench " + benchmarkLoad.work().word() + phase;
-    long whole = Math.max(1, time.toSeconds());
-    double seconds =
-        new BenchmarkRound(benchmarkOperations, benchmarkLoad, time, operationCounter)
-            .run(
-                at -> {
-                  if (resourceUsage != null) {
-                    resourceUsage.look();
-                  }
-                  watcher.moved(
-                      task, Math.min(whole - 1, (long) at), whole, rates(operationCounter, at));
-                });
-    watcher.moved(task, whole, whole, rates(operationCounter, seconds));
+    String task = "bench " + load.work().word() + phase;
+    long total = Math.max(1, time.toSeconds());
+    BenchmarkRound.Tick tick =
+        at -> {
+          if (usage != null) {
+            usage.sampleMemory();
+          }
+          watcher.moved(task, Math.min(total - 1, (long) at), total, rates(counter, at));
+        };
+    double seconds = new BenchmarkRound(operations, load, counter).run(time, tick);
+    watcher.moved(task, total, total, rates(counter, seconds));
     return seconds;
   }
 
-  private String rates(OperationCounter operationCounter, double seconds) {
-    String rates =
-        String.format(Locale.ROOT, "%.1f ops/s", operationCounter.operations() / seconds);
-    long bytes = operationCounter.bytes();
+  private static String rates(OperationCounter counter, double seconds) {
+    Map<OperationKind, LatencyHistogram> latencies = counter.latencies();
+    long count = latencies.values().stream().mapToLong(LatencyHistogram::count).sum();
+    long bytes = latencies.values().stream().mapToLong(LatencyHistogram::bytes).sum();
+    String rates = String.format(Locale.ROOT, "%.1f ops/s", count / seconds);
     if (bytes > 0) {
       rates += String.format(Locale.ROOT, ", %.1f MB/s", bytes / seconds / 1e6);
     }
-    for (OperationKind operationKind : benchmarkLoad.work().kinds()) {
-      rates +=
-          String.format(
-              Locale.ROOT,
-              ", %s p99 %.1f ms",
-              operationKind.word(),
-              operationCounter.of(operationKind).p99() / 1e6);
+    for (var entry : latencies.entrySet()) {
+      double p99 = entry.getValue().millis(99);
+      rates += String.format(Locale.ROOT, ", %s p99 %.1f ms", entry.getKey().word(), p99);
     }
     return rates;
   }
 
-  private void clear(BenchmarkOperations benchmarkOperations, String folder, boolean done)
+  private void clear(BenchmarkOperations operations, String folder, boolean done)
       throws InterruptedException {
     boolean interrupted = Thread.interrupted();
     try {
-      benchmarkOperations.clear();
+      operations.clear();
     } catch (StoreException e) {
       watcher.note(folder + " is still there (" + e.getMessage() + "); rm -r " + folder);
       if (done) {

@@ -2,12 +2,14 @@ package sandstore.lab.bench;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import sandstore.wire.StoreException;
 
-/** Counts operations as they end. Threads share it. */
+/** Records the latency and size of each finished operation. Thread-safe. */
 final class OperationCounter {
   private static final int DIGITS = 3;
 
@@ -17,26 +19,22 @@ final class OperationCounter {
   private static final class Counts {
     final Recorder recorder = new Recorder(DIGITS);
     final Histogram total = new Histogram(DIGITS);
-    long bytes;
+    final LongAdder bytes = new LongAdder();
 
-    synchronized void gather() {
+    synchronized LatencyHistogram snapshot() {
       total.add(recorder.getIntervalHistogram());
+      return new LatencyHistogram(total.copy(), bytes.sum());
     }
   }
 
   OperationCounter(Iterable<OperationKind> kinds) {
-    kinds.forEach(operationKind -> counts.put(operationKind, new Counts()));
+    kinds.forEach(kind -> counts.put(kind, new Counts()));
   }
 
-  void done(OperationKind operationKind, long nanos, long bytes) {
-    Counts of = counts.get(operationKind);
-    if (of == null) {
-      throw new IllegalArgumentException(operationKind + " was not announced");
-    }
-    of.recorder.recordValue(nanos);
-    synchronized (of) {
-      of.bytes += bytes;
-    }
+  void done(OperationKind kind, long nanos, long bytes) {
+    Counts ofKind = Objects.requireNonNull(counts.get(kind), "this kind is not part of the load");
+    ofKind.recorder.recordValue(nanos);
+    ofKind.bytes.add(bytes);
   }
 
   synchronized void failed(StoreException failure) {
@@ -48,23 +46,10 @@ final class OperationCounter {
     return Map.copyOf(failures);
   }
 
-  /** Of one kind, until now: a copy. */
-  LatencyHistogram of(OperationKind operationKind) {
-    Counts of = counts.get(operationKind);
-    if (of == null) {
-      throw new IllegalArgumentException(operationKind + " was not announced");
-    }
-    of.gather();
-    synchronized (of) {
-      return LatencyHistogram.of(of.total, of.bytes);
-    }
-  }
-
-  long operations() {
-    return counts.keySet().stream().mapToLong(operationKind -> of(operationKind).count()).sum();
-  }
-
-  long bytes() {
-    return counts.keySet().stream().mapToLong(operationKind -> of(operationKind).bytes()).sum();
+  /** A copy of the latencies so far. */
+  Map<OperationKind, LatencyHistogram> latencies() {
+    Map<OperationKind, LatencyHistogram> latencies = new EnumMap<>(OperationKind.class);
+    counts.forEach((kind, ofKind) -> latencies.put(kind, ofKind.snapshot()));
+    return latencies;
   }
 }

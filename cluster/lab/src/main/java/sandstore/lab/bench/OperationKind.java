@@ -9,6 +9,11 @@ public enum OperationKind {
   CREATE,
   STAT;
 
+  /** Whether the operation transfers the content of a file. */
+  public boolean movesBytes() {
+    return this == PUT || this == GET;
+  }
+
   /** Lower case, singular. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);

@@ -3,35 +3,37 @@ package sandstore.lab.bench;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.figures.ProcessMeter;
 
-/**
- * What processes have cost since a moment: processor time, user and system, and the most memory
- * that they were seen to hold.
- */
+/** Measures the processor time (user and system) and the peak memory of some processes. */
 public final class ResourceUsage {
   private final Map<String, Long> pids;
   private final Map<String, Double> cpuBefore = new LinkedHashMap<>();
-  private final Map<String, Double> mostMiB = new LinkedHashMap<>();
+  private final Map<String, Double> peakMiB = new LinkedHashMap<>();
 
   /**
-   * @param pids by name, in the order in which they are to be told
+   * Starts the measurement.
+   *
+   * @param pids by name, in the order of the report
    */
   public ResourceUsage(Map<String, Long> pids) {
     this.pids = new LinkedHashMap<>(pids);
-    begin();
-  }
-
-  /** From now on. */
-  public void begin() {
-    mostMiB.clear();
     pids.forEach((name, pid) -> cpuBefore.put(name, ProcessMeter.cpuSeconds(pid)));
   }
 
-  /** Looks how much memory they hold now. */
-  public void look() throws IOException, InterruptedException {
+  /** The process ids of the running nodes and of this process, by name. */
+  public static Map<String, Long> pids(Cluster cluster) {
+    Map<String, Long> pids = new LinkedHashMap<>();
+    cluster.view().running().forEach(node -> pids.put(node.id().name(), node.pid()));
+    pids.put("client and lab", ProcessHandle.current().pid());
+    return pids;
+  }
+
+  /** Samples the resident memory of each process. */
+  public void sampleMemory() throws IOException, InterruptedException {
     for (Map.Entry<String, Long> process : pids.entrySet()) {
-      mostMiB.merge(
+      peakMiB.merge(
           process.getKey(), ProcessMeter.residentMiB(process.getValue()), ResourceUsage::larger);
     }
   }
@@ -43,15 +45,13 @@ public final class ResourceUsage {
   /** Seconds by name; NaN for a process that has ended. */
   public Map<String, Double> cpuSeconds() {
     Map<String, Double> spent = new LinkedHashMap<>();
-    pids.forEach(
-        (name, pid) ->
-            spent.put(
-                name, ProcessMeter.cpuSeconds(pid) - cpuBefore.getOrDefault(name, Double.NaN)));
+    pids.forEach((name, pid) -> spent.put(name, ProcessMeter.cpuSeconds(pid)));
+    spent.replaceAll((name, now) -> now - cpuBefore.getOrDefault(name, Double.NaN));
     return spent;
   }
 
-  /** Resident MiB by name, the most of all looks. */
-  public Map<String, Double> mostMiB() {
-    return new LinkedHashMap<>(mostMiB);
+  /** The largest sample of each process, in MiB. */
+  public Map<String, Double> peakMiB() {
+    return new LinkedHashMap<>(peakMiB);
   }
 }

@@ -2,40 +2,34 @@ package sandstore.lab.bench;
 
 import sandstore.lab.cluster.ClusterSpec;
 
-/** What an answer has promised, to be said beside every figure. */
+/** Describes the guarantee behind an answer. A figure means little without it. */
 final class WriteGuarantee {
   private WriteGuarantee() {}
 
-  static String of(BenchmarkLoad.Work work, ClusterSpec clusterSpec) {
+  static String of(BenchmarkLoad.Work work, ClusterSpec spec) {
+    String nodes = spec.replicas() == 1 ? "1 node" : spec.replicas() + " nodes";
+    String metadata = "metadata fsynced on " + metadata(spec);
     String write =
-        "each chunk fsynced with its CRC32C on "
-            + copies(clusterSpec.replicas())
-            + " (acknowledged with "
-            + clusterSpec.minReplicas()
-            + " or more), metadata fsynced on "
-            + metadata(clusterSpec);
+        "each chunk fsynced with its CRC32C on %s (acknowledged with %s or more), %s"
+            .formatted(nodes, spec.minReplicas(), metadata);
     String read =
-        clusterSpec.topology().equals("raft")
-            ? "linearizable (ReadIndex)"
-            : clusterSpec.topology().equals("basic")
-                ? "from the one node"
-                : "from whoever leads its view";
+        switch (spec.topology()) {
+          case "raft" -> "linearizable (ReadIndex)";
+          case "basic" -> "from the one node";
+          default -> "from any node that believes it is the primary";
+        };
     return switch (work) {
       case PUTS -> write;
-      case CREATES -> "metadata fsynced on " + metadata(clusterSpec);
+      case CREATES -> metadata;
       case GETS -> "manifest " + read + ", CRC32C of each frame and chunk verified";
       case STATS -> read;
       case MIXED -> "writes: " + write + "; reads: " + read + ", verified";
     };
   }
 
-  private static String copies(int replicas) {
-    return replicas == 1 ? "1 node" : replicas + " nodes";
-  }
-
-  private static String metadata(ClusterSpec clusterSpec) {
-    return switch (clusterSpec.topology()) {
-      case "raft" -> clusterSpec.quorum() + " of " + clusterSpec.voters().size() + " voters";
+  private static String metadata(ClusterSpec spec) {
+    return switch (spec.topology()) {
+      case "raft" -> spec.quorum() + " of " + spec.voters().size() + " voters";
       case "basic" -> "the one node";
       default -> "every node that is believed alive";
     };

@@ -1,21 +1,19 @@
 /**
- * Load on a cluster, measured: how many operations and bytes a second, how long each took, and what
- * it cost.
+ * Benchmarks: throughput, latency and cost of a load on a cluster.
  *
- * <p>A number without its circumstances is worth nothing, so a {@link
- * sandstore.lab.bench.BenchmarkResult} carries them: what an answer promised (copies, fsync), how
- * many clients asked, how long it was warmed up. The load is closed: each thread has one operation
- * under way and begins the next when it has its answer, so a slow answer lowers the rate instead of
- * making a queue; the latencies are those of a store that is as busy as these threads make it, not
- * of one that is asked at a fixed pace (Tene, "How NOT to measure latency", calls what is missed by
- * that coordinated omission).
+ * <p>A {@link sandstore.lab.bench.BenchmarkResult} carries its conditions: the guarantee of an
+ * answer (replicas, fsync), the number of clients, and the warm-up time.
  *
- * <p>Warm-up and measurement are two rounds with nothing in between: all threads end their last
- * operation of the first before any begins the second. What is counted is therefore whole
- * operations over the time from the first one's begin to the last one's end.
+ * <p>The load is a closed loop: a thread starts its next operation when it has the last answer. So
+ * a slow answer lowers the rate, and no queue grows. The latencies are not those of a fixed arrival
+ * rate. Tene calls the difference coordinated omission ("How NOT to measure latency").
  *
- * <p>Processor time is what the operating system says that each node and this process have used. On
- * a machine that others use too it is the steadier of the two figures.
+ * <p>Warm-up and measurement are two rounds. All threads finish the first before any starts the
+ * second. So the result counts whole operations, from the start of the first to the end of the
+ * last.
+ *
+ * <p>The operating system reports the processor time of each node and of this process. On a busy
+ * machine, it varies less than the rate.
  */
 @NullMarked
 package sandstore.lab.bench;

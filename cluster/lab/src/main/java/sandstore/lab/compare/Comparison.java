@@ -9,58 +9,45 @@ import java.util.Map;
 import java.util.function.Consumer;
 import sandstore.lab.LabSettings;
 
-/** Ours and HDFS, started, compared and ended. */
-public final class Comparison {
-  /** Both sides promise the same. */
+/**
+ * Starts Sandstore and HDFS, compares them, and stops them.
+ *
+ * @param settings their home must hold nothing else
+ * @param hdfs the folder in which Maven built the HDFS driver
+ * @param times the number of measured pairs of passes for each task
+ */
+public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<String> progress) {
+  /** What an answer guarantees on each side. */
   public static final String PROMISE =
       "written: 3 copies, each fsynced before the answer; ours also hashes (SHA-256) and fsyncs "
           + "metadata on 2 of 3 nodes; read: checksums verified; "
           + "ours linearizable";
 
-  private final LabSettings settings;
-  private final Path hdfs;
-  private final int times;
-  private final Consumer<String> progress;
-
-  /**
-   * @param settings with a home that holds nothing else
-   * @param hdfs where Maven has built the driver of HDFS
-   * @param times pairs of passes for each task
-   */
-  public Comparison(LabSettings settings, Path hdfs, int times, Consumer<String> progress) {
-    this.settings = settings;
-    this.hdfs = hdfs;
-    this.times = times;
-    this.progress = progress;
-  }
-
-  /** In words and in fields. */
+  /** The result, as text and as JSON fields. */
   public record Table(List<String> text, List<Map<String, Object>> rows) {}
 
   /**
-   * @param words only tasks whose name has one of these; all if empty
+   * Runs the comparison.
+   *
+   * @param words selects the tasks whose name contains one of them; all tasks if empty
    */
   public Table run(List<String> words) throws IOException, InterruptedException {
+    List<String> wanted = words.stream().map(w -> w.toLowerCase(Locale.ROOT)).toList();
     List<ComparisonTask> tasks =
         ComparisonRound.TASKS.stream()
-            .filter(
-                comparisonTask ->
-                    words.isEmpty()
-                        || words.stream()
-                            .anyMatch(
-                                w -> comparisonTask.name().contains(w.toLowerCase(Locale.ROOT))))
+            .filter(task -> wanted.isEmpty() || wanted.stream().anyMatch(task.name()::contains))
             .toList();
     Path folder = settings.home().resolve("hdfs-" + ProcessHandle.current().pid());
     progress.accept("starting HDFS and three nodes");
-    List<TaskResult> scores;
+    List<TaskResult> results;
     try (StoreSide theirs = HdfsSide.start(settings.java(), hdfs, folder);
         StoreSide ours = SandstoreSide.start(settings)) {
-      scores = new ComparisonRound(ours, theirs, times, progress).run(tasks);
+      results = new ComparisonRound(ours, theirs, times, progress).run(tasks);
     }
     List<String> text = new ArrayList<>();
     text.add(TaskResult.HEADER);
-    scores.forEach(taskResult -> text.add(taskResult.describe()));
+    results.forEach(result -> text.add(result.describe()));
     text.add(PROMISE);
-    return new Table(text, scores.stream().map(TaskResult::fields).toList());
+    return new Table(text, results.stream().map(TaskResult::fields).toList());
   }
 }

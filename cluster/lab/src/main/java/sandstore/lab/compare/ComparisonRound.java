@@ -7,14 +7,14 @@ import java.util.function.Consumer;
 import sandstore.lab.bench.OperationKind;
 import sandstore.lab.bench.ResourceUsage;
 
-/** Has both sides do each task, one after the other, when both are warm. */
-final class ComparisonRound {
-  /** Of each side before each task. */
+/** Warms both sides up, then runs each task on them in turn. */
+record ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<String> progress) {
+  /** The warm-up of each side before each task. */
   private static final double WARM_UP_SECONDS = 25;
 
   /**
-   * Of each side before all tasks: on two processors Java's second compiler is done with three
-   * nodes only after minutes of many small requests, and then of few large ones.
+   * The first warm-up of each side. With three nodes on two processors, the C2 compiler needs
+   * minutes of small requests, and then minutes of large ones.
    */
   private static final double SMALL_WARM_UP_SECONDS = 150;
 
@@ -23,7 +23,7 @@ final class ComparisonRound {
   private static final long MEBI = 1 << 20;
   private static final long MILLIS = 2000;
 
-  /** What is to be reached is said in the project's goals. */
+  /** The last value of each task is the project's goal for the ratio. */
   static final List<ComparisonTask> TASKS =
       List.of(
           new ComparisonTask("put 256 MiB", OperationKind.PUT, 1, 256 * MEBI, 1.5),
@@ -34,84 +34,70 @@ final class ComparisonRound {
           new ComparisonTask("create empty, 64 clients", OperationKind.CREATE, 64, MILLIS, 1.3),
           new ComparisonTask("stat, 16 clients", OperationKind.STAT, 16, MILLIS, 0.5));
 
-  private final StoreSide ours;
-  private final StoreSide theirs;
-  private final int times;
-  private final Consumer<String> progress;
-
-  ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<String> progress) {
-    this.ours = ours;
-    this.theirs = theirs;
-    this.times = times;
-    this.progress = progress;
-  }
-
   List<TaskResult> run(List<ComparisonTask> tasks) throws IOException, InterruptedException {
-    List<TaskResult> scores = new ArrayList<>();
+    List<TaskResult> results = new ArrayList<>();
     double both = 2 * (SMALL_WARM_UP_SECONDS + LARGE_WARM_UP_SECONDS);
     progress.accept("warming up, some " + Math.round(both / 60) + " minutes");
-    warmUp(
-        new ComparisonTask("", OperationKind.CREATE, 16, MILLIS, Double.NaN),
-        SMALL_WARM_UP_SECONDS);
-    warmUp(
-        new ComparisonTask("", OperationKind.PUT, 1, 256 * MEBI, Double.NaN),
-        LARGE_WARM_UP_SECONDS);
-    for (ComparisonTask comparisonTask : tasks) {
-      progress.accept(comparisonTask.name() + ": warming up");
-      prepare(comparisonTask);
-      warmUp(comparisonTask, WARM_UP_SECONDS);
-      progress.accept(comparisonTask.name());
+    warmUp(unmeasured(OperationKind.CREATE, 16, MILLIS), SMALL_WARM_UP_SECONDS);
+    warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), LARGE_WARM_UP_SECONDS);
+    for (ComparisonTask task : tasks) {
+      progress.accept(task.name() + ": warming up");
+      prepare(task);
+      warmUp(task, WARM_UP_SECONDS);
+      progress.accept(task.name());
       List<Trial> ourTrials = new ArrayList<>();
       List<Trial> theirTrials = new ArrayList<>();
       for (int i = 0; i <= times; i++) {
-        Trial our = trial(ours, comparisonTask);
-        Trial their = trial(theirs, comparisonTask);
+        Trial our = trial(ours, task);
+        Trial their = trial(theirs, task);
         if (i > 0) {
           ourTrials.add(our);
           theirTrials.add(their);
         }
       }
-      TaskResult taskResult = new TaskResult(comparisonTask, ourTrials, theirTrials);
-      progress.accept(taskResult.describe());
-      scores.add(taskResult);
+      TaskResult result = new TaskResult(task, ourTrials, theirTrials);
+      progress.accept(result.describe());
+      results.add(result);
     }
-    return scores;
+    return results;
   }
 
-  private void warmUp(ComparisonTask comparisonTask, double seconds)
+  private void warmUp(ComparisonTask task, double seconds)
       throws IOException, InterruptedException {
-    for (StoreSide storeSide : List.of(ours, theirs)) {
+    for (StoreSide side : List.of(ours, theirs)) {
       double spent = 0;
       while (spent < seconds) {
-        spent += storeSide.run(comparisonTask).seconds();
+        spent += side.run(task).seconds();
       }
     }
   }
 
-  /** What is read must have been put. */
-  private void prepare(ComparisonTask comparisonTask) throws IOException, InterruptedException {
-    if (comparisonTask.operationKind() == OperationKind.GET) {
-      ComparisonTask put =
-          new ComparisonTask(
-              "", OperationKind.PUT, comparisonTask.clients(), comparisonTask.amount(), Double.NaN);
-      for (StoreSide storeSide : List.of(ours, theirs)) {
-        var unused = storeSide.run(put);
-      }
+  private static ComparisonTask unmeasured(OperationKind kind, int clients, long amount) {
+    return new ComparisonTask("", kind, clients, amount, Double.NaN);
+  }
+
+  /** Writes the files that a task reads. */
+  private void prepare(ComparisonTask task) throws IOException, InterruptedException {
+    if (task.kind() == OperationKind.GET) {
+      ComparisonTask put = unmeasured(OperationKind.PUT, task.clients(), task.amount());
+      ours.run(put);
+      theirs.run(put);
     }
   }
 
-  private static Trial trial(StoreSide storeSide, ComparisonTask comparisonTask)
+  private static Trial trial(StoreSide side, ComparisonTask task)
       throws IOException, InterruptedException {
-    ResourceUsage resourceUsage = new ResourceUsage(storeSide.pids());
-    TaskRun taskRun = storeSide.run(comparisonTask);
-    double cpu =
-        resourceUsage.cpuSeconds().values().stream().mapToDouble(Double::doubleValue).sum();
-    double work = comparisonTask.work(taskRun);
-    return new Trial(work / taskRun.seconds(), cpu / (work / comparisonTask.unit()));
+    ResourceUsage usage = new ResourceUsage(side.pids());
+    TaskRun run = side.run(task);
+    double cpu = usage.cpuSeconds().values().stream().mapToDouble(Double::doubleValue).sum();
+    double work = task.work(run);
+    return new Trial(work / run.seconds(), cpu / (work / task.unit()));
   }
 
   /**
-   * @param rate bytes or operations a second
+   * One measured pass.
+   *
+   * @param rate bytes or operations per second
    * @param cpu seconds of processor time, of all processes, for a GB or a thousand operations
    */
   record Trial(double rate, double cpu) {}

@@ -3,25 +3,24 @@ package sandstore.lab.compare;
 import sandstore.lab.bench.OperationKind;
 
 /**
- * What both sides are asked to do.
+ * A task for both sides.
  *
- * @param clients at work at once
- * @param amount put and get: bytes of each client's one file; create and stat: milliseconds, as
- *     many operations as fit
- * @param wanted the ratio of rates, ours to theirs, to be reached
+ * @param clients the number of concurrent clients
+ * @param amount for put and get, the bytes of each client's file; for create and stat, the duration
+ *     in milliseconds
+ * @param wanted the goal for the rate of Sandstore divided by the rate of HDFS
  */
-record ComparisonTask(
-    String name, OperationKind operationKind, int clients, long amount, double wanted) {
+record ComparisonTask(String name, OperationKind kind, int clients, long amount, double wanted) {
   boolean movesBytes() {
-    return operationKind == OperationKind.PUT || operationKind == OperationKind.GET;
+    return kind.movesBytes();
   }
 
   /** Bytes moved, or operations done, by a pass. */
-  double work(TaskRun taskRun) {
-    return movesBytes() ? (double) amount * taskRun.operations() : taskRun.operations();
+  double work(TaskRun run) {
+    return movesBytes() ? (double) amount * run.operations() : run.operations();
   }
 
-  /** Bytes or operations in one of the units in which processor time is told: a GB, a thousand. */
+  /** The amount of work that processor time is reported for: 1 GB, or 1000 operations. */
   double unit() {
     return movesBytes() ? 1e9 : 1e3;
   }

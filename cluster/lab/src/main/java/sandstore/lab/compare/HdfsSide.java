@@ -8,15 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import sandstore.lab.syntax.UsageException;
 
 /**
- * HDFS as the driver in {@code lab-shell/hdfs} has it: a process that starts a namenode and three
- * datanodes, is their client, and is told line by line what to do.
+ * Controls the driver in {@code lab-shell/hdfs} with lines of text. The driver is a process that
+ * starts a namenode and three datanodes, and is their client.
  */
 final class HdfsSide implements StoreSide {
+  private static final String DRIVER = "sandstore.hdfs.HdfsDriver";
   private static final List<String> NAMES =
       List.of("namenode", "datanode1", "datanode2", "datanode3");
 
@@ -32,8 +33,10 @@ final class HdfsSide implements StoreSide {
   }
 
   /**
-   * @param built what Maven made of the driver: {@code classes/} and {@code libraries}
-   * @param folder for its data; is emptied
+   * Starts the driver, and waits until HDFS is up.
+   *
+   * @param built the driver's build folder, with {@code classes/} and {@code libraries}
+   * @param folder an empty folder for its data
    */
   static HdfsSide start(Path java, Path built, Path folder) throws IOException {
     Path libraries = built.resolve("libraries");
@@ -42,29 +45,22 @@ final class HdfsSide implements StoreSide {
           "there is no HDFS driver in " + built, "mvn -q -Phdfs -pl lab-shell/hdfs verify");
     }
     Files.createDirectories(folder);
+    String classPath = built.resolve("classes") + ":" + Files.readString(libraries).strip();
     Process process =
-        new ProcessBuilder(
-                java.toString(),
-                "-cp",
-                built.resolve("classes") + ":" + Files.readString(libraries).strip(),
-                "sandstore.hdfs.HdfsDriver",
-                folder.toString())
+        new ProcessBuilder(java.toString(), "-cp", classPath, DRIVER, folder.toString())
             .redirectError(folder.resolve("driver.log").toFile())
             .start();
-    HdfsSide hdfsSide = new HdfsSide(process);
-    boolean up = false;
+    HdfsSide side = new HdfsSide(process);
     try {
-      hdfsSide.ready(folder);
-      up = true;
-      return hdfsSide;
-    } finally {
-      if (!up) {
-        hdfsSide.close();
-      }
+      side.awaitReady(folder);
+      return side;
+    } catch (IOException | RuntimeException | Error e) {
+      side.close();
+      throw e;
     }
   }
 
-  private void ready(Path folder) throws IOException {
+  private void awaitReady(Path folder) throws IOException {
     String line = from.readLine();
     if (line == null || !line.startsWith("ready ")) {
       throw new IOException("HDFS did not start; see " + folder.resolve("driver.log"));
@@ -82,14 +78,8 @@ final class HdfsSide implements StoreSide {
   }
 
   @Override
-  public TaskRun run(ComparisonTask comparisonTask) throws IOException {
-    to.write(
-        String.format(
-            Locale.ROOT,
-            "%s %d %d\n",
-            comparisonTask.operationKind().word(),
-            comparisonTask.clients(),
-            comparisonTask.amount()));
+  public TaskRun run(ComparisonTask task) throws IOException {
+    to.write(task.kind().word() + " " + task.clients() + " " + task.amount() + "\n");
     to.flush();
     String answer = from.readLine();
     if (answer == null || !answer.startsWith("ok ")) {
@@ -99,13 +89,13 @@ final class HdfsSide implements StoreSide {
     return new TaskRun(Long.parseLong(words[1]), Long.parseLong(words[2]) / 1e9);
   }
 
-  /** The driver ends its cluster when its input ends; by force if it does not. */
+  /** The driver stops its cluster when its input ends. After 10 s, this kills them. */
   @Override
   public void close() throws IOException {
     to.close();
     List<ProcessHandle> all = driver.descendants().toList();
     try {
-      if (!driver.waitFor(10, java.util.concurrent.TimeUnit.SECONDS)) {
+      if (!driver.waitFor(10, TimeUnit.SECONDS)) {
         driver.destroyForcibly();
       }
     } catch (InterruptedException e) {

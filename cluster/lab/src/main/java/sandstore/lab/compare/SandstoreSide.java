@@ -1,13 +1,14 @@
 package sandstore.lab.compare;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -20,6 +21,7 @@ import sandstore.client.StoreClient;
 import sandstore.lab.CompilerFlags;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.bench.ResourceUsage;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.cluster.NodeEndpoints;
@@ -34,7 +36,7 @@ final class SandstoreSide implements StoreSide {
 
   private final Lab lab;
   private final Cluster cluster;
-  private final UnrecordedClient unrecordedClient;
+  private final UnrecordedClient connection;
   private final ExecutorService clients =
       Executors.newCachedThreadPool(new DaemonThreads("compare"));
   private final AtomicLong created = new AtomicLong();
@@ -43,43 +45,30 @@ final class SandstoreSide implements StoreSide {
   private SandstoreSide(Lab lab, Cluster cluster) {
     this.lab = lab;
     this.cluster = cluster;
-    this.unrecordedClient = cluster.visitor("compare");
+    this.connection = cluster.visitor("compare");
   }
 
-  /**
-   * @param settings with a home that holds nothing else
-   */
+  /** Starts the cluster. The home must hold nothing else. */
   static SandstoreSide start(LabSettings settings) throws IOException, InterruptedException {
     Lab lab = new Lab(settings);
-    boolean up = false;
     try {
       lab.reset();
-      Cluster cluster =
-          lab.up(
-              ClusterSpec.usual("raft", NODES),
-              NodeEndpoints.LOOPBACK,
-              CompilerFlags.BOTH,
-              (done, total, what) -> {});
-      SandstoreSide sandstoreSide = new SandstoreSide(lab, cluster);
-      up = true;
-      return sandstoreSide;
-    } finally {
-      if (!up) {
-        lab.close();
-      }
+      ClusterSpec spec = ClusterSpec.usual("raft", NODES);
+      return new SandstoreSide(
+          lab, lab.up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.BOTH, (done, total, what) -> {}));
+    } catch (Throwable e) {
+      lab.close();
+      throw e;
     }
   }
 
   private StoreClient client() {
-    return unrecordedClient.client();
+    return connection.client();
   }
 
   @Override
   public Map<String, Long> pids() {
-    Map<String, Long> pids = new LinkedHashMap<>();
-    cluster.view().running().forEach(node -> pids.put(node.id().name(), node.pid()));
-    pids.put("client and lab", ProcessHandle.current().pid());
-    return pids;
+    return ResourceUsage.pids(cluster);
   }
 
   private interface Work {
@@ -87,22 +76,20 @@ final class SandstoreSide implements StoreSide {
   }
 
   @Override
-  public TaskRun run(ComparisonTask comparisonTask) throws InterruptedException {
-    return switch (comparisonTask.operationKind()) {
-      case PUT -> timed(comparisonTask.clients(), number -> put(number, comparisonTask.amount()));
-      case GET -> timed(comparisonTask.clients(), number -> get(number, comparisonTask.amount()));
+  public TaskRun run(ComparisonTask task) throws InterruptedException {
+    return switch (task.kind()) {
+      case PUT -> timed(task.clients(), number -> put(number, task.amount()));
+      case GET -> timed(task.clients(), number -> get(number, task.amount()));
       case CREATE -> {
         String folder = "/created" + ++folders; // one folder would be full before the end
         client().makeFolder(folder, false, CALL);
-        yield timed(
-            comparisonTask.clients(),
-            number -> forSoLong(comparisonTask.amount(), () -> create(folder)));
+        yield timed(task.clients(), number -> repeatFor(task.amount(), () -> create(folder)));
       }
       case STAT -> {
         client().put(InputStream.nullInputStream(), 0, "/statted", null, CALL, Progress.NONE);
         yield timed(
-            comparisonTask.clients(),
-            number -> forSoLong(comparisonTask.amount(), () -> client().stat("/statted", CALL)));
+            task.clients(),
+            number -> repeatFor(task.amount(), () -> client().stat("/statted", CALL)));
       }
     };
   }
@@ -119,9 +106,7 @@ final class SandstoreSide implements StoreSide {
       try {
         operations += one.get();
       } catch (ExecutionException e) {
-        if (e.getCause() instanceof RuntimeException why) {
-          throw why;
-        }
+        Throwables.throwIfUnchecked(Objects.requireNonNull(e.getCause()));
         throw new IllegalStateException(e.getCause());
       }
     }
@@ -132,7 +117,7 @@ final class SandstoreSide implements StoreSide {
     void run() throws InterruptedException;
   }
 
-  private static long forSoLong(long millis, Step step) throws InterruptedException {
+  private static long repeatFor(long millis, Step step) throws InterruptedException {
     long until = System.nanoTime() + Duration.ofMillis(millis).toNanos();
     long count = 0;
     while (System.nanoTime() - until < 0) {
@@ -148,17 +133,12 @@ final class SandstoreSide implements StoreSide {
   }
 
   private long get(int number, long bytes) throws InterruptedException {
-    client()
-        .get(
-            file(number, bytes),
-            OutputStream.nullOutputStream(),
-            Optional.empty(),
-            CALL,
-            Progress.NONE);
+    OutputStream discard = OutputStream.nullOutputStream();
+    client().get(file(number, bytes), discard, Optional.empty(), CALL, Progress.NONE);
     return 1;
   }
 
-  /** Tasks with files of different sizes keep apart. */
+  /** The name includes the size, so that tasks do not share files. */
   private static String file(int number, long bytes) {
     return "/file" + number + "-" + bytes;
   }
@@ -171,7 +151,7 @@ final class SandstoreSide implements StoreSide {
   @Override
   public void close() {
     clients.shutdownNow();
-    unrecordedClient.close();
+    connection.close();
     lab.close();
   }
 }

@@ -3,9 +3,9 @@ package sandstore.lab.compare;
 import java.io.IOException;
 import java.util.Map;
 
-/** One of the two stores, up and with a client. */
+/** One of the two running stores, with its client. */
 interface StoreSide extends AutoCloseable {
-  TaskRun run(ComparisonTask comparisonTask) throws IOException, InterruptedException;
+  TaskRun run(ComparisonTask task) throws IOException, InterruptedException;
 
   /** Every process whose processor time counts, by name. */
   Map<String, Long> pids();

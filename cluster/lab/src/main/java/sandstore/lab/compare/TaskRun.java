@@ -1,4 +1,4 @@
 package sandstore.lab.compare;
 
-/** How often a side did what it was asked, and how long that took. */
+/** The number of operations in one pass, and its duration. */
 record TaskRun(long operations, double seconds) {}

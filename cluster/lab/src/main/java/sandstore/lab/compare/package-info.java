@@ -1,15 +1,14 @@
 /**
- * Two stores, ours and HDFS, doing the same things in turn on the same machine.
+ * Compares Sandstore with HDFS: both run the same tasks in turn, on the same machine.
  *
- * <p>Other work on a machine comes and goes, so absolute figures of different minutes cannot be
- * compared; ratios of passes that follow each other can. Both sides run with Java's own choice of
- * compilers and are warmed up first until these are done, which takes minutes; the first pass of
- * each task is discarded, and then they alternate: ours, theirs, ours, theirs. What is told is the
- * median of each side and the median of the ratios of the pairs, with the lowest and highest pair,
- * so that a reader sees how noisy it was.
+ * <p>Other load on a machine changes over time, so only passes that follow each other are
+ * comparable. Both sides use Java's default compilers, and warm up for minutes until compilation is
+ * done. Then the sides alternate. The first pair of each task is discarded. The report has the
+ * median of each side, and the median ratio of the pairs. The lowest and highest pair show the
+ * noise.
  *
- * <p>The other side is a program of its own ({@code lab-shell/hdfs}) with its own libraries, which
- * this one knows only by lines of text: no class of Hadoop is needed here.
+ * <p>HDFS runs in a separate program ({@code lab-shell/hdfs}) with its own libraries. The lab talks
+ * to it in lines of text, and needs no Hadoop class.
  */
 @NullMarked
 package sandstore.lab.compare;

@@ -6,20 +6,20 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Measurements that belong together: what {@code figures --only NAME} runs. A class each, annotated
- * as a service; nothing else names it.
+ * A group of measurements, which {@code figures --only NAME} runs. To add one, write a class with
+ * {@code @AutoService}.
  */
 public interface BenchmarkSuite {
   /** One lower-case word. */
   String name();
 
-  /** What it measures, in a few words, for the help. */
+  /** What it measures, in a few words. */
   String about();
 
   /** Suites run in this order. */
   int order();
 
-  /** Whether it runs when none is named: not what needs more room than others. */
+  /** Whether it runs by default. A suite that needs much disk space does not. */
   default boolean usual() {
     return true;
   }

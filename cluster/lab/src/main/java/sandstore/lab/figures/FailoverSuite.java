@@ -10,11 +10,11 @@ import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
 import sandstore.wire.NodeId;
 
-/** From the leader's end to the next write that is acknowledged. */
+/** Measures the time from killing the leader to the next acknowledged write. */
 @AutoService(BenchmarkSuite.class)
 public final class FailoverSuite implements BenchmarkSuite {
   private static final int KILLS = 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Override
   public String name() {
@@ -23,7 +23,7 @@ public final class FailoverSuite implements BenchmarkSuite {
 
   @Override
   public String about() {
-    return "from a leader's end to the next write that is acknowledged";
+    return "from killing the leader to the next acknowledged write";
   }
 
   @Override
@@ -42,24 +42,24 @@ public final class FailoverSuite implements BenchmarkSuite {
             NodeId leader = cluster.view().leader().orElseThrow().id();
             long killed = System.nanoTime();
             cluster.kill(leader);
-            Call call = new Call(Optional.empty(), PATIENCE, false);
+            Call call = new Call(Optional.empty(), TIMEOUT, false);
             cluster.client().makeFolder("/after-kill-" + i, false, call);
             samples.add(TestBed.secondsSince(killed));
             cluster.start(leader);
-            awaitLevel(cluster);
+            awaitCatchUp(cluster);
           }
           return List.of(
               new MeasuredFigure("kill leader -> next acknowledged write", samples, "s", 1.5));
         });
   }
 
-  private static void awaitLevel(Cluster cluster) throws InterruptedException {
+  private static void awaitCatchUp(Cluster cluster) throws InterruptedException {
     cluster.await(
         view ->
             view.leader().isPresent()
                 && view.running().size() == 3
                 && view.running().stream()
                     .allMatch(n -> n.lastIndex() == view.leader().get().lastIndex()),
-        PATIENCE);
+        TIMEOUT);
   }
 }

@@ -10,7 +10,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
-/** Nodes that have nothing to do. */
+/** Measures the memory of idle nodes, and the delay of their events. */
 @AutoService(BenchmarkSuite.class)
 public final class IdleSuite implements BenchmarkSuite {
   private static final Duration IDLE = Duration.ofSeconds(10);
@@ -22,7 +22,7 @@ public final class IdleSuite implements BenchmarkSuite {
 
   @Override
   public String about() {
-    return "what nodes weigh that have nothing to do, and how old their events are in the view";
+    return "the memory of idle nodes, and the delay until the view has their events";
   }
 
   @Override
@@ -36,10 +36,12 @@ public final class IdleSuite implements BenchmarkSuite {
         3,
         (lab, cluster) -> {
           bed.progress().accept("watching 3 idle nodes for " + IDLE.toSeconds() + " s");
-          ConcurrentLinkedQueue<Double> ages = new ConcurrentLinkedQueue<>();
+          ConcurrentLinkedQueue<Double> delays = new ConcurrentLinkedQueue<>();
           long from = lab.events().last();
           TestBed.listening(
-              lab, (event, view) -> age(event, from, ages), () -> cluster.await(v -> false, IDLE));
+              lab,
+              (event, view) -> recordDelay(event, from, delays),
+              () -> cluster.await(v -> false, IDLE));
           List<Double> memory = new ArrayList<>();
           for (NodeView node : cluster.view().nodes().values()) {
             memory.add(ProcessMeter.residentMiB(node.pid()));
@@ -47,15 +49,15 @@ public final class IdleSuite implements BenchmarkSuite {
           return List.of(
               new MeasuredFigure("memory of an idle node", memory, "MiB", 130),
               new MeasuredFigure(
-                  "event on a node -> in the view, idle", List.copyOf(ages), "ms", 50));
+                  "event on a node -> in the view, idle", List.copyOf(delays), "ms", 50));
         });
   }
 
-  /** Nodes' and lab's monotonic clocks are one clock on one machine. */
-  private static void age(LabEvent event, long from, ConcurrentLinkedQueue<Double> ages) {
+  /** All processes on one machine share the monotonic clock. */
+  private static void recordDelay(LabEvent event, long from, ConcurrentLinkedQueue<Double> delays) {
     boolean ofNode = new NodeId(event.event().getNode()).isNode();
     if (event.order() > from && ofNode && !event.event().hasNodeState()) {
-      ages.add((event.receivedNanos() - event.event().getNanos()) / 1e6);
+      delays.add((event.receivedNanos() - event.event().getNanos()) / 1e6);
     }
   }
 }

@@ -29,7 +29,7 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
     return quantile(0);
   }
 
-  /** The smallest sample that so large a part of all samples does not exceed. */
+  /** The nearest-rank quantile, from 0 to 1: always one of the samples. NaN if there are none. */
   double quantile(double part) {
     if (samples.isEmpty()) {
       return Double.NaN;
@@ -57,23 +57,14 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
   /** {@code up raft, 3 nodes median 1.21 s (1.10 .. 1.40, 5 samples, goal 1.50 s)}. */
   public String describe() {
     String wanted = Double.isNaN(goal) ? "" : ", goal " + number(goal) + " " + unit;
-    return String.format(
-        Locale.ROOT,
-        "%-44s median %8s %-6s (%s .. %s, p99 %s, %d samples%s)",
-        name,
-        number(median()),
-        unit,
-        number(min()),
-        number(max()),
-        number(quantile(0.99)),
-        samples.size(),
-        wanted);
+    String spread =
+        "%s .. %s, p99 %s".formatted(number(min()), number(max()), number(quantile(0.99)));
+    return "%-44s median %8s %-6s (%s, %s samples%s)"
+        .formatted(name, number(median()), unit, spread, samples.size(), wanted);
   }
 
   private static String number(double value) {
-    return value >= 100
-        ? String.format(Locale.ROOT, "%.0f", value)
-        : String.format(Locale.ROOT, "%.2f", value);
+    return String.format(Locale.ROOT, value >= 100 ? "%.0f" : "%.2f", value);
   }
 
   static MeasuredFigure of(String name, String unit, double goal, double... samples) {

@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import sandstore.client.Call;
@@ -17,10 +17,11 @@ import sandstore.client.StoreClient;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.NodeView;
+import sandstore.wire.DaemonThreads;
 
 /**
- * A file of 4 GiB passes through three nodes and back: the most memory that each node, and the
- * client, had at any time. The client is the one in this process, so that the lab counts too.
+ * Measures the peak memory of three nodes and the client while a 4 GiB file is written and read.
+ * The client runs in this process, so its figure includes the lab.
  */
 @AutoService(BenchmarkSuite.class)
 public final class MemorySuite implements BenchmarkSuite {
@@ -28,58 +29,8 @@ public final class MemorySuite implements BenchmarkSuite {
   private static final long BYTES = 4L << 30;
   private static final String PATH = "/passing";
   private static final double GOAL_MIB = 300;
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
-  private static final long LOOK_MILLIS = 50;
-
-  /** Looks at processes again and again until it is ended, and keeps the most that each had. */
-  private static final class Peaks {
-    private final Map<Long, Double> mebibytes = new LinkedHashMap<>();
-    private final Thread looking = new Thread(this::look, "peaks");
-    private volatile boolean enough;
-
-    Peaks(List<Long> pids) {
-      pids.forEach(pid -> mebibytes.put(pid, 0.0));
-      looking.setDaemon(true);
-    }
-
-    private void look() {
-      try {
-        while (!enough) {
-          for (Map.Entry<Long, Double> one : mebibytes.entrySet()) {
-            one.setValue(Math.max(one.getValue(), ProcessMeter.residentMiB(one.getKey())));
-          }
-          TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-        }
-      } catch (IOException | InterruptedException ended) {
-        enough = true; // what was seen so far stands
-      }
-    }
-
-    Peaks during(Passing passing) throws InterruptedException {
-      looking.start();
-      try {
-        passing.run();
-      } finally {
-        enough = true;
-        looking.join();
-      }
-      return this;
-    }
-
-    /** Of the first process. */
-    double first() {
-      return mebibytes.values().iterator().next();
-    }
-
-    /** Of all but the first. */
-    List<Double> others() {
-      return mebibytes.values().stream().skip(1).toList();
-    }
-  }
-
-  private interface Passing {
-    void run() throws InterruptedException;
-  }
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
+  private static final long SAMPLE_MILLIS = 50;
 
   @Override
   public String name() {
@@ -88,7 +39,7 @@ public final class MemorySuite implements BenchmarkSuite {
 
   @Override
   public String about() {
-    return "the most memory of nodes and client while a file of 4 GiB passes";
+    return "the peak memory of nodes and client while a file of 4 GiB is written and read";
   }
 
   @Override
@@ -103,41 +54,62 @@ public final class MemorySuite implements BenchmarkSuite {
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
-    List<MeasuredFigure> figures = bed.raft(NODES, (lab, cluster) -> pass(cluster, bed.progress()));
+    List<MeasuredFigure> figures =
+        bed.raft(NODES, (lab, cluster) -> putAndGet(cluster, bed.progress()));
     try (Lab lab = new Lab(bed.settings())) {
-      lab.reset(); // nobody wants to keep 12 GiB of noise
+      lab.reset(); // frees 12 GiB
     }
     return figures;
   }
 
-  private static List<MeasuredFigure> pass(Cluster cluster, Consumer<String> progress)
-      throws InterruptedException {
+  private static List<MeasuredFigure> putAndGet(Cluster cluster, Consumer<String> progress)
+      throws IOException, InterruptedException {
     List<MeasuredFigure> figures = new ArrayList<>();
     List<Long> pids = new ArrayList<>(List.of(ProcessHandle.current().pid()));
     cluster.view().nodes().values().stream().map(NodeView::pid).forEach(pids::add);
-    Call call = new Call(Optional.empty(), PATIENCE, false);
+    Call call = new Call(Optional.empty(), TIMEOUT, false);
     StoreClient client = cluster.client();
     progress.accept("storing 4 GiB");
-    RandomBytes randomBytes = new RandomBytes(BYTES);
+    RandomBytes in = new RandomBytes(BYTES);
     figures.addAll(
-        figures(
-            "put",
-            new Peaks(pids)
-                .during(() -> client.put(randomBytes, BYTES, PATH, null, call, Progress.NONE))));
+        peaks("put", pids, () -> client.put(in, BYTES, PATH, null, call, Progress.NONE)));
     progress.accept("fetching 4 GiB");
-    OutputStream nowhere = OutputStream.nullOutputStream();
+    OutputStream out = OutputStream.nullOutputStream();
     figures.addAll(
-        figures(
-            "get",
-            new Peaks(pids)
-                .during(() -> client.get(PATH, nowhere, Optional.empty(), call, Progress.NONE))));
+        peaks("get", pids, () -> client.get(PATH, out, Optional.empty(), call, Progress.NONE)));
     return figures;
   }
 
-  private static List<MeasuredFigure> figures(String what, Peaks peaks) {
+  /** Samples memory during a transfer. The first process is the lab, the others are nodes. */
+  private static List<MeasuredFigure> peaks(
+      String name, List<Long> pids, TestBed.Action<?> transfer)
+      throws IOException, InterruptedException {
+    double[] peaks = new double[pids.size()];
+    CountDownLatch done = new CountDownLatch(1);
+    Thread sampler = new DaemonThreads("memory-sampler").newThread(() -> sample(pids, peaks, done));
+    sampler.start();
+    try {
+      transfer.run();
+    } finally {
+      done.countDown();
+      sampler.join();
+    }
+    double[] nodes = Arrays.copyOfRange(peaks, 1, peaks.length);
+    String title = name + " 4 GiB: most memory of ";
     return List.of(
-        new MeasuredFigure(what + " 4 GiB: most memory of a node", peaks.others(), "MiB", GOAL_MIB),
-        MeasuredFigure.of(
-            what + " 4 GiB: most memory of client and lab", "MiB", GOAL_MIB, peaks.first()));
+        MeasuredFigure.of(title + "a node", "MiB", GOAL_MIB, nodes),
+        MeasuredFigure.of(title + "client and lab", "MiB", GOAL_MIB, peaks[0]));
+  }
+
+  private static void sample(List<Long> pids, double[] peaks, CountDownLatch done) {
+    try {
+      do {
+        for (int i = 0; i < peaks.length; i++) {
+          peaks[i] = Math.max(peaks[i], ProcessMeter.residentMiB(pids.get(i)));
+        }
+      } while (!done.await(SAMPLE_MILLIS, TimeUnit.MILLISECONDS));
+    } catch (IOException | InterruptedException ended) {
+      // The samples so far stay valid.
+    }
   }
 }

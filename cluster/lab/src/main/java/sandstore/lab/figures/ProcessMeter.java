@@ -4,9 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 
-/** What the operating system says of a process: memory and processor time. */
+/** Reads the memory and processor time of a process from the operating system. */
 public final class ProcessMeter {
   private ProcessMeter() {}
 
@@ -26,12 +25,11 @@ public final class ProcessMeter {
     return kib.isEmpty() ? Double.NaN : Long.parseLong(kib) / 1024.0;
   }
 
-  /** Processor time that a process has used, user and system. */
+  /** Processor seconds of a process, user and system; NaN if it has ended. */
   public static double cpuSeconds(long pid) {
     return ProcessHandle.of(pid)
         .flatMap(p -> p.info().totalCpuDuration())
-        .map(Duration::toNanos)
-        .map(n -> n / 1e9)
+        .map(time -> time.toNanos() / 1e9)
         .orElse(Double.NaN);
   }
 }

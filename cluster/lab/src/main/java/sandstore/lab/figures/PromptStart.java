@@ -9,17 +9,19 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * How long a person waits for the prompt: the launcher is started on a terminal of its own, which
- * {@code script} makes, until it can be typed at.
+ * Measures the time from the start of the launcher until the prompt accepts input. {@code script}
+ * provides the terminal.
  */
 final class PromptStart {
-  /** A terminal is asked to mark what is pasted when a line is about to be read. */
-  private static final String READS = "\u001b[?2004h";
+  /** The prompt sends this just before it reads a line. */
+  private static final String BRACKETED_PASTE_ON = "\u001b[?2004h";
 
   private PromptStart() {}
 
   /**
-   * @param home of no other lab
+   * Starts the launcher once.
+   *
+   * @param home a home that no other lab uses
    * @return empty when this lab was not started by its launcher, or there is no {@code script}
    */
   static OptionalDouble seconds(Path home) throws IOException, InterruptedException {
@@ -38,16 +40,16 @@ final class PromptStart {
     } catch (IOException noScript) {
       return OptionalDouble.empty();
     }
-    boolean reads = waitsForALine(process.getInputStream());
+    boolean ready = awaitPrompt(process.getInputStream());
     double seconds = (System.nanoTime() - started) / 1e9;
     process.getOutputStream().close();
     process.descendants().forEach(ProcessHandle::destroy);
     process.destroy();
     process.waitFor();
-    return reads ? OptionalDouble.of(seconds) : OptionalDouble.empty();
+    return ready ? OptionalDouble.of(seconds) : OptionalDouble.empty();
   }
 
-  /** Linux and BSD disagree on how script is told what to run. */
+  /** {@code script} takes its command differently on Linux and on BSD. */
   private static List<String> onTerminal(String... command) {
     if (System.getProperty("os.name", "").startsWith("Linux")) {
       String line = "exec '" + String.join("' '", command) + "'";
@@ -58,12 +60,12 @@ final class PromptStart {
     return bsd;
   }
 
-  private static boolean waitsForALine(InputStream terminal) throws IOException {
+  private static boolean awaitPrompt(InputStream terminal) throws IOException {
     StringBuilder seen = new StringBuilder();
-    byte[] some = new byte[1024];
-    for (int n = terminal.read(some); n >= 0; n = terminal.read(some)) {
-      seen.append(new String(some, 0, n, StandardCharsets.ISO_8859_1));
-      if (seen.indexOf(READS) >= 0) {
+    byte[] buffer = new byte[1024];
+    for (int n = terminal.read(buffer); n >= 0; n = terminal.read(buffer)) {
+      seen.append(new String(buffer, 0, n, StandardCharsets.ISO_8859_1));
+      if (seen.indexOf(BRACKETED_PASTE_ON) >= 0) {
         return true;
       }
     }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.SplittableRandom;
 
-/** Bytes that do not compress, made at no cost: one random block over and over. */
+/** A cheap stream of incompressible bytes. It repeats one random block. */
 public final class RandomBytes extends InputStream {
   private static final byte[] BLOCK = new byte[1 << 20];
 
@@ -14,9 +14,7 @@ public final class RandomBytes extends InputStream {
 
   private long left;
 
-  /**
-   * @param bytes until its end
-   */
+  /** Creates a stream of this length. */
   public RandomBytes(long bytes) {
     left = bytes;
   }

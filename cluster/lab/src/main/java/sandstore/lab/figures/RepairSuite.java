@@ -4,33 +4,31 @@ import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import sandstore.client.Call;
 import sandstore.client.Progress;
+import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 
-/**
- * A node with 1 GiB on it is killed for good: how long until every chunk has three copies again.
- */
+/** Kills a node that has 1 GiB, and measures the time until every chunk has three replicas. */
 @AutoService(BenchmarkSuite.class)
 public final class RepairSuite implements BenchmarkSuite {
   private static final int NODES = 5;
-  private static final long BYTES_A_FILE = 128L << 20;
+  private static final long FILE_BYTES = 128L << 20;
   private static final long BYTES_ON_NODE = 1L << 30;
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final double GOAL_SECONDS = 15;
   private static final double MEBI = 1 << 20;
 
   private final AtomicLong killedNanos = new AtomicLong();
   private final AtomicLong begunNanos = new AtomicLong();
-  private final AtomicLong wholeNanos = new AtomicLong();
+  private final AtomicLong repairedNanos = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
 
   @Override
@@ -50,69 +48,64 @@ public final class RepairSuite implements BenchmarkSuite {
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
-    return bed.raft(
-        NODES,
-        (lab, cluster) -> {
-          NodeId victim =
-              cluster.view().nodes().keySet().stream()
-                  .filter(n -> !n.equals(cluster.view().leader().orElseThrow().id()))
-                  .findFirst()
-                  .orElseThrow();
-          fill(cluster, victim, bed.progress());
-          double before = TestBed.cpuSeconds(cluster);
-          TestBed.listening(
-              lab,
-              (event, view) -> note(event),
-              () -> {
-                bed.progress()
-                    .accept("killing " + victim + ", and waiting until all chunks have 3 copies");
-                killedNanos.set(System.nanoTime());
-                cluster.kill(victim);
-                return cluster.await(view -> wholeNanos.get() != 0, PATIENCE);
-              });
-          return figures(TestBed.cpuSeconds(cluster) - before);
+    return bed.raft(NODES, (lab, cluster) -> loseNode(lab, cluster, bed.progress()));
+  }
+
+  private List<MeasuredFigure> loseNode(Lab lab, Cluster cluster, Consumer<String> progress)
+      throws IOException, InterruptedException {
+    NodeId leader = cluster.view().leader().orElseThrow().id();
+    var nodes = cluster.view().nodes().keySet();
+    NodeId victim = nodes.stream().filter(n -> !n.equals(leader)).findFirst().orElseThrow();
+    fill(cluster, victim, progress);
+    double before = TestBed.cpuSeconds(cluster);
+    progress.accept("killing " + victim + ", and waiting until all chunks have 3 copies");
+    TestBed.listening(
+        lab,
+        (event, view) -> onEvent(event),
+        () -> {
+          killedNanos.set(System.nanoTime());
+          cluster.kill(victim);
+          return cluster.await(view -> repairedNanos.get() != 0, TIMEOUT);
         });
+    return figures(TestBed.cpuSeconds(cluster) - before);
   }
 
   private static void fill(Cluster cluster, NodeId victim, Consumer<String> progress)
       throws IOException, InterruptedException {
-    Call call = new Call(Optional.empty(), PATIENCE, false);
-    for (int i = 0; on(cluster, victim) < BYTES_ON_NODE; i++) {
-      progress.accept(
-          String.format(
-              Locale.ROOT,
-              "storing until %s has 1 GiB: %d MiB",
-              victim,
-              on(cluster, victim) >> 20));
-      RandomBytes randomBytes = new RandomBytes(BYTES_A_FILE);
-      cluster.client().put(randomBytes, BYTES_A_FILE, "/file" + i, null, call, Progress.NONE);
+    Call call = new Call(Optional.empty(), TIMEOUT, false);
+    for (int i = 0; bytesOn(cluster, victim) < BYTES_ON_NODE; i++) {
+      long mebibytes = bytesOn(cluster, victim) >> 20;
+      progress.accept("storing until " + victim + " has 1 GiB: " + mebibytes + " MiB");
+      RandomBytes randomBytes = new RandomBytes(FILE_BYTES);
+      cluster.client().put(randomBytes, FILE_BYTES, "/file" + i, null, call, Progress.NONE);
     }
-    cluster.await(view -> view.underReplicated().orElse(1) == 0, PATIENCE);
+    cluster.await(view -> view.underReplicated().orElse(1) == 0, TIMEOUT);
   }
 
-  private static long on(Cluster cluster, NodeId node) {
+  private static long bytesOn(Cluster cluster, NodeId node) {
     return cluster.view().node(node).map(NodeView::chunkBytes).orElse(0L);
   }
 
-  private void note(LabEvent one) {
-    Event event = one.event();
-    if (killedNanos.get() == 0 || wholeNanos.get() != 0) {
+  private void onEvent(LabEvent received) {
+    Event event = received.event();
+    if (killedNanos.get() == 0 || repairedNanos.get() != 0) {
       return;
     }
     if (event.hasRepairQueued()) {
-      begunNanos.compareAndSet(0, one.receivedNanos());
+      begunNanos.compareAndSet(0, received.receivedNanos());
     } else if (event.hasRepairDone()) {
       bytes.addAndGet(event.getRepairDone().getBytes());
     } else if (event.hasReplicationCounted()
         && begunNanos.get() != 0
         && event.getReplicationCounted().getUnderReplicated() == 0) {
-      wholeNanos.set(one.receivedNanos());
+      repairedNanos.set(received.receivedNanos());
     }
   }
 
   private List<MeasuredFigure> figures(double cpuSeconds) {
     double begun = (begunNanos.get() - killedNanos.get()) / 1e9;
-    double took = wholeNanos.get() == 0 ? Double.NaN : (wholeNanos.get() - begunNanos.get()) / 1e9;
+    double took =
+        repairedNanos.get() == 0 ? Double.NaN : (repairedNanos.get() - begunNanos.get()) / 1e9;
     return List.of(
         MeasuredFigure.of("node killed -> repair begins (grace 10 s)", "s", Double.NaN, begun),
         MeasuredFigure.of("1 GiB lost -> all chunks have 3 copies", "s", GOAL_SECONDS, took),

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.ClusterSpec;
 
-/** From a command to something that can be used. */
+/** Measures the start of the prompt and of clusters. */
 @AutoService(BenchmarkSuite.class)
 public final class StartSuite implements BenchmarkSuite {
   @Override
@@ -35,7 +35,7 @@ public final class StartSuite implements BenchmarkSuite {
     return figures;
   }
 
-  /** From the launcher's start to a prompt that can be typed at. */
+  /** The time from the start of the launcher until the prompt accepts input. */
   private static MeasuredFigure prompt(TestBed bed) throws IOException, InterruptedException {
     List<Double> samples = new ArrayList<>();
     for (int i = 0; i < bed.times(); i++) {
@@ -46,10 +46,10 @@ public final class StartSuite implements BenchmarkSuite {
   }
 
   /**
-   * {@code up}: until a leader has applied its first entry, as the view has it, and until all nodes
-   * are there and the command returns.
+   * Measures {@code up} twice: until the view shows the first applied entry, and until all nodes
+   * run and the command returns.
    *
-   * @param goalSeconds for the first
+   * @param goalSeconds the goal for the first of these times
    */
   private static List<MeasuredFigure> up(TestBed bed, int nodes, double goalSeconds)
       throws IOException, InterruptedException {

@@ -1,6 +1,7 @@
 package sandstore.lab.figures;
 
 import java.io.IOException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
@@ -11,29 +12,24 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 
 /**
- * Where a suite measures: on clusters of its own.
+ * Creates the clusters on which a suite measures.
  *
- * @param settings with a home that holds nothing else; its cluster is removed
- * @param times how often whatever can be repeated is
- * @param progress is told what is going on
+ * @param settings their home must hold nothing else, because its cluster is removed
+ * @param times how often a suite repeats a measurement
+ * @param progress receives a line for each step
  */
 public record TestBed(LabSettings settings, int times, Consumer<String> progress) {
-  /** What is done on a cluster. */
+  /** Code that runs on a cluster. */
   public interface Body<T> {
     T on(Lab lab, Cluster cluster) throws IOException, InterruptedException;
   }
 
-  /** What is done while one listens. */
-  public interface Heard<T> {
-    T during() throws IOException, InterruptedException;
+  /** Code that runs during a measurement. */
+  public interface Action<T> {
+    T run() throws IOException, InterruptedException;
   }
 
-  /** What a listener is given. */
-  public interface Ear {
-    void heard(LabEvent event, ClusterView view);
-  }
-
-  /** On a fresh cluster of topology raft, which is gone afterwards. */
+  /** Runs the body on a new Raft cluster, and stops the cluster afterwards. */
   public <T> T raft(int nodes, Body<T> body) throws IOException, InterruptedException {
     try (Lab lab = new Lab(settings)) {
       lab.reset();
@@ -41,11 +37,11 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
     }
   }
 
-  /** The body's answer; the ear hears each event until then. */
-  public static <T> T listening(Lab lab, Ear ear, Heard<T> body)
+  /** Runs the body, and passes each event to the listener until the body returns. */
+  public static <T> T listening(Lab lab, BiConsumer<LabEvent, ClusterView> listener, Action<T> body)
       throws IOException, InterruptedException {
-    try (AutoCloseable listening = lab.listen(ear::heard)) {
-      return body.during();
+    try (AutoCloseable subscription = lab.listen(listener)) {
+      return body.run();
     } catch (IOException | InterruptedException | RuntimeException e) {
       throw e;
     } catch (Exception e) {

@@ -14,7 +14,7 @@ import sandstore.client.StoreClient;
 /** Storing and fetching 256 MiB with three copies: rate, and processor time of all processes. */
 @AutoService(BenchmarkSuite.class)
 public final class TransferSuite implements BenchmarkSuite {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long BYTES = 256L << 20;
   private static final double MEBI = 1 << 20;
 
@@ -41,19 +41,18 @@ public final class TransferSuite implements BenchmarkSuite {
           List<Double> put = new ArrayList<>();
           List<Double> get = new ArrayList<>();
           List<Double> cpu = new ArrayList<>();
-          Call call = new Call(Optional.empty(), PATIENCE, false);
+          Call call = new Call(Optional.empty(), TIMEOUT, false);
           StoreClient client = cluster.client();
           Progress silent = Progress.NONE;
           for (int i = 0; i < bed.times(); i++) {
             bed.progress().accept("storing 256 MiB, " + (i + 1) + " of " + bed.times());
             double before = TestBed.cpuSeconds(cluster);
             long started = System.nanoTime();
-            var unused = client.put(new RandomBytes(BYTES), BYTES, "/big", null, call, silent);
+            client.put(new RandomBytes(BYTES), BYTES, "/big", null, call, silent);
             put.add(BYTES / MEBI / TestBed.secondsSince(started));
             cpu.add((TestBed.cpuSeconds(cluster) - before) / (BYTES / (double) (1 << 30)));
             started = System.nanoTime();
-            unused =
-                client.get("/big", OutputStream.nullOutputStream(), Optional.empty(), call, silent);
+            client.get("/big", OutputStream.nullOutputStream(), Optional.empty(), call, silent);
             get.add(BYTES / MEBI / TestBed.secondsSince(started));
           }
           return List.of(

@@ -1,10 +1,10 @@
 /**
- * The lab measures itself: how fast a cluster starts, what an idle node weighs, how long a dead
- * leader is missed, how fresh the view is, what storing a file costs. One command ({@code figures})
- * runs all of it on clusters of its own, so that anyone can repeat a figure.
+ * The lab measures itself: start time, idle memory, failover time, the delay of the view, and the
+ * cost of storing a file. The command {@code figures} runs all suites on its own clusters, so each
+ * figure can be reproduced.
  *
- * <p>Figures are medians with their extremes, since one run says little; they compare builds on one
- * machine, not machines.
+ * <p>A figure is a median with its extremes, because one run says little. Figures compare builds on
+ * one machine, not different machines.
  */
 @NullMarked
 package sandstore.lab.figures;

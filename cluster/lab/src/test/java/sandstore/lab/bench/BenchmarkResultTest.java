@@ -16,12 +16,12 @@ final class BenchmarkResultTest {
       new BenchmarkLoad(
           BenchmarkLoad.Work.PUTS, 4, 64 << 20, Duration.ofSeconds(10), Duration.ofSeconds(5));
 
-  private static BenchmarkResult benchmarkResult() {
-    OperationCounter operationCounter = new OperationCounter(List.of(OperationKind.PUT));
+  private static BenchmarkResult result() {
+    OperationCounter counter = new OperationCounter(List.of(OperationKind.PUT));
     for (int i = 1; i <= 100; i++) {
-      operationCounter.done(OperationKind.PUT, i * 1_000_000L, 10_000_000);
+      counter.done(OperationKind.PUT, i * 1_000_000L, 10_000_000);
     }
-    operationCounter.failed(new DefiniteFailure(Failure.Code.NO_SPACE, "the disk is full"));
+    counter.failed(new DefiniteFailure(Failure.Code.NO_SPACE, "the disk is full"));
     Map<String, Double> cpu = new LinkedHashMap<>();
     cpu.put("node1", 4.0);
     cpu.put("client and lab", 2.0);
@@ -29,15 +29,15 @@ final class BenchmarkResultTest {
         PUTS,
         WriteGuarantee.of(PUTS.work(), ClusterSpec.usual("raft", 3)),
         10,
-        Map.of(OperationKind.PUT, operationCounter.of(OperationKind.PUT)),
-        operationCounter.failures(),
+        counter.latencies(),
+        counter.failures(),
         cpu,
         Map.of("node1", 150.0));
   }
 
   @Test
   void aPersonReadsRatesLatenciesPromiseAndCosts() {
-    assertThat(benchmarkResult().describe())
+    assertThat(result().describe())
         .containsExactly(
             "            count     ops/s       MB/s      p50 ms       p90       p99     p99.9       max",
             "put           100      10.0      100.0       50.00     90.05     99.02    100.01    100.01",
@@ -51,11 +51,11 @@ final class BenchmarkResultTest {
 
   @Test
   void aSpreadsheetGetsAsManyFieldsAsTheHeaderNames() {
-    List<String> lines = benchmarkResult().csv();
+    List<String> lines = result().csv();
     assertThat(lines).hasSize(1);
     assertThat(lines.get(0))
         .startsWith("puts,put,4,67108864,10.000,100,1,10.0,100000000,50.004,")
-        .endsWith(",6.00,6.000,60.000,\"" + benchmarkResult().promise() + "\"");
+        .endsWith(",6.00,6.000,60.000,\"" + result().promise() + "\"");
     int withoutPromise = lines.get(0).indexOf('"');
     assertThat(lines.get(0).substring(0, withoutPromise).split(",", -1))
         .hasSameSizeAs(BenchmarkResult.CSV_HEADER.split(","));

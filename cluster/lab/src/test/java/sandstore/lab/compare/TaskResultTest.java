@@ -18,27 +18,27 @@ final class TaskResultTest {
   /** The third pair met a busy moment: both sides took twice as long, and the ratio stands. */
   @Test
   void aBusyMomentDoesNotMoveTheRatioOfPairs() {
-    TaskResult taskResult =
+    TaskResult result =
         new TaskResult(
             PUT,
             List.of(new Trial(200e6, 4), new Trial(220e6, 4), new Trial(100e6, 5)),
             List.of(new Trial(100e6, 8), new Trial(100e6, 8), new Trial(50e6, 10)));
-    assertThat(taskResult.ratio()).isEqualTo(2);
-    assertThat(taskResult.cpuRatio()).isEqualTo(0.5);
-    assertThat(taskResult.describe())
+    assertThat(result.ratio()).isEqualTo(2);
+    assertThat(result.cpuRatio()).isEqualTo(0.5);
+    assertThat(result.describe())
         .isEqualTo(
             "put 100 MB                      200.0      100.0 MB/s     2.00 (2.00 .. 2.20)   1.50 |"
                 + " 4.00, 8.00 s per GB, 0.50");
-    assertThat(taskResult.fields()).containsEntry("ratio", 2.0).containsEntry("wanted", 1.5);
+    assertThat(result.fields()).containsEntry("ratio", 2.0).containsEntry("wanted", 1.5);
   }
 
   @Test
   void sidesTakeTurnsAndTheFirstPassDoesNotCount() throws Exception {
     List<String> order = new ArrayList<>();
-    ComparisonTask comparisonTask = new ComparisonTask("create", OperationKind.CREATE, 2, 10, 1);
-    ComparisonRound comparisonRound =
+    ComparisonTask task = new ComparisonTask("create", OperationKind.CREATE, 2, 10, 1);
+    ComparisonRound round =
         new ComparisonRound(new Canned("a", 8, order), new Canned("b", 4, order), 2, s -> {});
-    List<TaskResult> scores = comparisonRound.run(List.of(comparisonTask));
+    List<TaskResult> scores = round.run(List.of(task));
     assertThat(order.subList(order.size() - 6, order.size()))
         .containsExactly("a", "b", "a", "b", "a", "b");
     assertThat(scores).hasSize(1);
@@ -49,7 +49,7 @@ final class TaskResultTest {
   /** A side that says how fast it was. */
   private record Canned(String name, long operations, List<String> order) implements StoreSide {
     @Override
-    public TaskRun run(ComparisonTask comparisonTask) throws IOException {
+    public TaskRun run(ComparisonTask task) throws IOException {
       order.add(name);
       return new TaskRun(operations, 15);
     }
