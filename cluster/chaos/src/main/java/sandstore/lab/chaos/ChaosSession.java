@@ -11,129 +11,122 @@ import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlayer;
 import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.chaos.workload.RunningWorkload;
-import sandstore.lab.chaos.workload.Workloads;
+import sandstore.lab.chaos.workload.Workload;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.syntax.UsageException;
 
-/** What works on one cluster, what breaks it, and who watches. Threads may share it. */
+/** The workloads, the nemesis and the invariant monitor of one cluster. Thread-safe. */
 public final class ChaosSession implements AutoCloseable {
-  private static final double QUIET_MACHINE = 1;
+  private static final double DEFAULT_SLACK = 1;
 
   private final Lab lab;
   private final Cluster cluster;
   private final List<RunningWorkload> loads = new ArrayList<>();
-  private @Nullable SchedulePlayer schedulePlayer;
-  private @Nullable InvariantMonitor invariantMonitor;
+  private @Nullable SchedulePlayer player;
+  private @Nullable InvariantMonitor monitor;
 
   private ChaosSession(Lab lab, Cluster cluster) {
     this.lab = lab;
     this.cluster = cluster;
   }
 
-  /** That of the cluster that is up. */
+  /** The session of a running cluster. It closes with the cluster. */
   public static ChaosSession of(Lab lab, Cluster cluster) {
     return cluster.along(ChaosSession.class, c -> new ChaosSession(lab, c));
   }
 
-  /** Who watches, from now on at the latest. */
-  public InvariantMonitor invariantMonitor() {
-    return guard(QUIET_MACHINE);
+  /** The invariant monitor. The first call starts it. */
+  public InvariantMonitor monitor() {
+    return monitor(DEFAULT_SLACK);
   }
 
   /**
-   * @param slack factor for the time limits of invariants, unless they are watched already
+   * The invariant monitor. The first call starts it.
+   *
+   * @param slack factor for the time limits of invariants; ignored if the monitor already runs
    */
-  public synchronized InvariantMonitor guard(double slack) {
-    InvariantMonitor watching = invariantMonitor;
-    if (watching == null) {
-      watching = new InvariantMonitor(lab, cluster, slack);
-      invariantMonitor = watching;
+  public synchronized InvariantMonitor monitor(double slack) {
+    if (monitor == null) {
+      monitor = new InvariantMonitor(lab, cluster, slack);
     }
-    return watching;
-  }
-
-  /** Whether anybody watches. */
-  public synchronized boolean guarded() {
-    return invariantMonitor != null;
+    return monitor;
   }
 
   /**
-   * Starts a workload; its name gets a number if there was one of this name.
+   * Starts a workload. A second run of the same workload gets a number: {@code registers-2}.
    *
    * @throws sandstore.wire.StoreException if its folder could not be made
    */
-  public RunningWorkload start(String workload, RunningWorkload.Plan plan)
+  public RunningWorkload start(Workload workload, RunningWorkload.Plan plan)
       throws InterruptedException {
-    InvariantMonitor watching = invariantMonitor();
-    var what = Workloads.named(workload);
-    RunningWorkload runningWorkload =
-        RunningWorkload.start(cluster, name(workload), what, plan, watching::observe);
+    InvariantMonitor current = monitor();
+    var load =
+        new RunningWorkload(cluster, uniqueName(workload.name()), workload, plan, current::observe);
+    load.start();
     synchronized (this) {
-      loads.add(runningWorkload);
+      loads.add(load);
     }
-    watching.writing(true);
-    return runningWorkload;
+    current.setWriting(true);
+    return load;
   }
 
-  private synchronized String name(String workload) {
+  private synchronized String uniqueName(String workload) {
     long before =
         loads.stream().filter(l -> l.name().replaceAll("-[0-9]+$", "").equals(workload)).count();
     return before == 0 ? workload : workload + "-" + (before + 1);
   }
 
-  /** All since up, in the order in which they began. */
+  /** All workloads since {@code up}, oldest first. */
   public synchronized List<RunningWorkload> loads() {
     return List.copyOf(loads);
   }
 
-  /**
-   * Ends those that run and have this name, or all that run.
-   *
-   * @return those that ended
-   */
-  public List<RunningWorkload> stop(Optional<String> name) throws InterruptedException {
-    List<RunningWorkload> those =
-        loads().stream()
-            .filter(l -> l.running() && (name.isEmpty() || name.get().equals(l.name())))
-            .toList();
-    if (loads().stream().filter(RunningWorkload::running).count() == those.size()) {
-      invariantMonitor().writing(false); // last looks are no writes
+  /** The workloads that run now. */
+  public List<RunningWorkload> running() {
+    return loads().stream().filter(RunningWorkload::running).toList();
+  }
+
+  /** Stops these running workloads, and waits for their final reads. */
+  public void stop(List<RunningWorkload> stopping) throws InterruptedException {
+    if (stopping.containsAll(running())) {
+      monitor().setWriting(false); // only the final reads remain
     }
-    for (RunningWorkload runningWorkload : those) {
-      runningWorkload.stop();
+    for (RunningWorkload load : stopping) {
+      load.stop();
     }
-    return those;
   }
 
   /**
-   * Plays it from now on.
+   * Starts a schedule, and the invariant monitor if it does not run yet.
    *
-   * @throws UsageException if one is being played
+   * @throws UsageException if another schedule is running
    */
-  public synchronized SchedulePlayer play(Schedule schedule, Consumer<StepResult> teller) {
-    SchedulePlayer now = schedulePlayer;
-    if (now != null && now.running()) {
-      throw new UsageException("a nemesis is at work already", "nemesis stop ends it");
-    }
-    var unused = invariantMonitor();
-    SchedulePlayer next = new SchedulePlayer(lab, cluster, schedule, teller);
-    schedulePlayer = next;
-    return next;
+  public synchronized SchedulePlayer play(Schedule schedule, Consumer<StepResult> listener) {
+    requireNoNemesis();
+    monitor();
+    player = new SchedulePlayer(lab, cluster, schedule, listener);
+    return player;
   }
 
-  /** The last one that was started. */
+  synchronized void requireNoNemesis() {
+    if (player != null && player.running()) {
+      throw new UsageException("a nemesis is running", "nemesis stop ends it");
+    }
+  }
+
+  /** The player of the latest schedule. */
   public synchronized Optional<SchedulePlayer> player() {
-    return Optional.ofNullable(schedulePlayer);
+    return Optional.ofNullable(player);
   }
 
   @Override
   public synchronized void close() {
     loads.forEach(RunningWorkload::close);
-    if (schedulePlayer != null) {
-      schedulePlayer.close();
+    if (player != null) {
+      player.close();
     }
-    if (invariantMonitor != null) {
-      invariantMonitor.close();
+    if (monitor != null) {
+      monitor.close();
     }
   }
 }

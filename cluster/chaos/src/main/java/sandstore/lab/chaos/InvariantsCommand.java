@@ -2,7 +2,9 @@ package sandstore.lab.chaos;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -11,23 +13,21 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
 import sandstore.lab.chaos.invariant.InvariantMonitor;
-import sandstore.lab.chaos.nemesis.SchedulePlayer;
-import sandstore.lab.chaos.workload.RunningWorkload;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
-/** Says what must always hold, and whether it does. */
+/** Lists the invariants and their states. */
 @AutoService(LabCommand.class)
 @Command(
     name = "invariants",
     headerHeading = "Proving",
-    description = "Says what must always hold, and whether it has since it is watched.",
+    description = "Lists the invariants, and shows whether each one has held so far.",
     footer = {
-      "They are watched from the first workload, nemesis or invariants until the cluster goes down. The",
-      "line below the prompt has them, green, or red with the events that tell how one was broken.",
-      "judge has a last look at everything, and wants that no workload and no nemesis is at work and",
-      "all faults are healed. Exit status: 1 if one is broken, 3 if one could not be judged.",
+      "The lab checks them from the first workload, nemesis or invariants until the cluster goes",
+      "down. The line below the prompt shows them: green, or red with the events of the violation.",
+      "judge runs the final checks. Before that, stop workloads and nemesis, and heal all faults.",
+      "Exit status: 1 if an invariant is broken, 3 if one could not be judged.",
       "",
       "  invariants",
       "  workload stop; nemesis stop; invariants judge"
@@ -39,22 +39,21 @@ public final class InvariantsCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "judge",
       completionCandidates = Judge.class,
-      description = "have a last look at everything")
+      description = "run the final checks")
   private @Nullable String verb;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    ChaosSession chaosSession = ChaosSession.of(commandContext.lab(), commandContext.cluster());
-    InvariantMonitor invariantMonitor = chaosSession.invariantMonitor();
-    String asked = verb;
-    if (asked != null) {
-      judge(commandContext, chaosSession, invariantMonitor, asked);
+  public void run(CommandContext context) throws InterruptedException {
+    ChaosSession session = ChaosSession.of(context.lab(), context.cluster());
+    InvariantMonitor monitor = session.monitor();
+    if (verb != null) {
+      judge(context, session, verb);
     }
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
     boolean broken = false;
     boolean unknown = false;
-    for (InvariantMonitor.Report report : invariantMonitor.reports()) {
+    for (InvariantMonitor.Report report : monitor.reports()) {
       broken |= report.state() == InvariantMonitor.State.BROKEN;
       unknown |= report.state() == InvariantMonitor.State.UNKNOWN;
       text.add(line(report));
@@ -63,39 +62,31 @@ public final class InvariantsCommand implements LabCommand {
           Map.of(
               "id", report.id(),
               "says", report.says(),
-              "state", report.state().name().toLowerCase(java.util.Locale.ROOT),
+              "state", report.state().name().toLowerCase(Locale.ROOT),
               "sentences", report.sentences()));
     }
-    commandContext.result("invariants", Map.of("invariants", fields), text);
+    context.result("invariants", Map.of("invariants", fields), text);
     if (broken) {
       throw new ExpectationFailedException("an invariant is broken");
     }
     if (unknown) {
-      commandContext.passOn(new CommandResult(NOT_JUDGED, "an invariant could not be judged", ""));
+      context.passOn(new CommandResult(NOT_JUDGED, "an invariant could not be judged", ""));
     }
   }
 
-  private static void judge(
-      CommandContext commandContext,
-      ChaosSession chaosSession,
-      InvariantMonitor invariantMonitor,
-      String asked)
+  private static void judge(CommandContext context, ChaosSession session, String verb)
       throws InterruptedException {
-    if (!asked.equals("judge")) {
-      throw new UsageException(
-          "\"" + Style.harmless(asked) + "\" is not said to them", "invariants judge");
+    if (!verb.equals("judge")) {
+      throw new UsageException("there is no verb " + Style.harmless(verb), "invariants judge");
     }
-    if (chaosSession.loads().stream().anyMatch(RunningWorkload::running)) {
-      throw new UsageException("a workload is at work", "workload stop");
+    if (!session.running().isEmpty()) {
+      throw new UsageException("a workload is running", "workload stop");
     }
-    if (chaosSession.player().filter(SchedulePlayer::running).isPresent()) {
-      throw new UsageException("a nemesis is at work", "nemesis stop");
-    }
-    if (!commandContext.view().faults().isEmpty()
-        || !commandContext.view().nodeFaults().isEmpty()) {
+    session.requireNoNemesis();
+    if (!context.view().faults().isEmpty() || !context.view().nodeFaults().isEmpty()) {
       throw new UsageException("faults are in force", "heal; start all");
     }
-    invariantMonitor.inTheEnd();
+    session.monitor().finalCheck();
   }
 
   private static String line(InvariantMonitor.Report report) {
@@ -109,11 +100,10 @@ public final class InvariantsCommand implements LabCommand {
   }
 
   /** For completion. */
-  static final class Judge extends ArrayList<String> {
-    private static final long serialVersionUID = 1L;
-
-    Judge() {
-      super(List.of("judge"));
+  static final class Judge implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("judge").iterator();
     }
   }
 }

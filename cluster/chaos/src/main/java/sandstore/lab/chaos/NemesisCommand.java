@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +17,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
-import sandstore.lab.chaos.nemesis.Nemeses;
 import sandstore.lab.chaos.nemesis.Nemesis;
 import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlanner;
 import sandstore.lab.chaos.nemesis.SchedulePlayer;
+import sandstore.lab.chaos.nemesis.ScheduleStep;
 import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
@@ -30,16 +30,15 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
 
-/** Starts and ends whoever breaks things. */
+/** Starts and stops a schedule of faults. */
 @AutoService(LabCommand.class)
 @Command(
     name = "nemesis",
     headerHeading = "Proving",
-    description = "Breaks things by itself, by a schedule made of a seed, while clients work.",
+    description = "Injects faults while clients work. A seed decides the schedule.",
     footer = {
-      "Several names together take turns, and may overlap. One seed is one schedule; --save writes"
-          + " it",
-      "as JSON, and replay plays such a file. When it ends, what it broke is put right again.",
+      "Several nemeses take turns, and may overlap. The same seed gives the same schedule. --save",
+      "writes it as JSON, and replay plays such a file. At the end, the nemesis heals its faults.",
       "",
       "  nemesis list",
       "  nemesis start partitions",
@@ -49,231 +48,195 @@ import sandstore.lab.text.TextFile;
       "  nemesis stop"
     })
 public final class NemesisCommand implements LabCommand {
-  private static final String USAGE = "nemesis start NAME.., replay FILE, stop, status, or list";
-  private static final int LARGEST_BYTES = 4 << 20;
-  private static final double LONGEST_SECONDS = 86_400;
+  enum Verb {
+    START,
+    REPLAY,
+    STOP,
+    STATUS,
+    LIST;
+
+    @Override
+    public String toString() {
+      return VerbParser.word(this);
+    }
+  }
+
+  private static final int MAX_FILE_BYTES = 4 << 20;
+  private static final double MAX_SECONDS = 86_400;
 
   @Parameters(
       index = "0",
       paramLabel = "VERB",
-      completionCandidates = Verbs.class,
+      parameterConsumer = VerbParser.class,
       description = "start, replay, stop, status or list")
-  private String verb = "";
+  private Verb verb = Verb.LIST;
 
   @Parameters(
       index = "1..*",
       arity = "0..*",
       paramLabel = "NAME",
       completionCandidates = Names.class,
-      description = "which; replay: a file")
+      description = "start: the nemeses; replay: a file")
   private List<String> names = List.of();
 
-  @Option(names = "--seed", paramLabel = "N", description = "of the schedule; else by chance")
+  @Option(names = "--seed", paramLabel = "N", description = "seed of the schedule (random)")
   private @Nullable Long seed;
 
   @Option(
       names = "--for",
       paramLabel = "DURATION",
       converter = Quantities.AsDuration.class,
-      description = "how long it goes on (60s)")
+      description = "length of the schedule (60s)")
   private Duration time = Duration.ofSeconds(60);
 
   @Option(names = "--save", paramLabel = "FILE", description = "write the schedule there")
   private @Nullable String save;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
+  public void run(CommandContext context) throws InterruptedException, IOException {
     switch (verb) {
-      case "list" -> list(commandContext);
-      case "start" -> start(commandContext);
-      case "replay" -> replay(commandContext);
-      case "stop" -> stop(commandContext);
-      case "status" -> status(commandContext);
-      default ->
-          throw new UsageException("nemesis does not know \"" + Style.harmless(verb) + "\"", USAGE);
+      case LIST -> list(context);
+      case START -> start(context);
+      case REPLAY -> replay(context);
+      case STOP -> stop(context);
+      case STATUS -> status(context);
     }
   }
 
-  private static void list(CommandContext commandContext) {
+  private static void list(CommandContext context) {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
-    for (Nemesis n : Nemeses.all()) {
-      text.add(Style.STRONG.of(String.format("%-13s", n.name())) + n.about());
-      fields.add(Map.of("name", n.name(), "about", n.about()));
+    for (Nemesis n : Nemesis.CATALOG.all()) {
+      text.add(Style.STRONG.of(String.format("%-13s", n.name())) + n.description());
+      fields.add(Map.of("name", n.name(), "about", n.description()));
     }
-    commandContext.result("nemeses", Map.of("nemeses", fields), text);
+    context.result("nemeses", Map.of("nemeses", fields), text);
   }
 
-  private void start(CommandContext commandContext) throws IOException {
+  private void start(CommandContext context) throws IOException {
     if (names.isEmpty()) {
-      throw new UsageException(
-          "which?", "nemesis start partitions; nemesis list says what there is");
+      throw new UsageException("NAME is missing", "nemesis start partitions; see nemesis list");
     }
-    Cluster cluster = commandContext.cluster();
+    Cluster cluster = context.cluster();
     String topology = cluster.clusterSpec().topology();
     int nodes = cluster.nodes().size();
     for (String name : names) {
-      if (!Nemeses.named(name).fits(topology, nodes)) {
+      if (!Nemesis.CATALOG.named(name).fits(topology, nodes)) {
         throw new UsageException(
-            name + " has nothing to do in " + cluster.clusterSpec().words(), "up raft --nodes 5");
+            name + " does not apply to " + cluster.clusterSpec().words(), "up raft --nodes 5");
       }
     }
     double seconds = time.toMillis() / 1e3;
-    if (seconds < 2 || seconds > LONGEST_SECONDS) {
+    if (seconds < 2 || seconds > MAX_SECONDS) {
       throw new UsageException("a schedule lasts 2 s to a day", "--for 30s");
     }
-    Long given = seed;
-    long chosen = given == null ? ThreadLocalRandom.current().nextInt(1_000_000) : given;
-    play(
-        commandContext,
-        SchedulePlanner.plan(
-            chosen,
-            List.copyOf(new java.util.LinkedHashSet<>(names)),
-            topology,
-            nodes,
-            seconds,
-            cluster.clusterSpec().electionTimeout().toMillis() / 1e3));
+    long chosen = seed == null ? ThreadLocalRandom.current().nextInt(1_000_000) : seed;
+    double electionSeconds = cluster.clusterSpec().electionTimeout().toMillis() / 1e3;
+    var planner = new SchedulePlanner(topology, nodes, seconds, electionSeconds);
+    play(context, planner.plan(chosen, names.stream().distinct().toList()));
   }
 
-  private void replay(CommandContext commandContext) throws IOException {
+  private void replay(CommandContext context) throws IOException {
     if (names.size() != 1) {
       throw new UsageException("which file?", "nemesis replay FILE");
     }
-    Path file = commandContext.local(names.get(0));
+    Path file = context.local(names.get(0));
     if (!Files.isRegularFile(file)) {
       throw new UsageException(
           "there is no schedule " + file, "nemesis start .. --save FILE writes one");
     }
-    Schedule schedule = Schedule.parse(TextFile.read(file, LARGEST_BYTES).text());
-    if (schedule.nodes() > commandContext.cluster().nodes().size()) {
+    Schedule schedule = Schedule.parse(TextFile.read(file, MAX_FILE_BYTES).text());
+    if (schedule.nodes() > context.cluster().nodes().size()) {
       throw new UsageException(
           "this schedule is for " + schedule.nodes() + " nodes",
           "up " + schedule.topology() + " --nodes " + schedule.nodes());
     }
-    play(commandContext, schedule);
+    play(context, schedule);
   }
 
-  private void play(CommandContext commandContext, Schedule schedule) throws IOException {
-    ChaosSession chaosSession = ChaosSession.of(commandContext.lab(), commandContext.cluster());
-    if (chaosSession.player().filter(SchedulePlayer::running).isPresent()) {
-      throw new UsageException("a nemesis is at work already", "nemesis stop ends it");
+  private void play(CommandContext context, Schedule schedule) throws IOException {
+    ChaosSession session = ChaosSession.of(context.lab(), context.cluster());
+    session.requireNoNemesis(); // before the file is written
+    if (save != null) {
+      Files.writeString(context.local(save), schedule.json());
     }
-    String to = save;
-    if (to != null) {
-      Files.writeString(commandContext.local(to), schedule.json());
-    }
-    var unused =
-        chaosSession.play(
-            schedule, stepResult -> commandContext.lab().tell(new Reply.Note(told(stepResult))));
-    List<String> text = new ArrayList<>();
-    text.add(
-        String.format(
-            Locale.ROOT,
-            "%s: %d faults in %.0f s, seed %d%s",
-            Style.STRONG.of(String.join(", ", schedule.nemeses())),
-            schedule.steps().size(),
-            schedule.seconds(),
-            schedule.seed(),
-            to == null ? "" : "; saved as " + to));
-    commandContext.result(
+    session.play(schedule, result -> context.lab().tell(new Reply.Note(describe(result))));
+    int faults = schedule.steps().size();
+    String summary =
+        ": %s faults in %s s, seed %s"
+            .formatted(faults, Math.round(schedule.seconds()), schedule.seed());
+    context.result(
         "nemesis",
         Map.of(
-            "nemeses",
-            schedule.nemeses(),
-            "seed",
-            schedule.seed(),
-            "seconds",
-            schedule.seconds(),
-            "faults",
-            schedule.steps().size()),
-        text);
+            "nemeses", schedule.nemeses(),
+            "seed", schedule.seed(),
+            "seconds", schedule.seconds(),
+            "faults", schedule.steps().size()),
+        title(schedule) + summary + (save == null ? "" : "; saved as " + save));
   }
 
-  private static String told(StepResult stepResult) {
-    if (!stepResult.problem().isEmpty()) {
-      return "nemesis: "
-          + stepResult.scheduleStep().what()
-          + ": "
-          + Style.harmless(stepResult.problem());
+  private static String title(Schedule schedule) {
+    return Style.STRONG.of(String.join(", ", schedule.nemeses()));
+  }
+
+  private static String describe(StepResult result) {
+    String fault = "nemesis: " + result.scheduleStep().what();
+    if (!result.problem().isEmpty()) {
+      return fault + ": " + Style.harmless(result.problem());
     }
-    return "nemesis: "
-        + stepResult.scheduleStep().what()
-        + (stepResult.endedNanos() == 0 ? "" : " is over")
-        + (stepResult.endedNanos() != 0 && !stepResult.seen()
-            ? ", and no effect of it was observed"
-            : "");
+    String end = result.seen() ? " is over" : " is over, and no effect of it was observed";
+    return result.active() ? fault : fault + end;
   }
 
-  private static void stop(CommandContext commandContext) throws InterruptedException {
-    SchedulePlayer schedulePlayer =
-        ChaosSession.of(commandContext.lab(), commandContext.cluster())
+  private static void stop(CommandContext context) throws InterruptedException {
+    SchedulePlayer player =
+        ChaosSession.of(context.lab(), context.cluster())
             .player()
             .orElseThrow(
-                () -> new UsageException("no nemesis is at work", "nemesis start partitions"));
-    schedulePlayer.stop();
-    show(commandContext, schedulePlayer);
+                () -> new UsageException("no nemesis is running", "nemesis start partitions"));
+    player.stop();
+    show(context, player);
   }
 
-  private static void status(CommandContext commandContext) {
-    var player = ChaosSession.of(commandContext.lab(), commandContext.cluster()).player();
+  private static void status(CommandContext context) {
+    var player = ChaosSession.of(context.lab(), context.cluster()).player();
     if (player.isEmpty()) {
-      commandContext.result(
-          "nemesis", Map.of("faults", List.of()), "no nemesis has been at work since up");
+      context.result("nemesis", Map.of("faults", List.of()), "no nemesis has run since up");
     } else {
-      show(commandContext, player.get());
+      show(context, player.get());
     }
   }
 
-  private static void show(CommandContext commandContext, SchedulePlayer schedulePlayer) {
+  private static void show(CommandContext context, SchedulePlayer player) {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> faults = new ArrayList<>();
-    Schedule schedule = schedulePlayer.schedule();
-    List<StepResult> played = schedulePlayer.played();
-    text.add(
-        Style.STRONG.of(String.join(", ", schedule.nemeses()))
-            + ", seed "
-            + schedule.seed()
-            + ": "
-            + played.size()
-            + " of "
-            + schedule.steps().size()
-            + " faults"
-            + (schedulePlayer.running() ? " until now" : ""));
-    for (StepResult one : played) {
+    Schedule schedule = player.schedule();
+    List<StepResult> played = player.played();
+    String count = played.size() + " of " + schedule.steps().size() + " faults";
+    String soFar = player.running() ? " until now" : "";
+    text.add(title(schedule) + ", seed " + schedule.seed() + ": " + count + soFar);
+    for (StepResult result : played) {
+      ScheduleStep step = result.scheduleStep();
       Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("nemesis", one.scheduleStep().nemesis());
-      fields.put("what", one.scheduleStep().what());
-      fields.put("lasts", one.endedNanos() == 0);
-      fields.put("seen", one.seen());
-      fields.put("problem", one.problem());
+      fields.put("nemesis", step.nemesis());
+      fields.put("what", step.what());
+      fields.put("lasts", result.active());
+      fields.put("seen", result.seen());
+      fields.put("problem", result.problem());
       faults.add(fields);
-      String how =
-          one.endedNanos() == 0
-              ? Style.WARN.of("lasts")
-              : one.seen() ? Style.GOOD.of("seen") : Style.BAD.of("no effect was seen");
-      text.add(
-          String.format(
-                  "  %-13s %-40s %s", one.scheduleStep().nemesis(), one.scheduleStep().what(), how)
-              + (one.problem().isEmpty() ? "" : "; " + Style.harmless(one.problem())));
+      String effect = result.seen() ? Style.GOOD.of("seen") : Style.BAD.of("no effect was seen");
+      String state = result.active() ? Style.WARN.of("active") : effect;
+      String problem = result.problem().isEmpty() ? "" : "; " + Style.harmless(result.problem());
+      text.add("  %-13s %-40s %s%s".formatted(step.nemesis(), step.what(), state, problem));
     }
-    commandContext.result("nemesis", Map.of("seed", schedule.seed(), "faults", faults), text);
+    context.result("nemesis", Map.of("seed", schedule.seed(), "faults", faults), text);
   }
 
   /** For completion. */
-  static final class Verbs extends ArrayList<String> {
-    private static final long serialVersionUID = 1L;
-
-    Verbs() {
-      super(List.of("start", "replay", "stop", "status", "list"));
-    }
-  }
-
-  /** For completion. */
-  static final class Names extends ArrayList<String> {
-    private static final long serialVersionUID = 1L;
-
-    Names() {
-      super(Nemeses.names());
+  static final class Names implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Nemesis.CATALOG.names().iterator();
     }
   }
 }

@@ -3,11 +3,11 @@ package sandstore.lab.chaos;
 import com.google.auto.service.AutoService;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -17,21 +17,21 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.chaos.workload.RunningWorkload;
 import sandstore.lab.chaos.workload.Workload;
-import sandstore.lab.chaos.workload.Workloads;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
-/** Starts and ends clients that use the store. */
+/** Starts and stops clients that use the store. */
 @AutoService(LabCommand.class)
 @Command(
     name = "workload",
     headerHeading = "Proving",
-    description = "Lets clients use the store, and writes down what they are told.",
+    description = "Runs clients against the store, and records their history.",
     footer = {
-      "Each works in a folder of its own, /NAME, until it is stopped or the cluster goes down. When",
-      "it ends, its clients have a last look at what they wrote. check judges what they were told,",
-      "and invariants says what else must hold, and does.",
+      "A workload runs in its own folder, /NAME, until you stop it or the cluster goes down. When",
+      "it stops, it reads back what it wrote. check judges the history, and invariants shows the",
+      "other guarantees.",
       "",
       "  workload list",
       "  workload start registers",
@@ -40,172 +40,154 @@ import sandstore.lab.syntax.UsageException;
       "  workload stop; check"
     })
 public final class WorkloadCommand implements LabCommand {
-  private static final String USAGE = "workload start NAME, stop [NAME], status, or list";
-  private static final int MOST_CLIENTS = 64;
-  private static final double USUAL_RATE = 100;
-  private static final double MOST_RATE = 100_000;
+  enum Verb {
+    START,
+    STOP,
+    STATUS,
+    LIST;
+
+    @Override
+    public String toString() {
+      return VerbParser.word(this);
+    }
+  }
+
+  private static final int MAX_CLIENTS = 64;
+  private static final double DEFAULT_RATE = 100;
+  private static final double MAX_RATE = 100_000;
 
   @Parameters(
       index = "0",
       paramLabel = "VERB",
-      completionCandidates = Verbs.class,
+      parameterConsumer = VerbParser.class,
       description = "start, stop, status or list")
-  private String verb = "";
+  private Verb verb = Verb.LIST;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "NAME",
       completionCandidates = Names.class,
-      description = "which")
+      description = "the workload")
   private @Nullable String name;
 
   @Option(
       names = "--clients",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "start: how many, at most 64")
+      description = "start: number of clients, at most 64")
   private @Nullable Integer clients;
 
   @Option(
       names = "--rate",
       paramLabel = "R",
-      description = "start: operations a second of all of them; 0: as many as go (100)")
-  private double rate = USUAL_RATE;
+      description = "start: operations per second, of all clients together; 0: no limit (100)")
+  private double rate = DEFAULT_RATE;
 
   @Option(
       names = "--for",
       paramLabel = "DURATION",
       converter = Quantities.AsDuration.class,
-      description = "start: stop after so long, and return then")
+      description = "start: wait this long, then stop the workload")
   private @Nullable Duration time;
 
-  @Option(names = "--seed", paramLabel = "S", description = "start: of what clients do (1)")
+  @Option(names = "--seed", paramLabel = "S", description = "start: seed of the operations (1)")
   private long seed = 1;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     switch (verb) {
-      case "list" -> list(commandContext);
-      case "start" -> start(commandContext);
-      case "stop" -> stop(commandContext);
-      case "status" -> status(commandContext);
-      default ->
-          throw new UsageException(
-              "workload does not know \"" + Style.harmless(verb) + "\"", USAGE);
+      case LIST -> list(context);
+      case START -> start(context);
+      case STOP -> stop(context);
+      case STATUS -> show(context, ChaosSession.of(context.lab(), context.cluster()).loads());
     }
   }
 
-  private static void list(CommandContext commandContext) {
+  private static void list(CommandContext context) {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
-    for (Workload w : Workloads.all()) {
-      text.add(Style.STRONG.of(String.format("%-11s", w.name())) + w.about());
-      fields.add(Map.of("name", w.name(), "about", w.about(), "clients", w.clients()));
+    for (Workload w : Workload.CATALOG.all()) {
+      text.add(Style.STRONG.of(String.format("%-11s", w.name())) + w.description());
+      fields.add(Map.of("name", w.name(), "about", w.description(), "clients", w.clients()));
     }
-    commandContext.result("workloads", Map.of("workloads", fields), text);
+    context.result("workloads", Map.of("workloads", fields), text);
   }
 
-  private void start(CommandContext commandContext) throws InterruptedException {
+  private void start(CommandContext context) throws InterruptedException {
     if (name == null) {
-      throw new UsageException(
-          "which?", "workload start registers; workload list says what there is");
+      throw new UsageException("NAME is missing", "workload start registers; see workload list");
     }
-    Workload workload = Workloads.named(name);
+    Workload workload = Workload.CATALOG.named(name);
     int number = clients == null ? workload.clients() : clients;
-    if (number > MOST_CLIENTS) {
-      throw new UsageException("at most " + MOST_CLIENTS + " clients", "--clients 8");
+    if (number > MAX_CLIENTS) {
+      throw new UsageException("at most " + MAX_CLIENTS + " clients", "--clients 8");
     }
-    if (!(rate >= 0 && rate <= MOST_RATE)) {
+    if (!(rate >= 0 && rate <= MAX_RATE)) {
       throw new UsageException("a rate is 0 to 100000 operations a second", "--rate 100");
     }
-    ChaosSession chaosSession = ChaosSession.of(commandContext.lab(), commandContext.cluster());
-    RunningWorkload runningWorkload =
-        chaosSession.start(name, new RunningWorkload.Plan(number, rate, seed));
-    Duration lasts = time;
-    if (lasts == null) {
-      commandContext.result(
-          "workload",
-          fields(runningWorkload.standing()),
-          Style.STRONG.of(runningWorkload.name())
-              + ": "
-              + number
-              + (number == 1 ? " client" : " clients")
-              + " in /"
-              + runningWorkload.name()
-              + ", until workload stop");
+    ChaosSession session = ChaosSession.of(context.lab(), context.cluster());
+    RunningWorkload load = session.start(workload, new RunningWorkload.Plan(number, rate, seed));
+    if (time == null) {
+      String text =
+          "%s: %s in /%s, until workload stop"
+              .formatted(
+                  Style.STRONG.of(load.name()), EventSentence.count(number, "client"), load.name());
+      context.result("workload", fields(load.status()), text);
       return;
     }
     try {
-      follow(commandContext, runningWorkload, lasts);
+      showProgress(context, load, time);
     } finally {
       boolean interrupted = Thread.interrupted();
-      var unused = chaosSession.stop(Optional.of(runningWorkload.name()));
+      session.stop(List.of(load));
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
     }
-    commandContext.result(
-        "workload", fields(runningWorkload.standing()), words(runningWorkload.standing()));
+    context.result("workload", fields(load.status()), describe(load.status()));
   }
 
-  private static void follow(
-      CommandContext commandContext, RunningWorkload runningWorkload, Duration lasts)
+  private static void showProgress(CommandContext context, RunningWorkload load, Duration duration)
       throws InterruptedException {
-    long until = System.nanoTime() + lasts.toNanos();
-    while (System.nanoTime() < until && runningWorkload.running()) {
+    long until = System.nanoTime() + duration.toNanos();
+    while (System.nanoTime() < until && load.running()) {
       long left = until - System.nanoTime();
-      RunningWorkload.Standing now = runningWorkload.standing();
-      commandContext.progress(
-          "workload " + runningWorkload.name(),
-          (long) now.seconds(),
-          Math.max(1, lasts.toSeconds()),
-          "s",
-          now.acknowledged() + " writes acknowledged");
+      RunningWorkload.Status now = load.status();
+      String detail = now.acknowledged() + " writes acknowledged";
+      long total = Math.max(1, duration.toSeconds());
+      context.progress("workload " + load.name(), (long) now.seconds(), total, "s", detail);
       TimeUnit.NANOSECONDS.sleep(Math.min(left, TimeUnit.MILLISECONDS.toNanos(500)));
     }
   }
 
-  private void stop(CommandContext commandContext) throws InterruptedException {
-    ChaosSession chaosSession = ChaosSession.of(commandContext.lab(), commandContext.cluster());
-    List<RunningWorkload> running =
-        chaosSession.loads().stream().filter(RunningWorkload::running).toList();
-    String one = name;
-    if (running.isEmpty() && one == null && !chaosSession.loads().isEmpty()) {
-      show(commandContext, chaosSession.loads()); // all have ended by themselves
+  private void stop(CommandContext context) throws InterruptedException {
+    ChaosSession session = ChaosSession.of(context.lab(), context.cluster());
+    List<RunningWorkload> running = session.running();
+    if (running.isEmpty() && name == null && !session.loads().isEmpty()) {
+      show(context, session.loads()); // all have already stopped
       return;
     }
-    if (running.isEmpty()
-        || (one != null && running.stream().noneMatch(l -> l.name().equals(one)))) {
+    var chosen = running.stream().filter(l -> name == null || l.name().equals(name)).toList();
+    if (chosen.isEmpty()) {
+      List<String> names = running.stream().map(RunningWorkload::name).toList();
       throw new UsageException(
-          one == null ? "no workload runs" : "no workload " + Style.harmless(one) + " runs",
-          running.isEmpty()
-              ? "workload start registers"
-              : "there run "
-                  + String.join(", ", running.stream().map(RunningWorkload::name).toList()));
+          name == null ? "no workload runs" : "no workload " + Style.harmless(name) + " runs",
+          names.isEmpty() ? "workload start registers" : "running: " + String.join(", ", names));
     }
-    show(commandContext, chaosSession.stop(Optional.ofNullable(one)));
+    session.stop(chosen);
+    show(context, chosen);
   }
 
-  private static void status(CommandContext commandContext) {
-    List<RunningWorkload> loads =
-        ChaosSession.of(commandContext.lab(), commandContext.cluster()).loads();
-    if (loads.isEmpty()) {
-      commandContext.result(
-          "workloads", Map.of("workloads", List.of()), "no workload has run since up");
-      return;
-    }
-    show(commandContext, loads);
-  }
-
-  private static void show(CommandContext commandContext, List<RunningWorkload> loads) {
-    commandContext.result(
+  private static void show(CommandContext context, List<RunningWorkload> loads) {
+    List<String> text = loads.stream().map(l -> describe(l.status())).toList();
+    context.result(
         "workloads",
-        Map.of("workloads", loads.stream().map(l -> fields(l.standing())).toList()),
-        loads.stream().map(l -> words(l.standing())).toList());
+        Map.of("workloads", loads.stream().map(l -> fields(l.status())).toList()),
+        loads.isEmpty() ? List.of("no workload has run since up") : text);
   }
 
-  private static String words(RunningWorkload.Standing s) {
+  private static String describe(RunningWorkload.Status s) {
     return String.format(
         Locale.ROOT,
         "%s %2d clients, %s %.1f s: %d operations answered, of which %d writes acknowledged (%.0f/s);"
@@ -221,7 +203,7 @@ public final class WorkloadCommand implements LabCommand {
         s.unknown());
   }
 
-  private static Map<String, Object> fields(RunningWorkload.Standing s) {
+  private static Map<String, Object> fields(RunningWorkload.Status s) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("name", s.name());
     fields.put("running", s.running());
@@ -235,20 +217,10 @@ public final class WorkloadCommand implements LabCommand {
   }
 
   /** For completion. */
-  static final class Verbs extends ArrayList<String> {
-    private static final long serialVersionUID = 1L;
-
-    Verbs() {
-      super(List.of("start", "stop", "status", "list"));
-    }
-  }
-
-  /** For completion. */
-  static final class Names extends ArrayList<String> {
-    private static final long serialVersionUID = 1L;
-
-    Names() {
-      super(Workloads.names());
+  static final class Names implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Workload.CATALOG.names().iterator();
     }
   }
 }

@@ -1,9 +1,8 @@
 /**
- * To prove it: clients work, things break, and what must hold is watched meanwhile and after.
+ * Chaos testing: clients work, the lab injects faults, and a monitor checks the invariants.
  *
- * <p>Three kinds of things, one class each, in packages of their own: {@code workload} (what
- * clients do), {@code nemesis} (what breaks), {@code invariant} (what must hold). A person combines
- * them by hand:
+ * <p>Each part has a package: {@code workload} (what clients do), {@code nemesis} (the faults) and
+ * {@code invariant} (what must hold). A user combines them by hand:
  *
  * <pre>
  * workload start registers
@@ -11,19 +10,18 @@
  * check
  * </pre>
  *
- * <p>and {@code soak} does the same by the hundred, from one seed each. What belongs to one cluster
- * is in its {@link sandstore.lab.chaos.ChaosSession}, which goes when the cluster goes.
+ * <p>{@code soak} does the same many times, with one seed for each trial. A {@link
+ * sandstore.lab.chaos.ChaosSession} holds the parts for one cluster, and closes with it.
  *
- * <p>A proof by trying proves little: that the faults that were tried, in the order that threads
- * happened to run in, broke nothing. So a run also has to show that it could have found something:
- * clients were writing before the first fault, every fault had an effect that was seen, writes were
- * acknowledged while something was wrong. And what is published of many runs without a failure is
- * not "passed" but a bound: with 95 % confidence, less than 3 in N fail (the rule of three; Hanley
- * and Lippman-Hand 1983).
+ * <p>A run shows only that these faults, in this interleaving of threads, broke nothing. So a run
+ * must also show that it could have found a bug: clients wrote before the first fault, every fault
+ * had an observed effect, and the store acknowledged writes during faults. The result of N runs
+ * without a failure is a bound: with 95 % confidence, fewer than 3 in N runs fail (the rule of
+ * three; Hanley and Lippman-Hand 1983).
  *
- * <p>After Jepsen (workloads, nemeses, histories), and TigerBeetle's VOPR (seeds). Left out: a
- * clock that can be wound back. Processes are real, so a seed brings back the schedule of faults
- * and what clients ask for, and not the interleaving.
+ * <p>The design follows Jepsen (workloads, nemeses, histories) and TigerBeetle's VOPR (seeds). Left
+ * out: a simulated clock. The processes are real, so a seed reproduces the schedule of faults and
+ * the clients' requests, but not the interleaving.
  */
 @NullMarked
 package sandstore.lab.chaos;

@@ -8,44 +8,31 @@ import sandstore.proto.NodeRule;
 
 /** The wall clock of a node is ahead. */
 @AutoService(Incident.class)
-public final class ClockAhead implements Incident {
+public final class ClockAhead extends Incident {
   private static final long AHEAD_MILLIS = 90_000;
 
-  @Override
-  public String name() {
-    return "clock";
+  public ClockAhead() {
+    super("clock", "a wrong clock", "an event whose time does not fit the events around it");
   }
 
   @Override
-  public String about() {
-    return "a clock that is wrong";
+  List<String> places(ClusterView view) {
+    return runningNodes(view);
   }
 
   @Override
-  public String traces() {
-    return "an event that the node has stamped with another time than its neighbours in the list";
+  boolean isShownBy(IncidentTrace trace, String place) {
+    return trace.reportedBy(place) && Math.abs(trace.aheadMillis()) >= AHEAD_MILLIS / 2;
   }
 
   @Override
-  public List<String> places(ClusterView view) {
-    return IncidentCatalog.running(view);
+  void inject(Cluster cluster, String place) throws InterruptedException {
+    NodeRule skew = NodeRule.newBuilder().setNode(place).setSkewMillis(AHEAD_MILLIS).build();
+    cluster.hiddenFaults().node(skew);
   }
 
   @Override
-  public boolean leaves(IncidentTrace incidentTrace, String place) {
-    return incidentTrace.toldBy(place) && Math.abs(incidentTrace.aheadMillis()) >= AHEAD_MILLIS / 2;
-  }
-
-  @Override
-  public AutoCloseable begin(Cluster cluster, String place) throws InterruptedException {
-    cluster
-        .hiddenFaults()
-        .node(NodeRule.newBuilder().setNode(place).setSkewMillis(AHEAD_MILLIS).build());
-    return () -> {};
-  }
-
-  @Override
-  public String story(String place) {
+  String explain(String place) {
     return "the clock of " + place + " was " + AHEAD_MILLIS / 1000 + " s ahead";
   }
 }

@@ -10,26 +10,15 @@ import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
-/** Bytes of a copy change on a disk. */
+/** Corrupts a replica on a node's disk. */
 @AutoService(Incident.class)
-public final class CorruptChunk implements Incident {
-  @Override
-  public String name() {
-    return "corrupt-chunk";
+public final class CorruptChunk extends Incident {
+  public CorruptChunk() {
+    super("corrupt-chunk", "a corrupt copy", "a copy on the node that does not match its checksum");
   }
 
   @Override
-  public String about() {
-    return "a copy whose bytes have changed";
-  }
-
-  @Override
-  public String traces() {
-    return "a copy of the node's that does not match its checksum";
-  }
-
-  @Override
-  public List<String> places(ClusterView view) {
+  List<String> places(ClusterView view) {
     return view.running().stream()
         .filter(n -> n.chunks() > 0)
         .map(n -> n.id().name())
@@ -38,29 +27,21 @@ public final class CorruptChunk implements Incident {
   }
 
   @Override
-  public boolean leaves(IncidentTrace incidentTrace, String place) {
-    return incidentTrace.toldBy(place) && incidentTrace.event().hasReplicaCorrupt();
+  boolean isShownBy(IncidentTrace trace, String place) {
+    return trace.reportedBy(place) && trace.event().hasReplicaCorrupt();
   }
 
   @Override
-  public AutoCloseable begin(Cluster cluster, String place) throws InterruptedException {
-    List<ChunkKey> chunks =
-        cluster
-            .client()
-            .manifest(IncidentSession.FILE, Call.DEFAULT)
-            .getManifest()
-            .getChunksList()
-            .stream()
-            .map(c -> ChunkKey.of(c.getId()))
-            .toList();
+  void inject(Cluster cluster, String place) throws InterruptedException {
+    var manifest = cluster.client().manifest(IncidentSession.FILE, Call.DEFAULT).getManifest();
+    var chunks = manifest.getChunksList().stream().map(c -> ChunkKey.of(c.getId())).toList();
     if (cluster.hiddenFaults().corrupt(new NodeId(place), DiskDamage.chunks(chunks)).isEmpty()) {
       throw new UsageException(place + " has no copy to damage", "try another --seed");
     }
-    return () -> {};
   }
 
   @Override
-  public String story(String place) {
+  String explain(String place) {
     return "bytes of a copy on " + place + " had changed on its disk";
   }
 }

@@ -1,29 +1,52 @@
 package sandstore.lab.incident;
 
 import java.util.List;
+import sandstore.lab.catalog.CatalogEntry;
+import sandstore.lab.catalog.ServiceCatalog;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.ClusterView;
 
-/** One kind of thing that goes wrong. Found by {@link java.util.ServiceLoader}. */
-interface Incident {
-  /** As an answer names it, e.g. {@code slow-disk}. */
-  String name();
+/**
+ * One kind of hidden fault. To add one, write a subclass with {@code @AutoService}. An instance is
+ * injected at most once.
+ */
+public abstract class Incident extends CatalogEntry {
+  static final ServiceCatalog<Incident> CATALOG = new ServiceCatalog<>(Incident.class, "incident");
 
-  /** What it is, in a few words. */
-  String about();
+  private final String evidence;
 
-  /** Which events are a trace of it, in words. */
-  String traces();
+  Incident(String name, String description, String evidence) {
+    super(name, description);
+    this.evidence = evidence;
+  }
 
-  /** Where it could strike now: a node, or a link as {@code node1 -> node2}. Pure. */
-  List<String> places(ClusterView view);
+  /** Describes the events that show this fault. */
+  final String evidence() {
+    return evidence;
+  }
 
-  /** Whether the event is a trace of this trouble in this place. Pure. */
-  boolean leaves(IncidentTrace incidentTrace, String place);
+  /**
+   * Where the fault can occur now: nodes, or links such as {@code node1 -> node2}. By default, the
+   * running followers. Pure.
+   */
+  List<String> places(ClusterView view) {
+    String leader = view.leader().map(l -> l.id().name()).orElse("");
+    return runningNodes(view).stream().filter(n -> !n.equals(leader)).toList();
+  }
 
-  /** Begins, in secret; what it returns ends whatever goes on in this process. */
-  AutoCloseable begin(Cluster cluster, String place) throws InterruptedException;
+  static List<String> runningNodes(ClusterView view) {
+    return view.running().stream().map(n -> n.id().name()).sorted().toList();
+  }
 
-  /** What had happened, once that may be said: {@code each write of node3 took 150 ms more}. */
-  String story(String place);
+  /** Whether the event shows this fault at this place. Pure. */
+  abstract boolean isShownBy(IncidentTrace trace, String place);
+
+  /** Injects the fault, hidden from the user. */
+  abstract void inject(Cluster cluster, String place) throws InterruptedException;
+
+  /** Stops any threads that {@link #inject} started. It does not heal the cluster. */
+  void stop() throws InterruptedException {}
+
+  /** The solution, for example {@code the disk of node3 was full}. */
+  abstract String explain(String place);
 }

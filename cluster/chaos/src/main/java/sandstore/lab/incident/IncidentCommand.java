@@ -4,7 +4,6 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -15,24 +14,24 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
+import sandstore.lab.chaos.VerbParser;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.reply.CommandResult;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;
 
-/** Somebody is on call. */
+/** An on-call exercise: the user must find a hidden fault. */
 @AutoService(LabCommand.class)
 @Command(
     name = "incident",
     headerHeading = "Proving",
-    description = "Breaks one thing and does not say what: find it by looking.",
+    description = "Injects one hidden fault for you to find.",
     footer = {
-      "Clients work meanwhile. Nothing tells of the fault itself, only of what comes of it. An"
-          + " answer",
-      "names it, says where, and cites events that show it (their ids: events, or the view 5).",
-      "Of 100 points each command costs one, as do 6 s, and a wrong answer 20.",
+      "Clients work meanwhile. The lab hides the fault, and shows only its effects. An answer names",
+      "the fault and its place, and cites events that show it (ids are in events, and in view 5).",
+      "You start with 100 points. A command costs 1, every 6 s cost 1, and a wrong answer costs 20.",
       "",
       "  up raft --nodes 5",
       "  incident list",
@@ -44,24 +43,36 @@ import sandstore.lab.text.TypographicCharacters;
       "  incident give-up"
     })
 public final class IncidentCommand implements LabCommand {
-  private static final String USAGE = "incident list, start, status, answer, or give-up";
+  enum Verb {
+    LIST,
+    START,
+    STATUS,
+    ANSWER,
+    GIVE_UP;
+
+    @Override
+    public String toString() {
+      return VerbParser.word(this);
+    }
+  }
+
   private static final String LOAD = "workload start registers --rate 20";
   private static final int SEEDS = 1_000_000;
-  private static final int FEWEST_NODES = 3;
+  private static final int MIN_NODES = 3;
 
   @Parameters(
       index = "0",
       paramLabel = "VERB",
-      completionCandidates = Verbs.class,
+      parameterConsumer = VerbParser.class,
       description = "list, start, status, answer or give-up")
-  private String verb = "";
+  private Verb verb = Verb.LIST;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "WHAT",
       completionCandidates = Names.class,
-      description = "answer: one of those that incident list names")
+      description = "answer: a name from incident list")
   private @Nullable String what;
 
   @Parameters(
@@ -71,7 +82,7 @@ public final class IncidentCommand implements LabCommand {
       description = "answer: a node, a link as node1 -> node2, or client")
   private List<String> where = List.of();
 
-  @Option(names = "--seed", paramLabel = "N", description = "start: of what it is; else by chance")
+  @Option(names = "--seed", paramLabel = "N", description = "start: chooses the fault (random)")
   private @Nullable Long seed;
 
   @Option(
@@ -88,199 +99,153 @@ public final class IncidentCommand implements LabCommand {
   }
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     switch (verb) {
-      case "list" -> list(commandContext);
-      case "start" -> start(commandContext);
-      case "status" -> status(commandContext);
-      case "answer" -> answer(commandContext);
-      case "give-up" -> giveUp(commandContext);
-      default ->
-          throw new UsageException(
-              "incident does not know \"" + Style.harmless(verb) + "\"", USAGE);
+      case LIST -> list(context);
+      case START -> start(context);
+      case STATUS -> status(context);
+      case ANSWER -> answer(context);
+      case GIVE_UP -> giveUp(context);
     }
   }
 
-  private static void list(CommandContext commandContext) {
+  private static void list(CommandContext context) {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
-    for (Incident t : IncidentCatalog.all()) {
-      text.add(
-          Style.STRONG.of(String.format("%-16s", t.name()))
-              + t.about()
-              + "; shown by "
-              + t.traces());
-      fields.add(Map.of("name", t.name(), "about", t.about(), "traces", t.traces()));
+    for (Incident t : Incident.CATALOG.all()) {
+      String name = Style.STRONG.of("%-16s".formatted(t.name()));
+      text.add(name + t.description() + "; shown by " + t.evidence());
+      fields.add(Map.of("name", t.name(), "about", t.description(), "traces", t.evidence()));
     }
-    commandContext.result("incidents", Map.of("incidents", fields), text);
+    context.result("incidents", Map.of("incidents", fields), text);
   }
 
-  private void start(CommandContext commandContext) throws InterruptedException {
-    Cluster cluster = commandContext.cluster();
-    if (!cluster.clusterSpec().topology().equals("raft") || cluster.nodes().size() < FEWEST_NODES) {
-      throw new UsageException(
-          "who is on call has a raft of three nodes or more", "up raft --nodes 5");
+  private void start(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    if (!cluster.clusterSpec().topology().equals("raft") || cluster.nodes().size() < MIN_NODES) {
+      throw new UsageException("an incident needs raft with 3 nodes or more", "up raft --nodes 5");
     }
-    IncidentSession incidentSession = IncidentSession.on(commandContext.lab(), cluster);
-    if (incidentSession.open().isPresent()) {
+    IncidentSession session = IncidentSession.on(context.lab(), cluster);
+    if (session.open().isPresent()) {
       throw new UsageException(
           "an incident is open already", "incident answer, or incident give-up");
     }
-    Long given = seed;
-    long chosen = given == null ? ThreadLocalRandom.current().nextInt(SEEDS) : given;
-    CommandResult load = commandContext.run(LOAD, reply -> {});
-    commandContext.passOn(load);
-    incidentSession.prepare();
-    incidentSession.begin(chosen);
-    commandContext.result(
+    long chosen = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
+    context.passOn(context.run(LOAD, reply -> {}));
+    session.prepare();
+    session.begin(chosen);
+    context.result(
         "incident",
         Map.of("seed", chosen, "open", true),
-        Style.WARN.of("something is wrong") + " with this cluster since now; clients are at work",
-        "  find out what and where: status, watch, events --all, metrics, logs; what may be:"
-            + " incident list",
-        "  then incident answer WHAT WHERE --because EVENT,..   (the same again: --seed "
-            + chosen
-            + ")");
+        Style.WARN.of("something is wrong") + " with this cluster now; clients are running",
+        "  find what and where: status, watch, events --all, metrics, logs; hints: incident list",
+        "  then incident answer WHAT WHERE --because EVENT,..   (repeat: --seed " + chosen + ")");
   }
 
-  private static void status(CommandContext commandContext) {
-    IncidentSession incidentSession =
-        IncidentSession.on(commandContext.lab(), commandContext.cluster());
-    Optional<IncidentSession.Open> open = incidentSession.open();
+  private static void status(CommandContext context) {
+    IncidentSession session = IncidentSession.on(context.lab(), context.cluster());
+    Optional<IncidentSession.Open> open = session.open();
     if (open.isEmpty()) {
-      commandContext.result(
-          "incident", Map.of("open", false), "nothing is kept from you: incident start");
+      context.result("incident", Map.of("open", false), "no incident is open: incident start");
       return;
     }
-    IncidentScore incidentScore = incidentSession.incidentScore();
-    commandContext.result(
-        "incident",
-        fields(incidentScore, true, open.get().seed()),
-        "an incident is open: "
-            + words(incidentScore)
-            + "; it is worth "
-            + incidentScore.points()
-            + " points now");
+    IncidentScore score = session.score();
+    String text =
+        "an incident is open: %s; it is worth %s points now"
+            .formatted(describe(score), score.points());
+    context.result("incident", fields(score, true, open.get().seed()), text);
   }
 
-  private static Map<String, Object> fields(IncidentScore incidentScore, boolean open, long seed) {
+  private static Map<String, Object> fields(IncidentScore score, boolean open, long seed) {
     return Map.of(
         "open", open,
         "seed", seed,
-        "commands", incidentScore.commands(),
-        "seconds", incidentScore.seconds(),
-        "wrong", incidentScore.wrong(),
-        "points", incidentScore.points());
+        "commands", score.commands(),
+        "seconds", score.seconds(),
+        "wrong", score.wrong(),
+        "points", score.points());
   }
 
-  private static String words(IncidentScore incidentScore) {
-    return String.format(
-        Locale.ROOT,
-        "%d s, %d command%s, %d wrong answer%s",
-        Math.round(incidentScore.seconds()),
-        incidentScore.commands(),
-        incidentScore.commands() == 1 ? "" : "s",
-        incidentScore.wrong(),
-        incidentScore.wrong() == 1 ? "" : "s");
+  private static String describe(IncidentScore score) {
+    String commands = EventSentence.count(score.commands(), "command");
+    String wrong = EventSentence.count(score.wrong(), "wrong answer");
+    return Math.round(score.seconds()) + " s, " + commands + ", " + wrong;
   }
 
-  private void answer(CommandContext commandContext) throws InterruptedException {
-    IncidentSession incidentSession =
-        IncidentSession.on(commandContext.lab(), commandContext.cluster());
-    var unused = incidentSession.require();
-    String named = what;
-    if (named == null || where.isEmpty()) {
+  private void answer(CommandContext context) throws InterruptedException {
+    IncidentSession session = IncidentSession.on(context.lab(), context.cluster());
+    session.requireOpen();
+    if (what == null || where.isEmpty()) {
       throw new UsageException(
           "what, and where?", "incident answer slow-disk node3 --because e812");
     }
-    Incident incident = IncidentCatalog.named(named);
+    Incident incident = Incident.CATALOG.named(what);
     String place =
         String.join("", TypographicCharacters.arrows(where)).replace(" ", "").replace("->", " -> ");
     if (because.isEmpty()) {
       throw new UsageException(
           "which events show it?", "add --because e812,e840; events says what has happened");
     }
-    List<LabEvent> cited = new ArrayList<>();
-    for (String id : because) {
-      cited.add(event(commandContext.cluster(), id));
-    }
-    switch (incidentSession.answer(incident, place, cited)) {
+    List<LabEvent> cited = because.stream().map(id -> event(context.cluster(), id)).toList();
+    switch (session.answer(incident, place, cited)) {
       case NOT_SHOWN ->
           throw new ExpectationFailedException(
-              "none of these events shows "
-                  + incident.name()
-                  + " at "
-                  + Style.harmless(place)
-                  + "; that is shown by "
-                  + incident.traces());
+              "none of these events shows %s at %s; that is shown by %s"
+                  .formatted(incident.name(), Style.harmless(place), incident.evidence()));
       case WRONG ->
-          throw new ExpectationFailedException(
-              "that is not it; incident list says what else may be");
-      case FOUND -> found(commandContext, incidentSession);
+          throw new ExpectationFailedException("that is not it; incident list shows all faults");
+      case FOUND -> found(context, session);
     }
   }
 
   private static LabEvent event(Cluster cluster, String id) {
     String digits = id.startsWith("e") ? id.substring(1) : id;
     try {
-      return cluster
-          .events()
-          .event(Long.parseLong(digits))
-          .orElseThrow(
-              () ->
-                  new UsageException(
-                      "there is no event " + Style.harmless(id), "events lists them"));
+      Optional<LabEvent> event = cluster.events().event(Long.parseLong(digits));
+      return event.orElseThrow(
+          () -> new UsageException("there is no event " + Style.harmless(id), "events lists them"));
     } catch (NumberFormatException e) {
       throw new UsageException(
           Style.harmless(id) + " is no event", "an event is e and a number: e812");
     }
   }
 
-  private static void found(CommandContext commandContext, IncidentSession incidentSession)
+  private static void found(CommandContext context, IncidentSession session)
       throws InterruptedException {
-    IncidentScore incidentScore = incidentSession.incidentScore();
-    IncidentSession.Open open = end(commandContext, incidentSession);
-    commandContext.result(
+    IncidentScore score = session.score();
+    IncidentSession.Open open = end(context, session);
+    context.result(
         "incident",
-        fields(incidentScore, false, open.seed()),
-        Style.GOOD.of("found: " + open.incident().story(open.place())),
-        "  " + words(incidentScore) + ": " + incidentScore.points() + " of 100 points",
+        fields(score, false, open.seed()),
+        Style.GOOD.of("found: " + open.incident().explain(open.place())),
+        "  " + describe(score) + ": " + score.points() + " of 100 points",
         "  the fault is shown from now on; heal takes it back. Another one: incident start");
   }
 
-  private static void giveUp(CommandContext commandContext) throws InterruptedException {
-    IncidentSession incidentSession =
-        IncidentSession.on(commandContext.lab(), commandContext.cluster());
-    IncidentScore incidentScore = incidentSession.incidentScore();
-    IncidentSession.Open open = end(commandContext, incidentSession);
-    commandContext.result(
+  private static void giveUp(CommandContext context) throws InterruptedException {
+    IncidentSession session = IncidentSession.on(context.lab(), context.cluster());
+    IncidentScore score = session.score();
+    IncidentSession.Open open = end(context, session);
+    context.result(
         "incident",
-        fields(incidentScore, false, open.seed()),
-        "it was " + open.incident().name() + ": " + open.incident().story(open.place()),
-        "  it would have been shown by " + open.incident().traces(),
+        fields(score, false, open.seed()),
+        "it was " + open.incident().name() + ": " + open.incident().explain(open.place()),
+        "  it would have been shown by " + open.incident().evidence(),
         "  once more: incident start --seed " + open.seed());
   }
 
-  private static IncidentSession.Open end(
-      CommandContext commandContext, IncidentSession incidentSession) throws InterruptedException {
-    IncidentSession.Open open = incidentSession.end();
-    var unused = commandContext.run("workload stop", reply -> {}); // a person may have stopped it
+  private static IncidentSession.Open end(CommandContext context, IncidentSession session)
+      throws InterruptedException {
+    IncidentSession.Open open = session.end();
+    context.run("workload stop", reply -> {}); // may fail if the user has stopped it
     return open;
-  }
-
-  /** For completion. */
-  static final class Verbs implements Iterable<String> {
-    @Override
-    public Iterator<String> iterator() {
-      return List.of("list", "start", "status", "answer", "give-up").iterator();
-    }
   }
 
   /** For completion. */
   static final class Names implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return IncidentCatalog.names().iterator();
+      return Incident.CATALOG.names().iterator();
     }
   }
 }

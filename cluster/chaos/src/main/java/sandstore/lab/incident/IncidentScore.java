@@ -1,19 +1,21 @@
 package sandstore.lab.incident;
 
 /**
- * What finding a trouble was worth. Pure.
+ * The score of an incident. Pure.
  *
- * @param commands that were typed from its beginning to the answer
- * @param wrong answers that were not right, or that their events did not show
+ * @param commands the lines typed since the incident began
+ * @param wrong answers that were wrong, or had no evidence
  */
 record IncidentScore(long commands, double seconds, int wrong) {
-  private static final int MOST = 100;
-  private static final int SECONDS_A_POINT = 6;
-  private static final int POINTS_A_WRONG_ANSWER = 20;
+  private static final int MAX_POINTS = 100;
+  private static final int SECONDS_PER_POINT = 6;
+  private static final int WRONG_ANSWER_POINTS = 20;
 
-  /** Of 100: a point less for each command and for every 6 s, 20 for each wrong answer. */
+  /**
+   * 100, minus 1 for each command and for every 6 s, minus 20 for each wrong answer. At least 1.
+   */
   int points() {
-    long lost = commands + Math.round(seconds / SECONDS_A_POINT) + POINTS_A_WRONG_ANSWER * wrong;
-    return (int) Math.max(1, MOST - lost);
+    long lost = commands + Math.round(seconds / SECONDS_PER_POINT) + WRONG_ANSWER_POINTS * wrong;
+    return (int) Math.max(1, MAX_POINTS - lost);
   }
 }

@@ -14,29 +14,21 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.syntax.UsageException;
 
-/**
- * Who is on call on one cluster: the trouble that is open, if there is one. Threads may share it.
- */
+/** The open incident of one cluster, if there is one. Thread-safe. */
 final class IncidentSession implements AutoCloseable {
-  /** What the troubles that need a file take. */
+  /** The file for incidents that need one. */
   static final String FILE = "/on-call";
 
   private static final int FILE_BYTES = 1 << 20;
 
   /**
-   * A trouble that has begun.
+   * An incident in progress.
    *
-   * @param asked lines that the lab had been asked before
+   * @param linesBefore how many lines the lab had run when it began
    */
-  record Open(
-      Incident incident,
-      String place,
-      long seed,
-      long sinceNanos,
-      long asked,
-      AutoCloseable goesOn) {}
+  record Open(Incident incident, String place, long seed, long sinceNanos, long linesBefore) {}
 
-  /** What became of an answer. */
+  /** The verdict on an answer. */
   enum Verdict {
     /** None of the events shows what the answer says. */
     NOT_SHOWN,
@@ -62,26 +54,18 @@ final class IncidentSession implements AutoCloseable {
     return Optional.ofNullable(open);
   }
 
-  /** A file for troubles to strike. */
+  /** Stores {@link #FILE}. */
   void prepare() throws InterruptedException {
     byte[] content = new byte[FILE_BYTES];
     new Random(1).nextBytes(content);
-    var unused =
-        cluster
-            .client()
-            .put(
-                new ByteArrayInputStream(content),
-                FILE_BYTES,
-                FILE,
-                null,
-                Call.DEFAULT,
-                Progress.NONE);
+    var in = new ByteArrayInputStream(content);
+    cluster.client().put(in, FILE_BYTES, FILE, null, Call.DEFAULT, Progress.NONE);
   }
 
-  /** Draws a trouble and a place, and begins it. */
+  /** Draws an incident and a place, and injects the fault. */
   synchronized void begin(long seed) throws InterruptedException {
     SplittableRandom random = new SplittableRandom(seed);
-    List<Incident> possible = new ArrayList<>(IncidentCatalog.all());
+    List<Incident> possible = new ArrayList<>(Incident.CATALOG.all());
     possible.removeIf(t -> t.places(cluster.view()).isEmpty());
     Incident incident = possible.get(random.nextInt(possible.size()));
     begin(incident, seed, random);
@@ -94,36 +78,27 @@ final class IncidentSession implements AutoCloseable {
       throw new UsageException("there is no place for that now", "wait leader != ''");
     }
     String place = places.get(random.nextInt(places.size()));
-    AutoCloseable goesOn = begun(incident, place);
-    wrong = 0;
-    open = new Open(incident, place, seed, System.nanoTime(), lab.asked(), goesOn);
-  }
-
-  /** What has begun only in part, be it for Ctrl-C, is no secret. */
-  private AutoCloseable begun(Incident incident, String place) throws InterruptedException {
-    boolean whole = false;
     try {
-      AutoCloseable goesOn = incident.begin(cluster, place);
-      whole = true;
-      return goesOn;
-    } finally {
-      if (!whole) {
-        cluster.hiddenFaults().reveal();
-      }
+      incident.inject(cluster, place);
+    } catch (InterruptedException | RuntimeException | Error e) {
+      cluster.hiddenFaults().reveal(); // a partly injected fault must not stay hidden
+      throw e;
     }
+    wrong = 0;
+    open = new Open(incident, place, seed, System.nanoTime(), lab.asked());
   }
 
   /**
-   * Judges an answer; the trouble is over when it is right.
+   * Judges an answer, and counts it if it is wrong.
    *
-   * @throws UsageException if no trouble is open
+   * @throws UsageException if no incident is open
    */
   synchronized Verdict answer(Incident incident, String place, List<LabEvent> because) {
-    Open now = require();
+    Open now = requireOpen();
     long nanos = System.nanoTime();
     long millis = System.currentTimeMillis();
     if (because.stream()
-        .noneMatch(e -> incident.leaves(IncidentTrace.of(e, nanos, millis), place))) {
+        .noneMatch(e -> incident.isShownBy(IncidentTrace.of(e, nanos, millis), place))) {
       wrong++;
       return Verdict.NOT_SHOWN;
     }
@@ -134,35 +109,23 @@ final class IncidentSession implements AutoCloseable {
     return Verdict.FOUND;
   }
 
-  Open require() {
-    return open()
-        .orElseThrow(() -> new UsageException("nothing is kept from you now", "incident start"));
+  Open requireOpen() {
+    return open().orElseThrow(() -> new UsageException("no incident is open", "incident start"));
   }
 
-  /** What it would be worth to find it now. */
-  synchronized IncidentScore incidentScore() {
-    Open now = require();
+  /** The score for a right answer now. */
+  synchronized IncidentScore score() {
+    Open now = requireOpen();
     return new IncidentScore(
-        lab.asked() - now.asked(), (System.nanoTime() - now.sinceNanos()) / 1e9, wrong);
+        lab.asked() - now.linesBefore(), (System.nanoTime() - now.sinceNanos()) / 1e9, wrong);
   }
 
-  /** It is over: everything may be known, and what went on in this process has ended. */
+  /** Ends the incident, and reveals the fault. */
   synchronized Open end() throws InterruptedException {
-    Open now = require();
-    open = null;
-    stop(now);
+    Open now = requireOpen();
+    close();
     cluster.hiddenFaults().reveal();
     return now;
-  }
-
-  private static void stop(Open now) throws InterruptedException {
-    try {
-      now.goesOn().close();
-    } catch (InterruptedException e) {
-      throw e;
-    } catch (Exception e) {
-      throw new IllegalStateException("a trouble does not end", e);
-    }
   }
 
   @Override
@@ -170,7 +133,7 @@ final class IncidentSession implements AutoCloseable {
     Open now = open;
     open = null;
     if (now != null) {
-      stop(now);
+      now.incident().stop();
     }
   }
 }

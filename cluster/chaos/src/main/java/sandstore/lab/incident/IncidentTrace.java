@@ -4,9 +4,9 @@ import sandstore.lab.event.LabEvent;
 import sandstore.proto.Event;
 
 /**
- * An event as something to learn from.
+ * An event as evidence for a fault.
  *
- * @param aheadMillis by how much the clock of who told it was ahead of the lab's
+ * @param aheadMillis how far the clock of the reporting node was ahead of the lab's clock
  */
 record IncidentTrace(Event event, long aheadMillis) {
   /**
@@ -14,12 +14,12 @@ record IncidentTrace(Event event, long aheadMillis) {
    * @param nowMillis the lab's wall clock at that time
    */
   static IncidentTrace of(LabEvent event, long nowNanos, long nowMillis) {
-    Event told = event.event();
-    long then = nowMillis - (nowNanos - told.getNanos()) / 1_000_000;
-    return new IncidentTrace(told, told.getAtMillis() - then);
+    Event reported = event.event();
+    long then = nowMillis - (nowNanos - reported.getNanos()) / 1_000_000;
+    return new IncidentTrace(reported, reported.getAtMillis() - then);
   }
 
-  boolean toldBy(String node) {
+  boolean reportedBy(String node) {
     return event.getNode().equals(node);
   }
 }

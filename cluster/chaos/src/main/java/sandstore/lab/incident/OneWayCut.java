@@ -8,68 +8,52 @@ import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 import sandstore.proto.LinkRule;
 
-/** What one node sends to another vanishes; the other way it goes. */
+/** Cuts one direction of a link between the leader and a follower. */
 @AutoService(Incident.class)
-public final class OneWayCut implements Incident {
-  @Override
-  public String name() {
-    return "one-way-cut";
+public final class OneWayCut extends Incident {
+  public OneWayCut() {
+    super(
+        "one-way-cut",
+        "a link that works one way only",
+        "the receiver suspecting the sender, or a failed call between them");
   }
 
   @Override
-  public String about() {
-    return "a link that carries one way only";
-  }
-
-  @Override
-  public String traces() {
-    return "the far end, which no longer hears the near one, or a call that failed there";
-  }
-
-  @Override
-  public List<String> places(ClusterView view) {
+  List<String> places(ClusterView view) {
     if (view.leader().isEmpty()) {
       return List.of();
     }
     String leader = view.leader().orElseThrow().id().name();
-    return IncidentCatalog.followers(view).stream()
+    return super.places(view).stream()
         .flatMap(f -> Stream.of(leader + " -> " + f, f + " -> " + leader))
         .toList();
   }
 
   @Override
-  public boolean leaves(IncidentTrace incidentTrace, String place) {
+  boolean isShownBy(IncidentTrace trace, String place) {
     String from = end(place, 0);
     String to = end(place, 1);
     if (to.isEmpty()) {
       return false; // no link at all
     }
-    Event event = incidentTrace.event();
-    boolean unheard =
+    Event event = trace.event();
+    boolean suspected =
         event.getPeerSuspected().getPeer().equals(from)
             || event.getPeerDead().getPeer().equals(from);
-    return (incidentTrace.toldBy(to) && unheard)
-        || (incidentTrace.toldBy(from) && event.getRpcFailed().getTo().equals(to))
-        || (incidentTrace.toldBy(to) && event.getRpcFailed().getTo().equals(from));
+    return (trace.reportedBy(to) && suspected)
+        || (trace.reportedBy(from) && event.getRpcFailed().getTo().equals(to))
+        || (trace.reportedBy(to) && event.getRpcFailed().getTo().equals(from));
   }
 
   @Override
-  public AutoCloseable begin(Cluster cluster, String place) throws InterruptedException {
-    cluster
-        .hiddenFaults()
-        .links(
-            List.of(
-                LinkRule.newBuilder()
-                    .setFrom(end(place, 0))
-                    .setTo(end(place, 1))
-                    .setCut(true)
-                    .build()));
-    return () -> {};
+  void inject(Cluster cluster, String place) throws InterruptedException {
+    var cut = LinkRule.newBuilder().setFrom(end(place, 0)).setTo(end(place, 1)).setCut(true);
+    cluster.hiddenFaults().links(List.of(cut.build()));
   }
 
   @Override
-  public String story(String place) {
-    return "what " + end(place, 0) + " sent to " + end(place, 1) + " vanished, and not the reverse";
+  String explain(String place) {
+    return "messages from " + end(place, 0) + " to " + end(place, 1) + " were lost, one way only";
   }
 
   private static String end(String place, int which) {

@@ -7,45 +7,36 @@ import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 
-/** The process of the leader stands still. */
+/** Pauses the process of the leader. */
 @AutoService(Incident.class)
-public final class PausedLeader implements Incident {
-  @Override
-  public String name() {
-    return "paused-leader";
+public final class PausedLeader extends Incident {
+  public PausedLeader() {
+    super(
+        "paused-leader",
+        "a leader that pauses, as in a long garbage collection",
+        "a peer suspecting the node, or a failed call to it");
   }
 
   @Override
-  public String about() {
-    return "a leader that stands still, as in a long collection";
-  }
-
-  @Override
-  public String traces() {
-    return "somebody who no longer hears the node, or whose call to it failed";
-  }
-
-  @Override
-  public List<String> places(ClusterView view) {
+  List<String> places(ClusterView view) {
     return view.leader().map(l -> l.id().name()).stream().toList();
   }
 
   @Override
-  public boolean leaves(IncidentTrace incidentTrace, String place) {
-    Event event = incidentTrace.event();
+  boolean isShownBy(IncidentTrace trace, String place) {
+    Event event = trace.event();
     return event.getPeerSuspected().getPeer().equals(place)
         || event.getPeerDead().getPeer().equals(place)
         || event.getRpcFailed().getTo().equals(place);
   }
 
   @Override
-  public AutoCloseable begin(Cluster cluster, String place) throws InterruptedException {
+  void inject(Cluster cluster, String place) throws InterruptedException {
     cluster.hiddenFaults().pause(new NodeId(place));
-    return () -> {};
   }
 
   @Override
-  public String story(String place) {
-    return place + ", which led, stood still; its process was there all the time";
+  String explain(String place) {
+    return "the leader " + place + " was paused; its process did not exit";
   }
 }

@@ -5,74 +5,75 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.UnrecordedClient;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.RpcReceived;
+import sandstore.wire.DaemonThreads;
 import sandstore.wire.StoreException;
 
-/** Clients that give up early and ask again at once. */
+/** Clients time out early and retry at once. */
 @AutoService(Incident.class)
-public final class RetryStorm implements Incident {
+public final class RetryStorm extends Incident {
   private static final String PLACE = "client";
   private static final int CLIENTS = 12;
-  private static final Call HASTY = new Call(Optional.empty(), Duration.ofMillis(40), false);
+  private static final Call SHORT_CALL = new Call(Optional.empty(), Duration.ofMillis(40), false);
 
-  /** So many calls of one kind were not told singly, since there were too many. */
-  private static final int MANY = 5;
+  /** Under load, a node reports similar calls as one event. This many of them show a storm. */
+  private static final int MIN_SIMILAR_CALLS = 5;
 
-  @Override
-  public String name() {
-    return "retry-storm";
+  private final List<Thread> threads = new ArrayList<>();
+  private @Nullable UnrecordedClient sharedClient;
+
+  public RetryStorm() {
+    super(
+        "retry-storm",
+        "clients that time out early and retry at once",
+        "an event at a node that stands for many similar client requests");
   }
 
   @Override
-  public String about() {
-    return "clients that give up early and ask again at once";
-  }
-
-  @Override
-  public String traces() {
-    return "a request of the client at a node that stands for many like it";
-  }
-
-  @Override
-  public List<String> places(ClusterView view) {
+  List<String> places(ClusterView view) {
     return List.of(PLACE);
   }
 
   @Override
-  public boolean leaves(IncidentTrace incidentTrace, String place) {
-    RpcReceived received = incidentTrace.event().getRpcReceived();
-    return place.equals(PLACE) && received.getFrom().equals(PLACE) && received.getLikeIt() >= MANY;
+  boolean isShownBy(IncidentTrace trace, String place) {
+    RpcReceived received = trace.event().getRpcReceived();
+    return place.equals(PLACE)
+        && received.getFrom().equals(PLACE)
+        && received.getLikeIt() >= MIN_SIMILAR_CALLS;
   }
 
   @Override
-  public AutoCloseable begin(Cluster cluster, String place) {
-    UnrecordedClient unrecordedClient = cluster.visitor(PLACE);
-    List<Thread> threads = new ArrayList<>();
+  void inject(Cluster cluster, String place) {
+    UnrecordedClient connection = cluster.visitor(PLACE);
+    sharedClient = connection;
     for (int i = 0; i < CLIENTS; i++) {
-      Thread thread = new Thread(() -> storm(unrecordedClient), "hasty-" + i);
-      thread.setDaemon(true);
-      thread.start();
-      threads.add(thread);
+      threads.add(new DaemonThreads("retrying-client-" + i).newThread(() -> storm(connection)));
     }
-    return () -> {
-      threads.forEach(Thread::interrupt);
-      for (Thread thread : threads) {
-        thread.join();
-      }
-      unrecordedClient.close();
-    };
+    threads.forEach(Thread::start);
   }
 
-  private static void storm(UnrecordedClient unrecordedClient) {
+  @Override
+  void stop() throws InterruptedException {
+    threads.forEach(Thread::interrupt);
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    if (sharedClient != null) {
+      sharedClient.close();
+    }
+  }
+
+  private static void storm(UnrecordedClient connection) {
     while (!Thread.currentThread().isInterrupted()) {
       try {
-        var unused = unrecordedClient.client().stat(IncidentSession.FILE, HASTY);
+        connection.client().stat(IncidentSession.FILE, SHORT_CALL);
       } catch (StoreException e) {
-        continue; // that is what makes it a storm
+        continue; // no backoff, on purpose
       } catch (InterruptedException e) {
         return;
       }
@@ -80,10 +81,10 @@ public final class RetryStorm implements Incident {
   }
 
   @Override
-  public String story(String place) {
+  String explain(String place) {
     return CLIENTS
-        + " clients gave up after "
-        + HASTY.timeout().toMillis()
-        + " ms, and asked again";
+        + " clients timed out after "
+        + SHORT_CALL.timeout().toMillis()
+        + " ms, and retried";
   }
 }

@@ -1,21 +1,21 @@
 /**
- * On call: something is wrong, nobody says what, and somebody has to find it.
+ * On-call exercises: the lab injects a hidden fault, and the user must find it.
  *
- * <p>A trouble is drawn by a seed out of the catalogue, with the place where it strikes, and begins
- * behind a {@link sandstore.lab.cluster.HiddenFaults}: no bar, event, recording or answer tells of
- * it, until it was found. All that is left are its effects, as in a system that nobody has broken
- * by command. Clients work meanwhile, in sight, since a fault that nobody meets has no effects.
+ * <p>A seed chooses the incident and its place. {@link sandstore.lab.cluster.HiddenFaults} keeps
+ * the fault out of the status bar, events, recordings and replies until the incident ends. The user
+ * sees only its effects, as in production. A visible workload runs meanwhile, because a fault in an
+ * idle cluster has no effects.
  *
- * <p>An answer names the trouble and its place, and cites events. First it is looked whether one of
- * those events shows what the answer says, which is so or not whatever the truth is; only then
- * whether the answer is right. So a guess cannot be made out by its proof, and who has only guessed
- * right is sent back to look for what shows it.
+ * <p>An answer names the fault and its place, and cites events. The lab first checks that one of
+ * the events supports the answer. This check does not depend on the real fault. Only then does the
+ * lab check that the answer is right. So a guess without evidence reveals nothing, even if it is
+ * right.
  *
- * <p>A trouble is one class, found by {@link java.util.ServiceLoader}: what it does, and what
- * traces it leaves. Its traces are a pure function of an event.
+ * <p>An incident is one class: it injects the fault, and recognises its evidence with a pure
+ * function of an event.
  *
- * <p>Left out: troubles at once that hide each other, and faults that come and go. Both are worth
- * having once one alone is found by everybody.
+ * <p>Left out: several faults that hide each other, and intermittent faults. They would be the next
+ * exercise after single faults.
  */
 @NullMarked
 package sandstore.lab.incident;

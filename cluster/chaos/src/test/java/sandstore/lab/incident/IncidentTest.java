@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,13 +33,13 @@ import sandstore.proto.Event;
 import sandstore.proto.NodeRule;
 
 /**
- * Each trouble of the catalogue on real processes: nothing tells of it, its traces do, and the
- * right answer ends it.
+ * Each incident on real processes: the fault is hidden, its effects are visible, and the right
+ * answer ends it.
  */
 class IncidentTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 
-  /** What the lab asks for that a learner would. */
+  /** Commands that a learner would try. */
   private static final List<String> QUESTIONS =
       List.of(
           "status",
@@ -56,7 +55,7 @@ class IncidentTest {
           "workload status",
           "incident status");
 
-  /** Words that only who knows the fault would say. */
+  /** Words that would reveal the fault. */
   private static final Pattern SECRET =
       Pattern.compile(
           "disk is (slow|full)|its clock|ahead|cut node|lose node|is cut|paused|is wiped"
@@ -74,8 +73,8 @@ class IncidentTest {
       assertThat(lab.run("incident answer clock node1 --because e1", replies::add).status())
           .as("nothing is open")
           .isEqualTo(2);
-      whatBeganInPartIsNoSecret(lab);
-      for (Incident incident : IncidentCatalog.all()) {
+      aPartlyInjectedFaultIsRevealed(lab);
+      for (Incident incident : Incident.CATALOG.all()) {
         found(lab, incident);
         ok(lab, "heal");
         assertThat(lab.view().nodeFaults()).isEmpty();
@@ -93,41 +92,46 @@ class IncidentTest {
     }
   }
 
-  /** Ctrl-C, say, after the fault was given out. */
-  private void whatBeganInPartIsNoSecret(Lab lab) throws Exception {
+  /** For example, Ctrl-C arrives after the nodes got the fault. */
+  private void aPartlyInjectedFaultIsRevealed(Lab lab) throws Exception {
     Incident half =
-        (Incident)
-            Proxy.newProxyInstance(
-                Incident.class.getClassLoader(),
-                new Class<?>[] {Incident.class},
-                (proxy, method, arguments) -> {
-                  if (method.getName().equals("places")) {
-                    return List.of("node2");
-                  }
-                  NodeRule slow =
-                      NodeRule.newBuilder().setNode("node2").setDiskSlowMillis(5).build();
-                  ((Cluster) arguments[0]).hiddenFaults().node(slow);
-                  throw new InterruptedException();
-                });
-    IncidentSession incidentSession = IncidentSession.on(lab, lab.cluster().orElseThrow());
-    assertThatThrownBy(() -> incidentSession.begin(half, 1, new SplittableRandom(1)))
+        new Incident("half", "", "") {
+          @Override
+          void inject(Cluster cluster, String place) throws InterruptedException {
+            NodeRule slow = NodeRule.newBuilder().setNode("node2").setDiskSlowMillis(5).build();
+            cluster.hiddenFaults().node(slow);
+            throw new InterruptedException();
+          }
+
+          @Override
+          boolean isShownBy(IncidentTrace trace, String place) {
+            return false;
+          }
+
+          @Override
+          String explain(String place) {
+            return "";
+          }
+        };
+    IncidentSession session = IncidentSession.on(lab, lab.cluster().orElseThrow());
+    assertThatThrownBy(() -> session.begin(half, 1, new SplittableRandom(1)))
         .isInstanceOf(InterruptedException.class);
-    assertThat(incidentSession.open()).isEmpty();
+    assertThat(session.open()).isEmpty();
     await().until(() -> lab.view().nodeFaults().size() == 1);
     ok(lab, "heal");
   }
 
   private void found(Lab lab, Incident incident) throws Exception {
     Cluster cluster = lab.cluster().orElseThrow();
-    IncidentSession incidentSession = IncidentSession.on(lab, cluster);
+    IncidentSession session = IncidentSession.on(lab, cluster);
     ok(lab, "wait leader != '' within 60s");
-    incidentSession.prepare();
+    session.prepare();
     ok(lab, "wait underReplicated == 0 within 60s"); // each node has something that can rot
     long before = cluster.events().last();
     Map<Path, String> logsBefore = logs();
     ok(lab, "workload start registers --rate 20");
-    incidentSession.begin(incident, 1, new SplittableRandom(1));
-    String place = incidentSession.open().orElseThrow().place();
+    session.begin(incident, 1, new SplittableRandom(1));
+    String place = session.open().orElseThrow().place();
     if (incident.name().equals("corrupt-chunk")) {
       ok(lab, "scrub now");
     }
@@ -137,22 +141,22 @@ class IncidentTest {
             .until(() -> trace(cluster, incident, place, before), Optional::isPresent)
             .orElseThrow();
 
-    nobodyTells(lab, incident, before);
+    assertHiddenEverywhere(lab, incident, before);
     logs()
         .forEach(
             (log, text) -> {
               String old = logsBefore.getOrDefault(log, "");
               String news = text.startsWith(old) ? text.substring(old.length()) : text;
-              news.lines().forEach(line -> innocent(incident, log.toString(), line));
+              news.lines().forEach(line -> assertHidden(incident, log.toString(), line));
             });
     String wrongPlace = place.equals("node1") ? "node2" : "node1";
     assertThat(lab.run(answer(incident, wrongPlace, trace), replies::add).status())
         .as("another place")
         .isEqualTo(1);
-    assertThat(incidentSession.open()).isPresent();
+    assertThat(session.open()).isPresent();
 
     ok(lab, answer(incident, place, trace));
-    assertThat(incidentSession.open()).isEmpty();
+    assertThat(session.open()).isEmpty();
     assertThat(lab.run("incident give-up", replies::add).status()).isEqualTo(2);
   }
 
@@ -181,12 +185,12 @@ class IncidentTest {
     long nanos = System.nanoTime();
     long millis = System.currentTimeMillis();
     return cluster.events().after(before, Integer.MAX_VALUE).stream()
-        .filter(e -> incident.leaves(IncidentTrace.of(e, nanos, millis), place))
+        .filter(e -> incident.isShownBy(IncidentTrace.of(e, nanos, millis), place))
         .findFirst();
   }
 
   /** Every answer, as text and for programs, every event, and a recording. */
-  private void nobodyTells(Lab lab, Incident incident, long before) throws Exception {
+  private void assertHiddenEverywhere(Lab lab, Incident incident, long before) throws Exception {
     Cluster cluster = lab.cluster().orElseThrow();
     ok(lab, "wait leader != '' within 60s"); // else there is no leader to ask about
     List<String> questions = new ArrayList<>(QUESTIONS);
@@ -194,14 +198,14 @@ class IncidentTest {
     for (String plain : questions) {
       for (String question : List.of(plain, plain + " --json")) {
         replies.clear();
-        CommandResult ending = lab.run(question, replies::add);
-        assertThat(ending.status()).as("%s: %s", question, ending.message()).isIn(0, 1);
-        String said = ending.message() + ending.hint() + replies;
-        innocent(incident, question, Style.strip(said));
+        CommandResult result = lab.run(question, replies::add);
+        assertThat(result.status()).as("%s: %s", question, result.message()).isIn(0, 1);
+        String said = result.message() + result.hint() + replies;
+        assertHidden(incident, question, Style.strip(said));
       }
     }
     for (LabEvent event : cluster.events().after(before, Integer.MAX_VALUE)) {
-      innocent(incident, "an event", event.event().getKindCase() + " " + event.event());
+      assertHidden(incident, "an event", event.event().getKindCase() + " " + event.event());
     }
     Path recording = folder.resolve(incident.name() + ".rec");
     ok(lab, "record " + recording);
@@ -209,7 +213,7 @@ class IncidentTest {
     assertThat(read.last()).isGreaterThan(before);
     for (long order = Math.max(before + 1, read.first()); order <= read.last(); order++) {
       Event event = read.event(order).orElseThrow().event();
-      innocent(incident, "a recorded event", event.getKindCase() + " " + event);
+      assertHidden(incident, "a recorded event", event.getKindCase() + " " + event);
     }
     ClusterView recorded = read.viewAt(read.last());
     assertThat(recorded.faults()).isEmpty();
@@ -218,14 +222,14 @@ class IncidentTest {
     assertThat(cluster.view().nodeFaults()).isEmpty();
   }
 
-  private static void innocent(Incident incident, String what, String said) {
+  private static void assertHidden(Incident incident, String what, String said) {
     assertThat(SECRET.matcher(said.toLowerCase(Locale.ROOT)).find())
-        .as("%s tells of %s: %s", what, incident.name(), said)
+        .as("%s reveals %s: %s", what, incident.name(), said)
         .isFalse();
   }
 
   private void ok(Lab lab, String line) {
-    CommandResult ending = lab.run(line, replies::add);
-    assertThat(ending.status()).as("%s: %s %s", line, ending.message(), ending.hint()).isZero();
+    CommandResult result = lab.run(line, replies::add);
+    assertThat(result.status()).as("%s: %s %s", line, result.message(), result.hint()).isZero();
   }
 }

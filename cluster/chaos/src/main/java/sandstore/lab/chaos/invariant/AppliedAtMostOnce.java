@@ -3,28 +3,17 @@ package sandstore.lab.chaos.invariant;
 import com.google.auto.service.AutoService;
 import sandstore.lab.chaos.workload.ClientObservation;
 
-/** I4: a request that is sent again is answered again, and not carried out again. */
+/** I4: the store answers a repeated request again, but does not apply it again. */
 @AutoService(Invariant.class)
-public final class AppliedAtMostOnce implements Invariant {
-  @Override
-  public String id() {
-    return "I4";
+public final class AppliedAtMostOnce extends Invariant {
+  public AppliedAtMostOnce() {
+    super("I4", "a request takes effect at most once", Scope.ALL);
   }
 
   @Override
-  public String says() {
-    return "a request takes effect at most once";
-  }
-
-  @Override
-  public boolean judges(String topology) {
-    return true;
-  }
-
-  @Override
-  public void sees(ClientObservation clientObservation, InvariantFindings invariantFindings) {
-    if (clientObservation instanceof ClientObservation.TwoAnswers two) {
-      invariantFindings.broken(two.path() + ", asked for by " + two.client() + ": " + two.detail());
+  void onObservation(ClientObservation observation, InvariantFindings findings) {
+    if (observation instanceof ClientObservation.TwoAnswers two) {
+      findings.broken(two.path() + ", asked for by " + two.client() + ": " + two.detail());
     }
   }
 }

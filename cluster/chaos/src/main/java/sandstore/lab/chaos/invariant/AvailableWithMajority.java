@@ -10,52 +10,47 @@ import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 /**
- * I8: the store can be written again within 10 s after all was healed, and within 5 s after its
- * leader was killed and nothing else was wrong. Judged while clients write.
+ * I8: the store accepts writes within 10 s after the last fault is healed, and within 5 s after the
+ * leader of a healthy cluster is killed. Checked only while clients write.
  */
 @AutoService(Invariant.class)
-public final class AvailableWithMajority implements Invariant {
+public final class AvailableWithMajority extends Invariant {
   private static final double AFTER_HEAL_SECONDS = 10;
   private static final double AFTER_KILL_SECONDS = 5;
 
   private long acknowledged;
-  private long calmFrom;
   private long killed;
   private Optional<NodeId> dead = Optional.empty();
   private long killedOrder;
 
-  @Override
-  public String id() {
-    return "I8";
+  public AvailableWithMajority() {
+    super(
+        "I8",
+        "it can be written 10 s after all was healed, 5 s after a leader was killed",
+        Scope.RAFT);
   }
 
   @Override
-  public String says() {
-    return "it can be written 10 s after all was healed, 5 s after a leader was killed";
-  }
-
-  @Override
-  public synchronized void sees(
-      ClientObservation clientObservation, InvariantFindings invariantFindings) {
-    if (clientObservation instanceof ClientObservation.Acknowledged ack) {
+  synchronized void onObservation(ClientObservation observation, InvariantFindings findings) {
+    if (observation instanceof ClientObservation.Acknowledged ack) {
       acknowledged = Math.max(acknowledged, ack.nanos());
     }
   }
 
   @Override
-  public synchronized void hears(
-      LabEvent event, ClusterView before, ClusterView after, InvariantFindings invariantFindings) {
+  synchronized void onEvent(
+      LabEvent event, ClusterView before, ClusterView after, InvariantFindings findings) {
     if (event.event().hasNodeExited()) {
       NodeId gone = new NodeId(event.event().getNodeExited().getNode());
-      boolean led = before.leader().filter(l -> l.id().equals(gone)).isPresent();
-      if (led && InvariantContext.calm(before) && before.nodes().size() >= 3) {
+      boolean wasLeader = before.leader().filter(l -> l.id().equals(gone)).isPresent();
+      if (wasLeader && InvariantContext.healthy(before) && before.nodes().size() >= 3) {
         killed = event.receivedNanos();
         killedOrder = event.order();
         dead = Optional.of(gone);
       }
     }
     if (dead.isPresent() && !onlyDead(after)) {
-      dead = Optional.empty(); // it came back, or something else is wrong now, too
+      dead = Optional.empty(); // the node is back, or there is another fault
     }
   }
 
@@ -68,36 +63,25 @@ public final class AvailableWithMajority implements Invariant {
   }
 
   @Override
-  public synchronized void tick(
-      InvariantContext invariantContext, InvariantFindings invariantFindings) {
+  synchronized void tick(InvariantContext context, InvariantFindings findings) {
     long now = System.nanoTime();
-    long writing = invariantContext.writingSince();
+    long writing = context.writingSince();
     if (writing == 0) {
-      calmFrom = 0;
       return;
     }
-    long calm = invariantContext.calmSince();
-    calmFrom = calm == 0 ? 0 : Math.max(calm, writing);
-    if (calmFrom != 0
-        && now - Math.max(acknowledged, calmFrom)
-            > invariantContext.within(AFTER_HEAL_SECONDS).toNanos()) {
-      invariantFindings.broken(
-          String.format(
-              Locale.ROOT,
-              "no write was acknowledged for %.0f s, though nothing is wrong",
-              (now - Math.max(acknowledged, calmFrom)) / 1e9));
+    long healthy = context.healthySince();
+    long gap = now - Math.max(acknowledged, Math.max(healthy, writing));
+    if (healthy != 0 && gap > context.within(AFTER_HEAL_SECONDS).toNanos()) {
+      findings.broken(
+          "no write was acknowledged for " + Math.round(gap / 1e9) + " s, though nothing is wrong");
     }
     long since = Math.max(killed, writing);
     if (dead.isPresent()
         && acknowledged < since
-        && now - since > invariantContext.within(AFTER_KILL_SECONDS).toNanos()) {
-      invariantFindings.broken(
-          String.format(
-              Locale.ROOT,
-              "no write was acknowledged for %.1f s after the leader %s was killed",
-              (now - since) / 1e9,
-              dead.get()),
-          killedOrder);
+        && now - since > context.within(AFTER_KILL_SECONDS).toNanos()) {
+      String seconds = String.format(Locale.ROOT, "%.1f s", (now - since) / 1e9);
+      String cause = " after the leader " + dead.get() + " was killed";
+      findings.broken("no write was acknowledged for " + seconds + cause, killedOrder);
       dead = Optional.empty();
     }
   }

@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -13,87 +14,68 @@ import sandstore.proto.StateRequest;
 
 /** I5: two nodes that have applied the same entries have the same state. */
 @AutoService(Invariant.class)
-public final class EqualStates implements Invariant {
-  private static final int KEPT = 20_000;
+public final class EqualStates extends Invariant {
+  private static final int MAX_HASHES = 20_000;
   private static final double CAUGHT_UP_SECONDS = 30;
 
-  private record Said(long hash, String node, long order) {}
+  private record StateHash(long hash, String node, long order) {}
 
-  private final Map<Long, Said> byIndex =
+  private final Map<Long, StateHash> byIndex =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Said> eldest) {
-          return size() > KEPT;
+        protected boolean removeEldestEntry(Map.Entry<Long, StateHash> eldest) {
+          return size() > MAX_HASHES;
         }
       };
 
-  @Override
-  public String id() {
-    return "I5";
+  public EqualStates() {
+    super("I5", "nodes that have applied as much have the same state", Scope.RAFT);
   }
 
   @Override
-  public String says() {
-    return "nodes that have applied as much have the same state";
-  }
-
-  @Override
-  public synchronized void hears(
-      LabEvent event, ClusterView before, ClusterView after, InvariantFindings invariantFindings) {
+  synchronized void onEvent(
+      LabEvent event, ClusterView before, ClusterView after, InvariantFindings findings) {
     Event e = event.event();
     if (e.hasApplied()) {
-      said(e.getApplied().getTo(), e.getApplied().getStateHash(), event, invariantFindings);
+      compare(e.getApplied().getTo(), e.getApplied().getStateHash(), event, findings);
     } else if (e.hasSnapshotSaved()) {
-      said(
-          e.getSnapshotSaved().getIndex(),
-          e.getSnapshotSaved().getStateHash(),
-          event,
-          invariantFindings);
+      var snapshot = e.getSnapshotSaved();
+      compare(snapshot.getIndex(), snapshot.getStateHash(), event, findings);
     }
   }
 
-  private void said(long index, long hash, LabEvent event, InvariantFindings invariantFindings) {
+  private void compare(long index, long hash, LabEvent event, InvariantFindings findings) {
     if (index == 0 || hash == 0) {
       return;
     }
-    Said now = new Said(hash, event.event().getNode(), event.order());
-    Said other = byIndex.putIfAbsent(index, now);
+    StateHash now = new StateHash(hash, event.event().getNode(), event.order());
+    StateHash other = byIndex.putIfAbsent(index, now);
     if (other != null && other.hash != hash) {
-      invariantFindings.broken(
-          other.node + " and " + now.node + " have different states after entry " + index,
-          other.order,
-          now.order);
+      String text = other.node + " and " + now.node + " have different states after entry " + index;
+      findings.broken(text, other.order, now.order);
     }
   }
 
   @Override
-  public void inTheEnd(InvariantContext invariantContext, InvariantFindings invariantFindings)
+  void finalCheck(InvariantContext context, InvariantFindings findings)
       throws InterruptedException {
-    boolean even =
-        invariantContext
-            .cluster()
-            .await(
-                v -> v.running().stream().map(NodeView::appliedIndex).distinct().count() == 1,
-                invariantContext.within(CAUGHT_UP_SECONDS));
+    Cluster cluster = context.cluster();
+    boolean caughtUp =
+        cluster.await(
+            v -> v.running().stream().map(NodeView::appliedIndex).distinct().count() == 1,
+            context.within(CAUGHT_UP_SECONDS));
     Map<Long, NodeState> states = new HashMap<>();
-    for (NodeView node : invariantContext.cluster().view().running()) {
-      NodeState state =
-          invariantContext
-              .cluster()
-              .calls()
-              .observe(node.id())
-              .state(StateRequest.getDefaultInstance());
+    for (NodeView node : cluster.view().running()) {
+      NodeState state = cluster.calls().observe(node.id()).state(StateRequest.getDefaultInstance());
       NodeState other = states.putIfAbsent(state.getAppliedIndex(), state);
       if (other != null && other.getStateHash() != state.getStateHash()) {
-        invariantFindings.broken(
-            "two nodes have different states after entry " + state.getAppliedIndex());
+        findings.broken("two nodes have different states after entry " + state.getAppliedIndex());
       }
     }
-    if (!even) {
-      invariantFindings.unknown(
-          "not every node has caught up, so that not all states could be compared");
+    if (!caughtUp) {
+      findings.unknown("not every node has caught up, so that not all states could be compared");
     }
   }
 }

@@ -1,38 +1,46 @@
 package sandstore.lab.chaos.invariant;
 
+import sandstore.lab.catalog.CatalogEntry;
+import sandstore.lab.catalog.ServiceCatalog;
 import sandstore.lab.chaos.workload.ClientObservation;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 
 /**
- * Something that must always hold. To add one is to write one class, {@code @AutoService} of this;
- * an instance watches one cluster. Its methods are called by several threads.
+ * A property that must always hold. To add one, write a subclass with {@code @AutoService}. An
+ * instance checks one cluster, and several threads call it.
  */
-public interface Invariant {
-  /** {@code I1}, .. */
-  String id();
+public abstract class Invariant extends CatalogEntry {
+  static final ServiceCatalog<Invariant> CATALOG =
+      new ServiceCatalog<>(Invariant.class, "invariant");
 
-  /** What must hold, in a few words. */
-  String says();
-
-  /** Whether that topology is held to it. */
-  default boolean judges(String topology) {
-    return topology.equals("raft");
+  /** The topologies that an invariant applies to. */
+  enum Scope {
+    ALL,
+    RAFT
   }
 
-  /**
-   * @param before the view before the event
-   */
-  default void hears(
-      LabEvent event, ClusterView before, ClusterView after, InvariantFindings invariantFindings) {}
+  private final Scope scope;
 
-  default void sees(ClientObservation clientObservation, InvariantFindings invariantFindings) {}
+  Invariant(String id, String description, Scope scope) {
+    super(id, description);
+    this.scope = scope;
+  }
 
-  /** Once a second or so. */
-  default void tick(InvariantContext invariantContext, InvariantFindings invariantFindings)
-      throws InterruptedException {}
+  final boolean appliesTo(String topology) {
+    return scope == Scope.ALL || topology.equals("raft");
+  }
 
-  /** No client works any more and no fault is in force. May take as long as it needs. */
-  default void inTheEnd(InvariantContext invariantContext, InvariantFindings invariantFindings)
+  /** Checks an event, with the views before and after it. */
+  void onEvent(LabEvent event, ClusterView before, ClusterView after, InvariantFindings findings) {}
+
+  /** Checks what a client saw. */
+  void onObservation(ClientObservation observation, InvariantFindings findings) {}
+
+  /** Runs about once per second. */
+  void tick(InvariantContext context, InvariantFindings findings) throws InterruptedException {}
+
+  /** Runs when all clients have stopped and all faults are healed. It has no time limit. */
+  void finalCheck(InvariantContext context, InvariantFindings findings)
       throws InterruptedException {}
 }

@@ -8,20 +8,21 @@ import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 
 /**
- * How things are now, for who judges.
+ * The current state of a run, for the checks.
  *
- * @param slack how many times the usual time things may take: 1 on a quiet machine
- * @param calmSince {@link System#nanoTime} since when no fault is in force and all nodes run; 0 =
- *     they do not
- * @param writingSince since when clients write; 0 = none does
+ * @param slack factor for time limits; 1 on an idle machine
+ * @param healthySince the {@link System#nanoTime} at which the cluster became healthy; 0 if it is
+ *     not
+ * @param writingSince the time at which clients began to write; 0 if none writes
  */
-record InvariantContext(Lab lab, Cluster cluster, double slack, long calmSince, long writingSince) {
+record InvariantContext(
+    Lab lab, Cluster cluster, double slack, long healthySince, long writingSince) {
   Duration within(double seconds) {
     return Duration.ofMillis((long) (seconds * slack * 1000));
   }
 
   /** No fault is in force, and all nodes run. */
-  static boolean calm(ClusterView view) {
+  static boolean healthy(ClusterView view) {
     return view.faults().isEmpty()
         && view.nodeFaults().stream().noneMatch(NodeFault::doesSomething)
         && view.nodes().values().stream().allMatch(n -> n.process() == NodeView.Process.RUNNING);

@@ -1,14 +1,14 @@
 package sandstore.lab.chaos.invariant;
 
-/** What an invariant has found out. */
+/** Receives the results of an invariant's checks. */
 public interface InvariantFindings {
   /**
-   * It does not hold.
+   * Reports a violation.
    *
-   * @param events orders of what shows it
+   * @param events the numbers of the events that show it
    */
   void broken(String sentence, long... events);
 
-  /** It could not be judged, which is no pass. */
+  /** Reports that a check has no verdict. That does not count as a pass. */
   void unknown(String sentence);
 }

@@ -1,12 +1,8 @@
 package sandstore.lab.chaos.invariant;
 
+import com.google.common.primitives.Longs;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.ServiceLoader;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
@@ -16,28 +12,29 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.InvariantJudged;
+import sandstore.wire.DaemonThreads;
 import sandstore.wire.ErrorText;
 
 /**
- * Watches all invariants of one cluster from its making until it is closed, and tells the stream of
- * events when one is broken. Threads may share it.
+ * Checks all invariants of one cluster until it is closed, and publishes each violation as an
+ * event. Thread-safe.
  */
 public final class InvariantMonitor implements AutoCloseable {
-  private static final int MOST_SENTENCES = 20;
+  private static final int MAX_SENTENCES = 20;
 
   private final Lab lab;
   private final Cluster cluster;
   private final double slack;
-  private final Map<Invariant, Standing> watched = new LinkedHashMap<>();
-  private final AutoCloseable listening;
-  private final Thread ticking;
+  private final List<Tracker> trackers;
+  private final AutoCloseable subscription;
+  private final Thread ticker;
   private final AtomicLong lost = new AtomicLong();
   private ClusterView before;
-  private long heard;
-  private volatile long calmSince;
+  private long lastOrder;
+  private volatile long healthySince;
   private volatile long writingSince;
 
-  /** How an invariant stands. */
+  /** The state of an invariant. */
   public enum State {
     HOLDS,
     BROKEN,
@@ -46,30 +43,30 @@ public final class InvariantMonitor implements AutoCloseable {
   }
 
   /**
-   * What was found out about one.
+   * The findings for one invariant.
    *
    * @param sentences how it was broken, or why it could not be judged; the first twenty
    */
   public record Report(String id, String says, State state, List<String> sentences) {}
 
-  private final class Standing implements InvariantFindings {
+  private final class Tracker implements InvariantFindings {
     final Invariant invariant;
     State state = State.HOLDS;
     final List<String> sentences = new ArrayList<>();
 
-    Standing(Invariant invariant) {
+    Tracker(Invariant invariant) {
       this.invariant = invariant;
     }
 
     @Override
     public synchronized void broken(String sentence, long... events) {
       if (state != State.BROKEN) {
-        sentences.clear(); // why it could not be judged
+        sentences.clear(); // drops the reason for UNKNOWN
       }
       state = State.BROKEN;
-      if (sentences.size() < MOST_SENTENCES && !sentences.contains(sentence)) {
+      if (sentences.size() < MAX_SENTENCES && !sentences.contains(sentence)) {
         sentences.add(sentence);
-        tell(true, sentence, events);
+        publish(true, sentence, events);
       }
     }
 
@@ -81,72 +78,66 @@ public final class InvariantMonitor implements AutoCloseable {
       }
     }
 
-    void tell(boolean broken, String sentence, long... events) {
-      InvariantJudged.Builder judged =
+    void publish(boolean broken, String sentence, long... events) {
+      cluster.judged(
           InvariantJudged.newBuilder()
-              .setInvariant(invariant.id())
+              .setInvariant(invariant.name())
               .setBroken(broken)
-              .setSentence(sentence);
-      for (long event : events) {
-        judged.addEvents(event);
-      }
-      cluster.judged(judged.build());
+              .setSentence(sentence)
+              .addAllEvents(Longs.asList(events))
+              .build());
     }
 
     synchronized Report report() {
-      return new Report(invariant.id(), invariant.says(), state, List.copyOf(sentences));
+      return new Report(invariant.name(), invariant.description(), state, List.copyOf(sentences));
     }
   }
 
   /**
-   * @param slack how many times the usual time things may take: 1 on a quiet machine
+   * Starts the checks.
+   *
+   * @param slack factor for time limits; 1 on an idle machine
    */
   public InvariantMonitor(Lab lab, Cluster cluster, double slack) {
     this.lab = lab;
     this.cluster = cluster;
     this.slack = slack;
     this.before = cluster.view();
-    all().stream()
-        .filter(i -> i.judges(cluster.clusterSpec().topology()))
-        .forEach(i -> watched.put(i, new Standing(i)));
-    watched.forEach((invariant, standing) -> standing.tell(false, invariant.says()));
-    this.listening = lab.listen(this::heard);
-    this.ticking = new Thread(this::tick, "invariants");
-    ticking.setDaemon(true);
-    ticking.start();
+    this.trackers =
+        Invariant.CATALOG.all().stream()
+            .filter(i -> i.appliesTo(cluster.clusterSpec().topology()))
+            .map(Tracker::new)
+            .toList();
+    trackers.forEach(t -> t.publish(false, t.invariant.description()));
+    this.subscription = lab.listen(this::onEvent);
+    this.ticker = new DaemonThreads("invariants").newThread(this::tick);
+    ticker.start();
   }
 
-  private static List<Invariant> all() {
-    return ServiceLoader.load(Invariant.class, Invariant.class.getClassLoader()).stream()
-        .map(ServiceLoader.Provider::get)
-        .sorted(Comparator.comparing(Invariant::id))
-        .toList();
-  }
-
-  private void heard(LabEvent event, ClusterView after) {
-    // After a gap nobody knows what came between: only events that follow each other are compared.
-    if (heard == 0 || event.order() == heard + 1) {
-      watched.forEach((invariant, standing) -> invariant.hears(event, before, after, standing));
+  private void onEvent(LabEvent event, ClusterView after) {
+    // After a gap in the events, the two views are not comparable.
+    if (lastOrder == 0 || event.order() == lastOrder + 1) {
+      trackers.forEach(t -> t.invariant.onEvent(event, before, after, t));
     }
-    heard = event.order();
+    lastOrder = event.order();
     before = after;
-    if (!InvariantContext.calm(after)) {
-      calmSince = 0;
-    } else if (calmSince == 0) {
-      calmSince = System.nanoTime();
+    if (!InvariantContext.healthy(after)) {
+      healthySince = 0;
+    } else if (healthySince == 0) {
+      healthySince = System.nanoTime();
     }
   }
 
-  /** A client has seen something. */
-  public void observe(ClientObservation clientObservation) {
-    if (clientObservation instanceof ClientObservation.Lost) {
+  /** Passes a client's observation to all invariants. */
+  public void observe(ClientObservation observation) {
+    if (observation instanceof ClientObservation.Lost) {
       lost.incrementAndGet();
     }
-    watched.forEach((invariant, standing) -> invariant.sees(clientObservation, standing));
+    trackers.forEach(t -> t.invariant.onObservation(observation, t));
   }
 
-  /** Whether clients write now. */
-  public void writing(boolean now) {
+  /** Sets whether clients write now. */
+  public void setWriting(boolean now) {
     if (!now) {
       writingSince = 0;
     } else if (writingSince == 0) {
@@ -154,59 +145,56 @@ public final class InvariantMonitor implements AutoCloseable {
     }
   }
 
-  private InvariantContext invariantContext() {
-    return new InvariantContext(lab, cluster, slack, calmSince, writingSince);
+  private InvariantContext context() {
+    return new InvariantContext(lab, cluster, slack, healthySince, writingSince);
   }
 
   private void tick() {
     try {
       while (true) {
         TimeUnit.SECONDS.sleep(1);
-        InvariantContext now = invariantContext();
-        for (Map.Entry<Invariant, Standing> e : watched.entrySet()) {
-          e.getKey().tick(now, e.getValue());
+        InvariantContext now = context();
+        for (Tracker tracker : trackers) {
+          tracker.invariant.tick(now, tracker);
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // closed
     } catch (RuntimeException e) {
-      LoggerFactory.getLogger(InvariantMonitor.class)
-          .error("the invariants are not watched any more", e);
-      watched.values().forEach(s -> s.unknown("who watches it stumbled: " + ErrorText.of(e)));
+      LoggerFactory.getLogger(InvariantMonitor.class).error("the invariant monitor failed", e);
+      trackers.forEach(t -> t.unknown("the invariant monitor failed: " + ErrorText.of(e)));
     }
   }
 
-  /** A last look at all of them, when nobody works and nothing is wrong any more. */
-  public void inTheEnd() throws InterruptedException {
-    InvariantContext now = invariantContext();
-    for (Map.Entry<Invariant, Standing> e : watched.entrySet()) {
+  /** Runs the final checks. All clients must have stopped, and all faults must be healed. */
+  public void finalCheck() throws InterruptedException {
+    InvariantContext now = context();
+    for (Tracker tracker : trackers) {
       try {
-        e.getKey().inTheEnd(now, e.getValue());
-      } catch (RuntimeException problem) {
-        e.getValue().unknown("it could not be looked at: " + problem.getMessage());
+        tracker.invariant.finalCheck(now, tracker);
+      } catch (RuntimeException e) {
+        tracker.unknown("the check failed: " + e.getMessage());
       }
     }
   }
 
-  /** Acknowledged writes that are gone, at least: those that were seen to be. */
+  /** A lower bound for the number of acknowledged writes that were lost. */
   public long lost() {
     return lost.get() + LostWriteSearch.in(cluster.history().operations()).size();
   }
 
-  /** How each stands, by name. */
+  /** One report for each invariant, sorted by id. */
   public List<Report> reports() {
-    Map<String, Report> all = new TreeMap<>();
-    watched.values().forEach(s -> all.put(s.invariant.id(), s.report()));
-    return List.copyOf(all.values());
+    return trackers.stream().map(Tracker::report).toList();
   }
 
   @Override
   public void close() {
-    ticking.interrupt();
+    ticker.interrupt();
     try {
-      listening.close();
+      subscription.close();
     } catch (Exception e) {
-      throw new IllegalStateException("a listener does not leave", e);
+      throw new IllegalStateException("failed to remove the event listener", e);
     }
   }
 }

@@ -7,65 +7,50 @@ import sandstore.lab.linearizability.CheckResult;
 import sandstore.lab.linearizability.Checker;
 import sandstore.lab.linearizability.Verdict;
 
-/** I1: what clients were told could have been told by one copy that does one thing at a time. */
+/** I1: a single copy that runs one operation at a time could have given all answers. */
 @AutoService(Invariant.class)
-public final class LinearizableHistory implements Invariant {
-  private static final int MOST_LIVE = 6_000;
-  private static final int EVERY = 5;
+public final class LinearizableHistory extends Invariant {
+  private static final int MAX_LIVE_OPERATIONS = 6_000;
+  private static final int TICKS_PER_CHECK = 5;
 
   private int ticks;
   private boolean broken;
 
-  @Override
-  public String id() {
-    return "I1";
+  public LinearizableHistory() {
+    super("I1", "each path is linearizable", Scope.ALL);
   }
 
   @Override
-  public String says() {
-    return "each path is linearizable";
-  }
-
-  @Override
-  public boolean judges(String topology) {
-    return true;
-  }
-
-  @Override
-  public void tick(InvariantContext invariantContext, InvariantFindings invariantFindings)
-      throws InterruptedException {
-    if (++ticks % EVERY == 0 && !broken) {
-      History history = invariantContext.cluster().history();
-      if (history.operations().size() <= MOST_LIVE) {
-        judge(invariantContext, history, invariantFindings, false);
+  void tick(InvariantContext context, InvariantFindings findings) throws InterruptedException {
+    if (++ticks % TICKS_PER_CHECK == 0 && !broken) {
+      History history = context.cluster().history();
+      if (history.operations().size() <= MAX_LIVE_OPERATIONS) {
+        judge(context, history, findings, false);
       }
     }
   }
 
   @Override
-  public void inTheEnd(InvariantContext invariantContext, InvariantFindings invariantFindings)
+  void finalCheck(InvariantContext context, InvariantFindings findings)
       throws InterruptedException {
-    judge(invariantContext, invariantContext.cluster().history(), invariantFindings, true);
+    judge(context, context.cluster().history(), findings, true);
   }
 
   private void judge(
-      InvariantContext invariantContext,
-      History history,
-      InvariantFindings invariantFindings,
-      boolean last)
+      InvariantContext context, History history, InvariantFindings findings, boolean last)
       throws InterruptedException {
     CheckResult judged =
         Checker.usual()
-            .judge(history, HistoryValue.NIL, invariantContext.cluster().fresh(), (done, of) -> {});
+            .judge(history, HistoryValue.NIL, context.cluster().fresh(), (done, of) -> {});
     if (judged.verdict() == Verdict.NOT_LINEARIZABLE) {
       broken = true;
-      invariantFindings.broken(
-          "no order explains what clients were told of "
+      findings.broken(
+          "no order explains the answers for "
               + String.join(", ", judged.wrongKeys().stream().limit(4).toList())
               + (judged.wrongKeys().size() > 4 ? " .." : "")
               + "; check shows it");
     } else if (last && judged.verdict() == Verdict.UNKNOWN) {
-      invariantFindings.unknown(String.join("; ", judged.unknown()));
+      findings.unknown(String.join("; ", judged.unknown()));
     }
   }
 }

@@ -1,10 +1,12 @@
 package sandstore.lab.chaos.invariant;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.HistoryValue;
@@ -13,26 +15,18 @@ import sandstore.lab.history.Operation.Outcome;
 import sandstore.lab.history.OperationType;
 
 /**
- * Acknowledged writes that are gone: the last read of a key saw a value, or nothing, that was
- * written before they were even asked for. Pure. Sound without a search for an order; what it
- * misses, the checker finds. Keys that renames touch are left to that.
+ * Finds lost acknowledged writes: the last read of a key saw a state from before the write began.
+ * Pure. It needs no search for an order, and reports no false losses. The checker finds what it
+ * misses, and covers the keys of renames.
  */
 final class LostWriteSearch {
   private LostWriteSearch() {}
 
   /** A write, and the read that should have seen it or something later. */
   record Lost(Operation write, Operation read) {
-    String words() {
-      return write.key()
-          + ": "
-          + write.shown()
-          + " was acknowledged to "
-          + write.client()
-          + ", and is gone: "
-          + read.client()
-          + " "
-          + read.shown()
-          + " in the end";
+    String describe() {
+      return "%s: %s was acknowledged to %s, and is gone: %s %s in the end"
+          .formatted(write.key(), write.shown(), write.client(), read.client(), read.shown());
     }
   }
 
@@ -51,36 +45,23 @@ final class LostWriteSearch {
         lastReads.merge(o.key(), o, (a, b) -> a.invoked() > b.invoked() ? a : b);
       }
     }
-    List<Lost> lost = new ArrayList<>();
-    lastReads.forEach(
-        (key, read) -> {
-          if (!renamed.contains(key)) {
-            lost(writes.getOrDefault(key, List.of()), read, lost);
-          }
-        });
-    return lost;
+    lastReads.keySet().removeAll(renamed);
+    return lastReads.values().stream()
+        .flatMap(read -> latestLost(writes.getOrDefault(read.key(), List.of()), read).stream())
+        .toList();
   }
 
-  private static void lost(List<Operation> writes, Operation read, List<Lost> lost) {
+  private static Optional<Lost> latestLost(List<Operation> writes, Operation read) {
     HistoryValue seen = read.answer().get(0);
     List<Operation> writers = writes.stream().filter(w -> seen.equals(written(w))).toList();
     if (writers.isEmpty() && !seen.isNil()) {
-      return; // nobody wrote it: another invariant's business
+      return Optional.empty(); // no client wrote this value; I3 reports that
     }
-    Operation latest = null;
-    for (Operation w : writes) {
-      boolean after = writers.stream().allMatch(by -> by.precedes(w));
-      if (w.outcome() == Outcome.OK
-          && w.precedes(read)
-          && !seen.equals(written(w))
-          && after
-          && (latest == null || w.invoked() > latest.invoked())) {
-        latest = w;
-      }
-    }
-    if (latest != null) {
-      lost.add(new Lost(latest, read));
-    }
+    return writes.stream()
+        .filter(w -> w.outcome() == Outcome.OK && w.precedes(read) && !seen.equals(written(w)))
+        .filter(w -> writers.stream().allMatch(writer -> writer.precedes(w)))
+        .max(Comparator.comparingLong(Operation::invoked))
+        .map(write -> new Lost(write, read));
   }
 
   /** What the operation puts there, if it takes effect; null if it changes nothing. */

@@ -2,43 +2,28 @@ package sandstore.lab.chaos.invariant;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
-import java.util.Optional;
 import sandstore.lab.chaos.workload.ClientObservation;
-import sandstore.lab.history.History;
 
-/** I2: what was acknowledged is there, until something else was written over it. */
+/** I2: an acknowledged write stays until a later write replaces it. */
 @AutoService(Invariant.class)
-public final class NoAcknowledgedWriteLost implements Invariant {
-  @Override
-  public String id() {
-    return "I2";
+public final class NoAcknowledgedWriteLost extends Invariant {
+  public NoAcknowledgedWriteLost() {
+    super("I2", "no acknowledged write is lost", Scope.ALL);
   }
 
   @Override
-  public String says() {
-    return "no acknowledged write is lost";
-  }
-
-  @Override
-  public boolean judges(String topology) {
-    return true;
-  }
-
-  @Override
-  public void sees(ClientObservation clientObservation, InvariantFindings invariantFindings) {
-    if (clientObservation instanceof ClientObservation.Lost lost) {
-      invariantFindings.broken(lost.path() + ": " + lost.detail());
+  void onObservation(ClientObservation observation, InvariantFindings findings) {
+    if (observation instanceof ClientObservation.Lost lost) {
+      findings.broken(lost.path() + ": " + lost.detail());
     }
   }
 
   @Override
-  public void inTheEnd(InvariantContext invariantContext, InvariantFindings invariantFindings) {
-    History history = invariantContext.cluster().history();
-    List<LostWriteSearch.Lost> lost = LostWriteSearch.in(history.operations());
-    Optional<LostWriteSearch.Lost> first = lost.stream().findFirst();
-    first.ifPresent(
-        one ->
-            invariantFindings.broken(
-                one.words() + (lost.size() > 1 ? ", and " + (lost.size() - 1) + " more" : "")));
+  void finalCheck(InvariantContext context, InvariantFindings findings) {
+    List<LostWriteSearch.Lost> lost = LostWriteSearch.in(context.cluster().history().operations());
+    if (!lost.isEmpty()) {
+      String more = lost.size() > 1 ? ", and " + (lost.size() - 1) + " more" : "";
+      findings.broken(lost.get(0).describe() + more);
+    }
   }
 }

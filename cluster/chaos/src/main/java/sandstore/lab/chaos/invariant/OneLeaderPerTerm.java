@@ -5,26 +5,17 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ViewInvariants;
 
-/**
- * I9: at most one leader a term; terms never fall, and nothing that was committed is taken back.
- */
+/** I9: a term has at most one leader. Terms and commit indexes never decrease. */
 @AutoService(Invariant.class)
-public final class OneLeaderPerTerm implements Invariant {
-  @Override
-  public String id() {
-    return "I9";
+public final class OneLeaderPerTerm extends Invariant {
+  public OneLeaderPerTerm() {
+    super("I9", "at most one leader a term", Scope.RAFT);
   }
 
   @Override
-  public String says() {
-    return "at most one leader a term";
-  }
-
-  @Override
-  public void hears(
-      LabEvent event, ClusterView before, ClusterView after, InvariantFindings invariantFindings) {
+  void onEvent(LabEvent event, ClusterView before, ClusterView after, InvariantFindings findings) {
     for (String broken : ViewInvariants.check(before, event.event(), after)) {
-      invariantFindings.broken(broken, event.order());
+      findings.broken(broken, event.order());
     }
   }
 }

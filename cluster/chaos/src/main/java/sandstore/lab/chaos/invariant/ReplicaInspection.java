@@ -1,5 +1,6 @@
 package sandstore.lab.chaos.invariant;
 
+import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,36 +22,33 @@ import sandstore.proto.StatChunksRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
-/** What is on the nodes' disks of every file, by asking each node, not the metadata. */
+/** Asks each node which replicas are on its disk. It does not trust the metadata for that. */
 final class ReplicaInspection {
   private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(20), false);
-  private static final int PER_QUESTION = 500;
+  private static final int BATCH_SIZE = 500;
 
   private ReplicaInspection() {}
 
   /**
    * A chunk of a file.
    *
-   * @param sound nodes that the manifest lists, run, and have it with the manifest's checksum
+   * @param sound the running nodes of the manifest that have it with the right checksum
    */
   record Chunk(String path, ChunkRef ref, List<String> sound) {
-    String words() {
-      return path
-          + ", chunk "
-          + ChunkKey.of(ref.getId())
-          + ", listed on "
-          + String.join(" ", ref.getReplicasList())
-          + ", sound on "
-          + (sound.isEmpty() ? "none" : String.join(" ", sound));
+    String describe() {
+      String listed = String.join(" ", ref.getReplicasList());
+      String intact = sound.isEmpty() ? "none" : String.join(" ", sound);
+      return "%s, chunk %s, listed on %s, sound on %s"
+          .formatted(path, ChunkKey.of(ref.getId()), listed, intact);
     }
   }
 
   /** All chunks of all files. */
   static List<Chunk> of(Cluster cluster) throws InterruptedException {
-    // Not the lab's own client: these looks are no part of the history.
-    try (UnrecordedClient unrecordedClient = cluster.visitor("copies")) {
-      List<Chunk> chunks = listed(unrecordedClient.client());
-      ask(cluster, chunks);
+    // These reads must not enter the history.
+    try (UnrecordedClient connection = cluster.visitor("copies")) {
+      List<Chunk> chunks = listed(connection.client());
+      statReplicas(cluster, chunks);
       return chunks;
     }
   }
@@ -68,11 +66,10 @@ final class ReplicaInspection {
           if (info.getFolder()) {
             folders.push(info.getPath());
           } else if (info.getLength() > 0) {
-            client
-                .manifest(info.getPath(), CALL)
-                .getManifest()
-                .getChunksList()
-                .forEach(ref -> chunks.add(new Chunk(info.getPath(), ref, new ArrayList<>())));
+            for (ChunkRef ref :
+                client.manifest(info.getPath(), CALL).getManifest().getChunksList()) {
+              chunks.add(new Chunk(info.getPath(), ref, new ArrayList<>()));
+            }
           }
           after = info.getPath().substring(info.getPath().lastIndexOf('/') + 1);
         }
@@ -82,7 +79,7 @@ final class ReplicaInspection {
     return chunks;
   }
 
-  private static void ask(Cluster cluster, List<Chunk> chunks) {
+  private static void statReplicas(Cluster cluster, List<Chunk> chunks) {
     Map<String, List<Chunk>> byNode = new LinkedHashMap<>();
     for (Chunk chunk : chunks) {
       for (String node : chunk.ref.getReplicasList()) {
@@ -93,14 +90,12 @@ final class ReplicaInspection {
         (node, listed) -> {
           NodeId id = new NodeId(node);
           if (cluster.view().node(id).filter(NodeView::alive).isPresent()) {
-            for (int i = 0; i < listed.size(); i += PER_QUESTION) {
-              ask(cluster, id, listed.subList(i, Math.min(listed.size(), i + PER_QUESTION)));
-            }
+            Lists.partition(listed, BATCH_SIZE).forEach(batch -> statReplicas(cluster, id, batch));
           }
         });
   }
 
-  private static void ask(Cluster cluster, NodeId node, List<Chunk> listed) {
+  private static void statReplicas(Cluster cluster, NodeId node, List<Chunk> listed) {
     StatChunksRequest.Builder request = StatChunksRequest.newBuilder();
     listed.forEach(c -> request.addIds(c.ref.getId()));
     List<ChunkState> states = cluster.calls().chunks(node).stat(request.build()).getStatesList();

@@ -1,14 +1,14 @@
 /**
- * What must always hold, checked while clients work and things break, and once more when all is
- * quiet.
+ * Invariants: properties that must always hold. The lab checks them during a run, and again at its
+ * end.
  *
- * <p>An {@link sandstore.lab.chaos.invariant.Invariant} is one class. It may hear every event, what
- * clients see, and the seconds pass; and it may look at everything once loads and faults have
- * ended. What it finds broken becomes an event of the one stream ({@code InvariantJudged}), so that
- * the prompt, the views and recordings show it, in red, with the event's number.
+ * <p>An {@link sandstore.lab.chaos.invariant.Invariant} receives every event, the clients'
+ * observations, and a tick each second. Its final check runs after all workloads and faults have
+ * ended. A violation becomes an {@code InvariantJudged} event, so the prompt, the views and
+ * recordings show it in red, with the event's number.
  *
  * <table>
- * <caption>The nine</caption>
+ * <caption>The invariants</caption>
  * <tr><td>I1</td><td>the history of each path is linearizable</td></tr>
  * <tr><td>I2</td><td>no acknowledged write is lost</td></tr>
  * <tr><td>I3</td><td>a read returns only bytes that a client wrote</td></tr>
@@ -20,9 +20,9 @@
  * <tr><td>I9</td><td>one leader a term; terms and commits do not fall</td></tr>
  * </table>
  *
- * <p>{@code replicated} promises the first four and does not keep them, which is its lesson; the
- * others are not asked of it. Left out: a live check of I1 over more than some thousand operations;
- * beyond that it waits for the end.
+ * <p>Only the first four apply to {@code replicated}. It does not keep them all, and that is its
+ * lesson. Left out: a live check of I1 on more than 6,000 operations. A longer history is checked
+ * only at the end.
  */
 @NullMarked
 package sandstore.lab.chaos.invariant;

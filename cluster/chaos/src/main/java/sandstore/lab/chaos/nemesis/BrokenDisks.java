@@ -2,41 +2,28 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
-/** Everything on a disk is an I/O error. */
+/** Every operation on a disk fails with an I/O error. */
 @AutoService(Nemesis.class)
-public final class BrokenDisks implements Nemesis {
-  @Override
-  public String name() {
-    return "broken-disks";
+public final class BrokenDisks extends Nemesis {
+  public BrokenDisks() {
+    super("broken-disks", Target.NODES, "makes a disk return I/O errors; its node must notice");
   }
 
   @Override
-  public String about() {
-    return "makes a disk answer with I/O errors; its node must not go on as if nothing had been";
+  ScheduleStep draw(FaultDraw draw) {
+    String node = draw.victim();
+    String[] end = {"disk " + node + " ok", "stop " + node, "start " + node};
+    return draw.step(
+        draw.seconds(2, 4), "I/O errors on " + node, List.of("disk " + node + " fail"), end);
   }
 
   @Override
-  public Target target() {
-    return Target.NODES;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    String who = faultDraw.victim();
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(2, 4),
-        "I/O errors on " + who,
-        List.of("disk " + who + " fail"),
-        List.of("disk " + who + " ok", "stop " + who, "start " + who));
-  }
-
-  @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(
-        e ->
-            (e.hasNodeExited() && e.getNodeExited().getNode().equals(begun.word(1)))
-                || (e.hasDiskFailed() && e.getNode().equals(begun.word(1))));
+  Predicate<Event> effect(ScheduleStep step) {
+    return e ->
+        (e.hasNodeExited() && e.getNodeExited().getNode().equals(step.word(1)))
+            || (e.hasDiskFailed() && e.getNode().equals(step.word(1)));
   }
 }

@@ -2,40 +2,27 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
-/** Bytes of a chunk rot on one node, or its file is cut short or gone; a scrub finds it. */
+/** Corrupts, truncates or deletes one replica of a chunk. A scrub then finds the damage. */
 @AutoService(Nemesis.class)
-public final class ChunkCorruption implements Nemesis {
+public final class ChunkCorruption extends Nemesis {
   private static final List<String> HOW = List.of("flip", "truncate", "delete");
 
-  @Override
-  public String name() {
-    return "rot";
+  public ChunkCorruption() {
+    super("rot", Target.NODES, "flips bytes of a chunk on one node, truncates it, or deletes it");
   }
 
   @Override
-  public String about() {
-    return "flips bytes of a chunk on one node, cuts its file short, or deletes it";
+  ScheduleStep draw(FaultDraw draw) {
+    String how = HOW.get(draw.random().nextInt(HOW.size()));
+    List<String> begin = List.of("corrupt {holder} {file} --how " + how, "scrub now {holder}");
+    return draw.step(draw.seconds(0.5, 2), how + " a chunk", begin);
   }
 
   @Override
-  public Target target() {
-    return Target.NODES;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    String how = HOW.get(faultDraw.chance().nextInt(HOW.size()));
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(0.5, 2),
-        how + " a chunk",
-        List.of("corrupt {holder} {file} --how " + how, "scrub now {holder}"),
-        List.of());
-  }
-
-  @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(e -> e.hasReplicaCorrupt() && e.getNode().equals(begun.word(1)));
+  Predicate<Event> effect(ScheduleStep step) {
+    return e -> e.hasReplicaCorrupt() && e.getNode().equals(step.word(1));
   }
 }

@@ -2,39 +2,27 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
-/** Everything on some links arrives later. */
+/** Delays all messages on some links. */
 @AutoService(Nemesis.class)
-public final class Delays implements Nemesis {
-  @Override
-  public String name() {
-    return "delays";
+public final class Delays extends Nemesis {
+  public Delays() {
+    super("delays", Target.LINKS, "delays messages between nodes by part of the election timeout");
   }
 
   @Override
-  public String about() {
-    return "delays what passes between nodes, by up to a part of the election timeout";
+  ScheduleStep draw(FaultDraw draw) {
+    int millis = 20 + draw.random().nextInt((int) (draw.election() * 200));
+    String node = draw.random().nextBoolean() ? "all" : draw.anyNode();
+    String what = node + " delayed by " + millis + " ms";
+    String slow = "slow " + node + " <-> all " + millis + "ms +-" + millis / 2 + "ms";
+    return draw.step(draw.seconds(2, 4), what, List.of(slow), Partitions.HEAL);
   }
 
   @Override
-  public Target target() {
-    return Target.LINKS;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    int millis = 20 + faultDraw.chance().nextInt((int) (faultDraw.election() * 200));
-    String who = faultDraw.chance().nextBoolean() ? "all" : faultDraw.follower();
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(2, 4),
-        who + " delayed by " + millis + " ms",
-        List.of("slow " + who + " <-> all " + millis + "ms +-" + millis / 2 + "ms"),
-        Partitions.HEALED);
-  }
-
-  @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(e -> e.hasRpcSent() && e.getRpcSent().getDelayMillis() > 0);
+  Predicate<Event> effect(ScheduleStep step) {
+    return e -> e.hasRpcSent() && e.getRpcSent().getDelayMillis() > 0;
   }
 }

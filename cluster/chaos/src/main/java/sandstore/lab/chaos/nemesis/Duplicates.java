@@ -4,64 +4,47 @@ import com.google.auto.service.AutoService;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import sandstore.proto.Event;
 
 /** Requests arrive twice, between nodes and from clients. */
 @AutoService(Nemesis.class)
-public final class Duplicates implements Nemesis {
-  private static final long ENOUGH = 10;
+public final class Duplicates extends Nemesis {
+  private static final long MIN_RECEIVED = 10;
 
-  @Override
-  public String name() {
-    return "duplicates";
+  public Duplicates() {
+    super("duplicates", Target.LINKS, "delivers requests twice, between nodes and from clients");
   }
 
   @Override
-  public String about() {
-    return "delivers requests twice, between nodes and from clients";
-  }
-
-  @Override
-  public Target target() {
-    return Target.LINKS;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    int percent = 50 + faultDraw.chance().nextInt(51);
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(2, 4),
-        percent + " % twice",
+  ScheduleStep draw(FaultDraw draw) {
+    int percent = 50 + draw.random().nextInt(51);
+    List<String> begin =
         List.of(
-            "duplicate all <-> all " + percent + "%", "duplicate client -> all " + percent + "%"),
-        List.of("heal all <-> all", "heal client -> all"));
+            "duplicate all <-> all " + percent + "%", "duplicate client -> all " + percent + "%");
+    return draw.step(
+        draw.seconds(2, 4), percent + " % twice", begin, Partitions.HEAL, "heal client -> all");
   }
 
-  /** On some link of two nodes a good deal more has arrived than was sent. */
+  private record Flow(String from, String to, String kind) {}
+
+  /** On some link, over a quarter more requests of one kind arrived than were sent. */
   @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return new FaultEffect() {
-      private final Map<String, long[]> links = new HashMap<>();
-      private boolean seen;
-
-      @Override
-      public boolean hears(Event e) {
-        if (e.hasRpcSent()) {
-          count(e.getNode(), e.getRpcSent().getTo(), e.getRpcSent().getKind())[0] +=
-              1 + e.getRpcSent().getLikeIt();
-        } else if (e.hasRpcReceived()) {
-          long[] count =
-              count(e.getRpcReceived().getFrom(), e.getNode(), e.getRpcReceived().getKind());
-          count[1] += 1 + e.getRpcReceived().getLikeIt();
-          seen |= count[1] > ENOUGH && count[0] > 0 && count[1] > count[0] * 5 / 4;
-        }
-        return seen;
+  Predicate<Event> effect(ScheduleStep step) {
+    Map<Flow, Long> sentByFlow = new HashMap<>();
+    Map<Flow, Long> receivedByFlow = new HashMap<>();
+    return e -> {
+      if (e.hasRpcSent()) {
+        Flow flow = new Flow(e.getNode(), e.getRpcSent().getTo(), e.getRpcSent().getKind());
+        sentByFlow.merge(flow, 1L + e.getRpcSent().getLikeIt(), Long::sum);
+      } else if (e.hasRpcReceived()) {
+        var rpc = e.getRpcReceived();
+        Flow flow = new Flow(rpc.getFrom(), e.getNode(), rpc.getKind());
+        long received = receivedByFlow.merge(flow, 1L + rpc.getLikeIt(), Long::sum);
+        long sent = sentByFlow.getOrDefault(flow, 0L);
+        return received > MIN_RECEIVED && sent > 0 && received > sent * 5 / 4;
       }
-
-      private long[] count(String from, String to, String kind) {
-        return links.computeIfAbsent(from + " " + to + " " + kind, k -> new long[2]);
-      }
+      return false;
     };
   }
 }

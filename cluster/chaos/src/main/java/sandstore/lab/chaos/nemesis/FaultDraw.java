@@ -7,45 +7,46 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * What a nemesis draws a fault from.
+ * The input from which a nemesis draws one fault.
  *
- * @param at seconds, when the fault is to begin
- * @param left seconds until all has to be over
+ * @param nemesis its name
+ * @param at start of the fault, in seconds after the start of the schedule
+ * @param left seconds until the schedule ends
  * @param election the election timeout, in seconds
  */
-public record FaultDraw(
-    Random chance, String topology, int nodes, double at, double left, double election) {
-  /** Nodes of which a majority does without. */
+record FaultDraw(
+    Random random, String nemesis, int nodes, double at, double left, double election) {
+  /** How many voters can fail while a majority remains; at least 1. */
   int minority() {
     return Math.max(1, (Math.min(nodes, 5) - 1) / 2);
   }
 
-  /** All nodes, in any order. */
+  /** All nodes, in random order. */
   List<String> shuffled() {
     List<String> names =
         new ArrayList<>(IntStream.rangeClosed(1, nodes).mapToObj(i -> "node" + i).toList());
-    Collections.shuffle(names, chance);
+    Collections.shuffle(names, random);
     return names;
   }
 
-  /** Whoever leads, every other time, else a node by name. */
+  /** The leader in half of the draws, otherwise a random node. */
   String victim() {
-    return chance.nextBoolean() ? "{leader}" : follower();
+    return random.nextBoolean() ? "{leader}" : anyNode();
   }
 
-  /** A node by name; it may lead. */
-  String follower() {
-    return "node" + (1 + chance.nextInt(nodes));
+  /** A random node. It may be the leader. */
+  String anyNode() {
+    return "node" + (1 + random.nextInt(nodes));
   }
 
-  /** Some seconds between these, as far as there are so many left. */
-  double seconds(double least, double most) {
-    return Math.max(0.2, Math.min(left, least + (most - least) * chance.nextDouble()));
+  /** A random duration in this range, cut to the time that is left; at least 0.2 s. */
+  double seconds(double min, double max) {
+    return Math.max(0.2, Math.min(left, min + (max - min) * random.nextDouble()));
   }
 
-  /** A fault of this nemesis. */
-  ScheduleStep step(Nemesis of, double lasts, String what, List<String> begin, List<String> end) {
-    return new ScheduleStep(rounded(at), rounded(lasts), of.name(), what, begin, end);
+  /** A fault with the commands that begin it and end it. */
+  ScheduleStep step(double seconds, String what, List<String> begin, String... end) {
+    return new ScheduleStep(rounded(at), rounded(seconds), nemesis, what, begin, List.of(end));
   }
 
   private static double rounded(double seconds) {

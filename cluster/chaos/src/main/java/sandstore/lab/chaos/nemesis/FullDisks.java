@@ -2,60 +2,41 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import sandstore.proto.Event;
 
 /**
- * A disk is full to the last byte. Its node takes no chunk any more; and when it cannot write its
- * log it ends itself, unless what is deleted there has made room for that by then.
+ * Fills a disk completely. Its node accepts no more chunks. The node exits when it cannot write its
+ * log, unless deletions have freed space by then.
  */
 @AutoService(Nemesis.class)
-public final class FullDisks implements Nemesis {
-  /** Of three copies on five nodes, ten chunks in a row miss one node once in 10,000 times. */
-  private static final int NO_CHANCE = 30;
+public final class FullDisks extends Nemesis {
+  /** With three replicas on five nodes, ten chunks in a row miss a node once in 10,000 times. */
+  private static final int REPLICAS_ELSEWHERE = 30;
 
-  @Override
-  public String name() {
-    return "full-disks";
+  public FullDisks() {
+    super("full-disks", Target.NODES, "fills a disk; its node accepts no chunks, or exits");
   }
 
   @Override
-  public String about() {
-    return "fills a disk to the last byte; its node takes no chunk, or ends itself";
+  ScheduleStep draw(FaultDraw draw) {
+    String node = draw.victim();
+    String what = "the disk of " + node + " is full";
+    List<String> begin = List.of("disk " + node + " full 0B");
+    return draw.step(draw.seconds(2, 4), what, begin, "disk " + node + " ok", "start " + node);
   }
 
+  /** The node exited, or more replicas in a row went to other nodes than chance explains. */
   @Override
-  public Target target() {
-    return Target.NODES;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    String who = faultDraw.victim();
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(2, 4),
-        "the disk of " + who + " is full",
-        List.of("disk " + who + " full 0B"),
-        List.of("disk " + who + " ok", "start " + who));
-  }
-
-  /** It has ended; or so many copies in a row went elsewhere that this is no chance. */
-  @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    String who = begun.word(1);
-    return new FaultEffect() {
-      private int elsewhere;
-      private boolean seen;
-
-      @Override
-      public boolean hears(Event e) {
-        if (e.hasChunkStored()) {
-          elsewhere = e.getNode().equals(who) ? 0 : elsewhere + 1;
-        }
-        seen |= elsewhere >= NO_CHANCE;
-        seen |= e.hasNodeExited() && e.getNodeExited().getNode().equals(who);
-        return seen;
+  Predicate<Event> effect(ScheduleStep step) {
+    String node = step.word(1);
+    AtomicInteger elsewhere = new AtomicInteger();
+    return e -> {
+      if (e.hasChunkStored()) {
+        elsewhere.set(e.getNode().equals(node) ? 0 : elsewhere.get() + 1);
       }
+      return elsewhere.get() >= REPLICAS_ELSEWHERE || e.getNodeExited().getNode().equals(node);
     };
   }
 }

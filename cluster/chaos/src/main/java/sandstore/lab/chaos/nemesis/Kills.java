@@ -2,40 +2,25 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
-/** SIGKILL to one node, or to as many as a majority does without. */
+/** Sends SIGKILL to one node, or to two if a majority remains. */
 @AutoService(Nemesis.class)
-public final class Kills implements Nemesis {
-  @Override
-  public String name() {
-    return "kills";
+public final class Kills extends Nemesis {
+  public Kills() {
+    super("kills", Target.NODES, "kills and restarts nodes: the leader, another node, or two");
   }
 
   @Override
-  public String about() {
-    return "ends nodes by SIGKILL and starts them again: the leader, another, or two";
+  ScheduleStep draw(FaultDraw draw) {
+    boolean two = draw.minority() > 1 && draw.random().nextInt(3) == 0;
+    String node = two ? String.join(",", draw.shuffled().subList(0, 2)) : draw.victim();
+    return draw.step(draw.seconds(1, 4), "kill " + node, List.of("kill " + node), "start " + node);
   }
 
   @Override
-  public Target target() {
-    return Target.NODES;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    boolean two = faultDraw.minority() > 1 && faultDraw.chance().nextInt(3) == 0;
-    String who = two ? String.join(",", faultDraw.shuffled().subList(0, 2)) : faultDraw.victim();
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(1, 4),
-        "kill " + who,
-        List.of("kill " + who),
-        List.of("start " + who));
-  }
-
-  @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(
-        e -> e.hasNodeExited() && begun.word(1).contains(e.getNodeExited().getNode()));
+  Predicate<Event> effect(ScheduleStep step) {
+    return e -> e.hasNodeExited() && step.word(1).contains(e.getNodeExited().getNode());
   }
 }

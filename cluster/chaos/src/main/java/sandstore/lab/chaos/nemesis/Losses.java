@@ -2,38 +2,25 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
-/** A part of what passes between nodes is lost. */
+/** Drops some of the messages between nodes. */
 @AutoService(Nemesis.class)
-public final class Losses implements Nemesis {
-  @Override
-  public String name() {
-    return "losses";
+public final class Losses extends Nemesis {
+  public Losses() {
+    super("losses", Target.LINKS, "drops some messages between nodes; a loss stalls a stream");
   }
 
   @Override
-  public String about() {
-    return "loses a part of the messages between nodes; a lost one of a stream stalls it";
+  ScheduleStep draw(FaultDraw draw) {
+    int percent = 5 + draw.random().nextInt(25);
+    List<String> begin = List.of("lose all <-> all " + percent + "%");
+    return draw.step(draw.seconds(2, 4), percent + " % lost", begin, Partitions.HEAL);
   }
 
   @Override
-  public Target target() {
-    return Target.LINKS;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    int percent = 5 + faultDraw.chance().nextInt(25);
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(2, 4),
-        percent + " % lost",
-        List.of("lose all <-> all " + percent + "%"),
-        Partitions.HEALED);
-  }
-
-  @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(e -> e.hasRpcDropped());
+  Predicate<Event> effect(ScheduleStep step) {
+    return Event::hasRpcDropped;
   }
 }

@@ -2,23 +2,14 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
 /** A node joins, and leaves again once its chunks are elsewhere. */
 @AutoService(Nemesis.class)
-public final class Members implements Nemesis {
-  @Override
-  public String name() {
-    return "members";
-  }
-
-  @Override
-  public String about() {
-    return "a node joins, is emptied, and leaves";
-  }
-
-  @Override
-  public Target target() {
-    return Target.NODES;
+public final class Members extends Nemesis {
+  public Members() {
+    super("members", Target.NODES, "adds a node, drains it, and removes it");
   }
 
   @Override
@@ -27,18 +18,14 @@ public final class Members implements Nemesis {
   }
 
   @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(1, 3),
-        "a node joins and leaves",
-        List.of("member add {next}"),
-        List.of("drain {next}", "wait '{next}' in drained within 60s", "member remove {next}"));
+  ScheduleStep draw(FaultDraw draw) {
+    String[] end = {"drain {next}", "wait '{next}' in drained within 60s", "member remove {next}"};
+    return draw.step(
+        draw.seconds(1, 3), "a node joins and leaves", List.of("member add {next}"), end);
   }
 
   @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(
-        e -> e.hasMemberAdmitted() && e.getMemberAdmitted().getNode().equals(begun.word(2)));
+  Predicate<Event> effect(ScheduleStep step) {
+    return e -> e.hasMemberAdmitted() && e.getMemberAdmitted().getNode().equals(step.word(2));
   }
 }

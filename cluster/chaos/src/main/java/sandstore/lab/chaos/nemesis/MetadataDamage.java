@@ -3,18 +3,19 @@ package sandstore.lab.chaos.nemesis;
 import com.google.auto.service.AutoService;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import sandstore.lab.process.DiskDamage;
+import sandstore.proto.Event;
 
 /**
- * The log, term and vote, or a snapshot of one node is damaged while it is down. It has to refuse;
- * then it is wiped, and comes back as a new peer.
+ * Damages the log, the term and vote, or a snapshot of a stopped node. The node must quarantine
+ * itself. Then it is wiped, and joins as a new peer.
  */
 @AutoService(Nemesis.class)
-public final class MetadataDamage implements Nemesis {
+public final class MetadataDamage extends Nemesis {
   /**
-   * What has to be refused. Term and vote that are cut in half are not among it: the other half has
-   * all that the first had. Nor is a snapshot that is gone, for as long as the log goes back to its
-   * beginning.
+   * Damage that a node must refuse. Two cases are harmless. A truncated file of term and vote still
+   * has one complete copy. A deleted snapshot is not needed while the log is complete.
    */
   public static final List<Harm> HARMS =
       List.of(
@@ -27,9 +28,9 @@ public final class MetadataDamage implements Nemesis {
           new Harm("snapshot", DiskDamage.snapshot(), DiskDamage.How.TRUNCATE));
 
   /**
-   * What is harmed, and how.
+   * Which file is damaged, and how.
    *
-   * @param what as {@code corrupt} has it, and as a node that refuses calls it
+   * @param what its name in {@code corrupt} and in the node's refusal
    */
   public record Harm(String what, DiskDamage of, DiskDamage.How how) {
     public DiskDamage diskDamage() {
@@ -41,19 +42,8 @@ public final class MetadataDamage implements Nemesis {
     }
   }
 
-  @Override
-  public String name() {
-    return "damages";
-  }
-
-  @Override
-  public String about() {
-    return "damages log, term and vote, or snapshot of a node: it has to refuse, and comes back new";
-  }
-
-  @Override
-  public Target target() {
-    return Target.NODES;
+  public MetadataDamage() {
+    super("damages", Target.NODES, "damages log, term and vote, or snapshot; the node must refuse");
   }
 
   @Override
@@ -62,26 +52,24 @@ public final class MetadataDamage implements Nemesis {
   }
 
   @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    String who = faultDraw.follower();
-    Harm harm = HARMS.get(faultDraw.chance().nextInt(HARMS.size()));
-    String damage = "corrupt " + who + " " + harm.what() + " --how " + harm.verb();
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(0.5, 1),
-        harm.verb() + " the " + harm.what() + " of " + who,
+  ScheduleStep draw(FaultDraw draw) {
+    String node = draw.anyNode();
+    Harm harm = HARMS.get(draw.random().nextInt(HARMS.size()));
+    String damage = "corrupt " + node + " " + harm.what() + " --how " + harm.verb();
+    String what = harm.verb() + " the " + harm.what() + " of " + node;
+    List<String> begin =
         harm.what().equals("snapshot")
-            ? List.of("snapshot " + who, "kill " + who, damage, "start " + who)
-            : List.of("kill " + who, damage, "start " + who),
-        List.of("stop " + who, "wipe " + who, "start " + who));
+            ? List.of("snapshot " + node, "kill " + node, damage, "start " + node)
+            : List.of("kill " + node, damage, "start " + node);
+    return draw.step(
+        draw.seconds(0.5, 1), what, begin, "stop " + node, "wipe " + node, "start " + node);
   }
 
   @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    String who = begun.word(1);
-    return FaultEffect.of(
-        e ->
-            e.getNode().equals(who)
-                && (e.hasQuarantined() || e.getNodeState().getQuarantinedCount() > 0));
+  Predicate<Event> effect(ScheduleStep step) {
+    String node = step.word(1);
+    return e ->
+        e.getNode().equals(node)
+            && (e.hasQuarantined() || e.getNodeState().getQuarantinedCount() > 0);
   }
 }

@@ -1,36 +1,54 @@
 package sandstore.lab.chaos.nemesis;
 
+import java.util.List;
+import java.util.function.Predicate;
+import sandstore.lab.catalog.CatalogEntry;
+import sandstore.lab.catalog.ServiceCatalog;
+import sandstore.proto.Event;
+
 /**
- * One way to break a cluster. To add one is to write one class, {@code @AutoService} of this; it
- * has no state.
+ * One kind of fault. To add one, write a subclass with {@code @AutoService}. A nemesis has no
+ * state.
  */
-public interface Nemesis {
-  /** What it breaks: two faults of one kind of thing are not in force at a time. */
+public abstract class Nemesis extends CatalogEntry {
+  public static final ServiceCatalog<Nemesis> CATALOG =
+      new ServiceCatalog<>(Nemesis.class, "nemesis");
+
+  /** What a nemesis breaks. Two faults with the same target never overlap. */
   enum Target {
     LINKS,
     NODES
   }
 
-  /** One word, as it is typed. */
-  String name();
+  private final Target target;
 
-  /** What it does, in a line. */
-  String about();
+  Nemesis(String name, Target target, String description) {
+    super(name, description);
+    this.target = target;
+  }
 
-  Target target();
+  /** The names of all nemeses that apply to such a cluster. */
+  public static List<String> fitting(String topology, int nodes) {
+    return CATALOG.all().stream().filter(n -> n.fits(topology, nodes)).map(Nemesis::name).toList();
+  }
 
-  /** Whether it makes sense there. */
-  default boolean fits(String topology, int nodes) {
+  final Target target() {
+    return target;
+  }
+
+  /** Whether this nemesis applies to such a cluster. */
+  public boolean fits(String topology, int nodes) {
     return nodes >= 3;
   }
 
-  /** One fault, by chance; the same chance makes the same fault. */
-  ScheduleStep draw(FaultDraw faultDraw);
+  /** Draws a random fault. The same random numbers give the same fault. */
+  abstract ScheduleStep draw(FaultDraw draw);
 
   /**
-   * What would show that the fault has had an effect.
+   * Whether an event shows that the fault had an effect. The player passes the events in order,
+   * from the start of the fault to the first match, so the predicate may count them.
    *
-   * @param begun with its words in braces replaced
+   * @param step the fault, with its placeholders replaced
    */
-  FaultEffect effect(ScheduleStep begun);
+  abstract Predicate<Event> effect(ScheduleStep step);
 }

@@ -9,33 +9,33 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 
 /**
- * Brings nodes back that should run and do not, as a person would; and gives those a vote again
- * whose return was cut short, since no majority was to be had at that moment.
+ * Brings all nodes back with ordinary commands. It also makes a node a voter again if its rejoin
+ * failed because there was no majority.
  */
 public final class NodeRecovery {
-  private static final Duration AGAIN = Duration.ofSeconds(2);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
   private NodeRecovery() {}
 
   /**
-   * Tries for so long; what could not be ended when it was time, since something else was wrong, is
-   * ended now.
+   * Retries until the cluster has recovered or the time is over. This ends faults that could not
+   * end on schedule because of another fault.
    *
-   * @return whether all nodes run, one leads, and as many vote as can
+   * @return whether all nodes run, one leads, and the set of voters is full
    */
   public static boolean mend(Lab lab, Cluster cluster, Duration within)
       throws InterruptedException {
     long until = System.nanoTime() + within.toNanos();
-    while (!whole(cluster.view()) && System.nanoTime() < until) {
+    while (!recovered(cluster.view()) && System.nanoTime() < until) {
       for (NodeView node : cluster.view().nodes().values()) {
-        lines(cluster.view(), node).forEach(line -> lab.run(line + node.id(), reply -> {}));
+        commandsFor(cluster.view(), node).forEach(line -> lab.run(line + node.id(), reply -> {}));
       }
-      var unused = cluster.await(NodeRecovery::whole, AGAIN);
+      cluster.await(NodeRecovery::recovered, RETRY_INTERVAL);
     }
-    return whole(cluster.view());
+    return recovered(cluster.view());
   }
 
-  private static List<String> lines(ClusterView view, NodeView node) {
+  private static List<String> commandsFor(ClusterView view, NodeView node) {
     return switch (node.process()) {
       case EXITED -> List.of("start ");
       case PAUSED -> List.of("resume ");
@@ -52,7 +52,7 @@ public final class NodeRecovery {
         || view.voters().size() >= Math.min(ClusterSpec.mostVoters(), view.nodes().size());
   }
 
-  private static boolean whole(ClusterView view) {
+  private static boolean recovered(ClusterView view) {
     return view.leader().isPresent()
         && allVote(view)
         && view.nodes().values().stream().allMatch(n -> n.process() == NodeView.Process.RUNNING);

@@ -3,70 +3,62 @@ package sandstore.lab.chaos.nemesis;
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
-/** Cuts the network, so that nobody, or only some, can reach all others. */
+/** Partitions the network, fully or in part. */
 @AutoService(Nemesis.class)
-public final class Partitions implements Nemesis {
-  static final List<String> HEALED = List.of("heal all <-> all");
+public final class Partitions extends Nemesis {
+  static final String HEAL = "heal all <-> all";
 
-  @Override
-  public String name() {
-    return "partitions";
+  public Partitions() {
+    super(
+        "partitions", Target.LINKS, "cuts links: halves, the leader alone, ring, bridge, one way");
   }
 
   @Override
-  public String about() {
-    return "halves, the leader alone, a ring of majorities, a bridge between two sides, one way only";
-  }
-
-  @Override
-  public Target target() {
-    return Target.LINKS;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    return switch (faultDraw.chance().nextInt(faultDraw.nodes() >= 5 ? 5 : 4)) {
-      case 0 -> halves(faultDraw);
-      case 1 -> cut(faultDraw, "the leader alone", List.of("partition {leader} | {others}"));
-      case 2 -> oneWay(faultDraw);
-      case 3 -> bridge(faultDraw);
-      default -> ring(faultDraw);
+  ScheduleStep draw(FaultDraw draw) {
+    return switch (draw.random().nextInt(draw.nodes() >= 5 ? 5 : 4)) {
+      case 0 -> halves(draw);
+      case 1 -> cut(draw, "the leader alone", List.of("partition {leader} | {others}"));
+      case 2 -> oneWay(draw);
+      case 3 -> bridge(draw);
+      default -> ring(draw);
     };
   }
 
-  private ScheduleStep cut(FaultDraw faultDraw, String what, List<String> lines) {
-    return faultDraw.step(this, faultDraw.seconds(2, 5), what, lines, HEALED);
+  private ScheduleStep cut(FaultDraw draw, String what, List<String> lines) {
+    return draw.step(draw.seconds(2, 5), what, lines, HEAL);
   }
 
-  private ScheduleStep halves(FaultDraw faultDraw) {
-    List<String> all = faultDraw.shuffled();
+  private ScheduleStep halves(FaultDraw draw) {
+    List<String> all = draw.shuffled();
     int smaller = all.size() / 2;
     String some = String.join(",", all.subList(0, smaller));
     String others = String.join(",", all.subList(smaller, all.size()));
-    return cut(faultDraw, "halves", List.of("partition " + some + " | " + others));
+    return cut(draw, "halves", List.of("partition " + some + " | " + others));
   }
 
-  private ScheduleStep oneWay(FaultDraw faultDraw) {
-    return faultDraw.chance().nextBoolean()
-        ? cut(faultDraw, "no node hears the leader", List.of("cut {leader} -> {others}"))
-        : cut(faultDraw, "the leader hears nobody", List.of("cut {others} -> {leader}"));
+  private ScheduleStep oneWay(FaultDraw draw) {
+    return draw.random().nextBoolean()
+        ? cut(draw, "no node hears the leader", List.of("cut {leader} -> {others}"))
+        : cut(draw, "the leader hears no node", List.of("cut {others} -> {leader}"));
   }
 
   /** One node reaches all others, which are in two groups that do not reach each other. */
-  private ScheduleStep bridge(FaultDraw faultDraw) {
-    List<String> all = faultDraw.shuffled();
+  private ScheduleStep bridge(FaultDraw draw) {
+    List<String> all = draw.shuffled();
     int middle = (all.size() - 1) / 2;
     String some = String.join(",", all.subList(1, 1 + middle));
     String others = String.join(",", all.subList(1 + middle, all.size()));
-    return cut(faultDraw, "bridge over " + all.get(0), List.of("cut " + some + " <-> " + others));
+    return cut(draw, "bridge over " + all.get(0), List.of("cut " + some + " <-> " + others));
   }
 
-  /** Each sees a majority, and no two see the same one. */
-  private ScheduleStep ring(FaultDraw faultDraw) {
-    List<String> all = faultDraw.shuffled();
+  /** Each node reaches a majority, and no two reach the same one. */
+  private ScheduleStep ring(FaultDraw draw) {
+    List<String> all = draw.shuffled();
     int n = all.size();
-    int reach = n / 4; // neighbours on each side that it goes on hearing
+    int reach = n / 4; // neighbours on each side that stay connected
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < n; i++) {
       for (int j = i + 1; j < n; j++) {
@@ -76,11 +68,11 @@ public final class Partitions implements Nemesis {
         }
       }
     }
-    return cut(faultDraw, "a ring of majorities", lines);
+    return cut(draw, "a ring of majorities", lines);
   }
 
   @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(e -> e.hasRpcDropped());
+  Predicate<Event> effect(ScheduleStep step) {
+    return Event::hasRpcDropped;
   }
 }

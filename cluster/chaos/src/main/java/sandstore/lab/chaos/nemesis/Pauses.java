@@ -2,42 +2,29 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
 /** SIGSTOP for a part of the election timeout, for all of it, or for many times that. */
 @AutoService(Nemesis.class)
-public final class Pauses implements Nemesis {
+public final class Pauses extends Nemesis {
   private static final double[] ELECTIONS = {0.2, 1, 1, 3, 3, 3, 10};
 
-  @Override
-  public String name() {
-    return "pauses";
+  public Pauses() {
+    super("pauses", Target.NODES, "pauses a process for 0.2, 1, 3 or 10 election timeouts");
   }
 
   @Override
-  public String about() {
-    return "stops a process for 0.2, 1, 3 or 10 election timeouts; it does not know that it slept";
+  ScheduleStep draw(FaultDraw draw) {
+    double times = ELECTIONS[draw.random().nextInt(ELECTIONS.length)];
+    String node = draw.victim();
+    double seconds = Math.max(0.2, Math.min(draw.left(), times * draw.election()));
+    String what = "pause " + node + " for " + times + " election timeouts";
+    return draw.step(seconds, what, List.of("pause " + node), "resume " + node);
   }
 
   @Override
-  public Target target() {
-    return Target.NODES;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    double times = ELECTIONS[faultDraw.chance().nextInt(ELECTIONS.length)];
-    String who = faultDraw.victim();
-    return faultDraw.step(
-        this,
-        Math.max(0.2, Math.min(faultDraw.left(), times * faultDraw.election())),
-        "pause " + who + " for " + times + " election timeouts",
-        List.of("pause " + who),
-        List.of("resume " + who));
-  }
-
-  @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(
-        e -> e.hasNodePaused() && e.getNodePaused().getNode().equals(begun.word(1)));
+  Predicate<Event> effect(ScheduleStep step) {
+    return e -> e.hasNodePaused() && e.getNodePaused().getNode().equals(step.word(1));
   }
 }

@@ -2,39 +2,27 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
-/** The power goes: what was not forced is not there any more. */
+/** A power loss: a node loses all data that it has not fsynced. */
 @AutoService(Nemesis.class)
-public final class PowerLosses implements Nemesis {
-  @Override
-  public String name() {
-    return "powerlosses";
+public final class PowerLosses extends Nemesis {
+  public PowerLosses() {
+    super("powerlosses", Target.NODES, "kills one node or all, and drops what was not fsynced");
   }
 
   @Override
-  public String about() {
-    return "ends nodes and takes from their disks what was not forced: one, or all at once";
+  ScheduleStep draw(FaultDraw draw) {
+    boolean all = draw.random().nextInt(4) == 0;
+    String node = all ? "all" : draw.victim();
+    double seconds = all ? draw.seconds(0.2, 0.5) : draw.seconds(1, 3);
+    return draw.step(
+        seconds, "power loss of " + node, List.of("powerloss " + node), "start " + node);
   }
 
   @Override
-  public Target target() {
-    return Target.NODES;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    boolean all = faultDraw.chance().nextInt(4) == 0;
-    String who = all ? "all" : faultDraw.victim();
-    return faultDraw.step(
-        this,
-        all ? faultDraw.seconds(0.2, 0.5) : faultDraw.seconds(1, 3),
-        "power loss of " + who,
-        List.of("powerloss " + who),
-        List.of("start " + who));
-  }
-
-  @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(e -> e.hasPowerLost());
+  Predicate<Event> effect(ScheduleStep step) {
+    return Event::hasPowerLost;
   }
 }

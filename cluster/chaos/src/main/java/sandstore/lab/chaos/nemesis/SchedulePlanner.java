@@ -5,38 +5,34 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Makes schedules. Pure: one seed, one schedule. */
-public final class SchedulePlanner {
-  private static final double FIRST = 1;
-  private static final double GAP = 0.5;
-  private static final double SHORTEST = 1;
+/**
+ * Plans schedules for one kind of cluster. Pure: the same seed gives the same schedule.
+ *
+ * @param seconds the length of a schedule
+ * @param election the election timeout, in seconds
+ */
+public record SchedulePlanner(String topology, int nodes, double seconds, double election) {
+  private static final double FIRST_FAULT_SECONDS = 1;
+  private static final double GAP_SECONDS = 0.5;
+  private static final double MIN_FAULT_SECONDS = 1;
 
-  /** So many at least take part, if there are so many and there is time for them. */
-  private static final int KINDS = 3;
+  /** A schedule uses at least this many nemeses, if there are enough of them and enough time. */
+  private static final int MIN_KINDS = 3;
 
-  private static final int DRAWS = 100;
-
-  private SchedulePlanner() {}
+  private static final int MAX_DRAWS = 100;
 
   /**
-   * Faults one after the other, and sometimes one of links while one of nodes lasts; each nemesis
-   * has its turn before one comes again, as far as there is time.
+   * Plans one fault after another. Sometimes a link fault overlaps a node fault. Each nemesis has a
+   * turn before any has a second one.
    *
-   * @param nemeses by name, at least one
-   * @param election the election timeout, in seconds
+   * @param nemeses their names; at least one
    */
-  public static Schedule plan(
-      long seed,
-      List<String> nemeses,
-      String topology,
-      int nodes,
-      double seconds,
-      double election) {
-    Random chance = new Random(seed);
-    int wanted = Math.min(KINDS, nemeses.size());
-    List<ScheduleStep> steps = drawn(chance, nemeses, topology, nodes, seconds, election);
-    for (int i = 0; i < DRAWS && kinds(steps) < wanted; i++) {
-      steps = drawn(chance, nemeses, topology, nodes, seconds, election);
+  public Schedule plan(long seed, List<String> nemeses) {
+    Random random = new Random(seed);
+    int wanted = Math.min(MIN_KINDS, nemeses.size());
+    List<ScheduleStep> steps = draw(random, nemeses);
+    for (int i = 0; i < MAX_DRAWS && kinds(steps) < wanted; i++) {
+      steps = draw(random, nemeses);
     }
     return new Schedule(seed, topology, nodes, seconds, nemeses, steps);
   }
@@ -45,51 +41,40 @@ public final class SchedulePlanner {
     return steps.stream().map(ScheduleStep::nemesis).distinct().count();
   }
 
-  private static List<ScheduleStep> drawn(
-      Random chance,
-      List<String> nemeses,
-      String topology,
-      int nodes,
-      double seconds,
-      double election) {
+  private List<ScheduleStep> draw(Random random, List<String> nemeses) {
     List<ScheduleStep> steps = new ArrayList<>();
     List<String> turns = new ArrayList<>();
-    double at = FIRST;
-    while (seconds - at >= SHORTEST) {
+    double at = FIRST_FAULT_SECONDS;
+    while (seconds - at >= MIN_FAULT_SECONDS) {
       if (turns.isEmpty()) {
         turns.addAll(nemeses);
-        Collections.shuffle(turns, chance);
+        Collections.shuffle(turns, random);
       }
-      Nemesis next = Nemeses.named(turns.remove(0));
-      double begin = Math.max(at, free(steps, next));
-      if (seconds - begin < SHORTEST) {
+      Nemesis next = Nemesis.CATALOG.named(turns.remove(0));
+      double begin = Math.max(at, targetFreeAt(steps, next));
+      if (seconds - begin < MIN_FAULT_SECONDS) {
         break;
       }
-      ScheduleStep scheduleStep =
-          next.draw(new FaultDraw(chance, topology, nodes, begin, seconds - begin, election));
-      steps.add(scheduleStep);
-      boolean overlaps = chance.nextInt(3) == 0;
-      at =
-          Math.max(
-              at,
-              overlaps
-                  ? scheduleStep.at() + scheduleStep.lasts() * 0.4
-                  : scheduleStep.until() + GAP);
+      ScheduleStep step =
+          next.draw(new FaultDraw(random, next.name(), nodes, begin, seconds - begin, election));
+      steps.add(step);
+      boolean overlaps = random.nextInt(3) == 0;
+      at = Math.max(at, overlaps ? step.at() + step.seconds() * 0.4 : step.until() + GAP_SECONDS);
     }
     return steps;
   }
 
-  /** When nothing of what it breaks is broken any more. */
-  private static double free(List<ScheduleStep> steps, Nemesis next) {
+  /** The first time at which no earlier fault has the same target. */
+  private static double targetFreeAt(List<ScheduleStep> steps, Nemesis next) {
     return steps.stream()
-        .filter(s -> Nemeses.named(s.nemesis()).target() == next.target())
-        .mapToDouble(s -> s.until() + GAP)
+        .filter(s -> s.target() == next.target())
+        .mapToDouble(s -> s.until() + GAP_SECONDS)
         .max()
         .orElse(0);
   }
 
-  /** So many of them by chance, or all if there are not more. */
-  public static List<String> some(long seed, List<String> nemeses, int number) {
+  /** A random sample of at most {@code number} names. */
+  public static List<String> sample(long seed, List<String> nemeses, int number) {
     List<String> shuffled = new ArrayList<>(nemeses);
     Collections.shuffle(shuffled, new Random(seed));
     return shuffled.subList(0, Math.min(number, shuffled.size()));

@@ -7,239 +7,192 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
+import sandstore.proto.Event;
+import sandstore.wire.DaemonThreads;
 
 /**
- * Plays a schedule on a cluster, on a thread of its own. Whatever is in force when it ends, or is
- * ended, is taken back.
+ * Plays a schedule on its own thread. It heals the active faults when the schedule ends or is
+ * stopped.
  */
 public final class SchedulePlayer implements AutoCloseable {
-  /** What a line of a schedule may begin with. */
-  static final List<String> VERBS =
-      List.of(
-          "kill",
-          "start",
-          "stop",
-          "pause",
-          "resume",
-          "wipe",
-          "powerloss",
-          "partition",
-          "isolate",
-          "cut",
-          "slow",
-          "lose",
-          "duplicate",
-          "heal",
-          "disk",
-          "corrupt",
-          "skew",
-          "scrub",
-          "snapshot",
-          "member",
-          "drain",
-          "wait",
-          "transfer",
-          "elect");
-
   private static final int TRIES = 3;
-  private static final int MISTAKE = 2;
+  private static final int USAGE_ERROR = 2;
   private static final long SLEEP_MILLIS = 20;
-  private static final Duration MEND = Duration.ofSeconds(20);
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(20);
 
   /**
-   * So much longer a fault may last if nobody has seen its effect yet: a disk that is full is not
-   * noticed before somebody has it write, and a partition may keep that away for a while.
+   * How much longer a fault stays if it has had no effect yet. A node notices a full disk only when
+   * it writes, and a partition can delay that.
    */
-  private static final double PATIENCE_SECONDS = 15;
+  private static final double MAX_EXTENSION_SECONDS = 15;
 
   private final Lab lab;
   private final Cluster cluster;
   private final Schedule schedule;
-  private final StepPlaceholders stepPlaceholders;
-  private final Consumer<StepResult> teller;
-  private final List<InForce> inForce = new ArrayList<>();
+  private final StepPlaceholders placeholders;
+  private final Consumer<StepResult> listener;
+  private final List<ActiveFault> active = new ArrayList<>();
   private final List<StepResult> played = new ArrayList<>();
   private final Thread thread;
-  private final AutoCloseable listening;
-  private volatile boolean enough;
+  private final AutoCloseable subscription;
+  private volatile boolean stopping;
 
-  /** A fault that lasts. */
-  private static final class InForce {
-    final ScheduleStep scheduleStep;
-    final FaultEffect faultEffect;
+  private static final class ActiveFault {
+    final ScheduleStep step;
+    final Predicate<Event> effect;
     final long began = System.nanoTime();
     final double until;
     String problem = "";
     boolean seen;
 
-    InForce(ScheduleStep scheduleStep, FaultEffect faultEffect, double until) {
-      this.scheduleStep = scheduleStep;
-      this.faultEffect = faultEffect;
+    ActiveFault(ScheduleStep step, Predicate<Event> effect, double until) {
+      this.step = step;
+      this.effect = effect;
       this.until = until;
-      this.seen = scheduleStep.begin().isEmpty(); // it only mends
+      this.seen = step.begin().isEmpty(); // a step that only heals needs no effect
     }
 
     StepResult played(long ended) {
-      return new StepResult(scheduleStep, began, ended, seen, problem);
+      return new StepResult(step, began, ended, seen, problem);
     }
   }
 
   /**
-   * Begins at once.
+   * Starts at once.
    *
-   * @param teller hears of each fault when it has begun, and when it has ended
+   * @param listener is called at the start and at the end of each fault
    */
-  public SchedulePlayer(Lab lab, Cluster cluster, Schedule schedule, Consumer<StepResult> teller) {
+  public SchedulePlayer(
+      Lab lab, Cluster cluster, Schedule schedule, Consumer<StepResult> listener) {
     this.lab = lab;
     this.cluster = cluster;
     this.schedule = schedule;
-    this.stepPlaceholders = new StepPlaceholders(cluster, new Random(schedule.seed()));
-    this.teller = teller;
-    this.listening = lab.listen((event, view) -> heard(event.event()));
-    this.thread = new Thread(this::run, "nemesis");
-    thread.setDaemon(true);
+    this.placeholders = new StepPlaceholders(cluster, new Random(schedule.seed()));
+    this.listener = listener;
+    this.subscription = lab.listen((event, view) -> onEvent(event.event()));
+    this.thread = new DaemonThreads("nemesis").newThread(this::run);
     thread.start();
   }
 
-  private synchronized void heard(sandstore.proto.Event event) {
-    for (InForce fault : inForce) {
-      fault.seen = fault.seen || fault.faultEffect.hears(event);
+  private synchronized void onEvent(Event event) {
+    for (ActiveFault fault : active) {
+      fault.seen = fault.seen || fault.effect.test(event);
     }
   }
 
   private void run() {
-    long begun = System.nanoTime();
+    long startNanos = System.nanoTime();
     List<ScheduleStep> waiting = new ArrayList<>(schedule.steps());
     waiting.sort(Comparator.comparingDouble(ScheduleStep::at));
     try {
-      while (!enough && (!waiting.isEmpty() || lasts())) {
-        double now = (System.nanoTime() - begun) / 1e9;
-        for (InForce fault : due(now)) {
+      while (!stopping && (!waiting.isEmpty() || !activeFaults().isEmpty())) {
+        double now = (System.nanoTime() - startNanos) / 1e9;
+        for (ActiveFault fault : due(now)) {
           end(fault);
         }
-        if (!waiting.isEmpty() && waiting.get(0).at() <= now && !lasts(waiting.get(0))) {
-          begin(waiting.remove(0), begun);
+        if (!waiting.isEmpty() && waiting.get(0).at() <= now && !conflicts(waiting.get(0))) {
+          begin(waiting.remove(0), startNanos);
         }
         TimeUnit.MILLISECONDS.sleep(SLEEP_MILLIS);
       }
-      for (InForce fault : lasting()) {
+      for (ActiveFault fault : activeFaults()) {
         end(fault);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the cluster goes down; there is nothing to take back
+      Thread.currentThread().interrupt(); // the cluster goes down, so nothing needs healing
     } finally {
-      close(listening);
+      close(subscription);
     }
   }
 
-  private synchronized boolean lasts() {
-    return !inForce.isEmpty();
-  }
-
-  /** Whether something is broken still that this would break, too. */
-  private synchronized boolean lasts(ScheduleStep next) {
-    Nemesis.Target target = Nemeses.named(next.nemesis()).target();
+  /** Whether an active fault has the same target. */
+  private synchronized boolean conflicts(ScheduleStep next) {
     return !next.begin().isEmpty()
-        && inForce.stream()
-            .anyMatch(f -> Nemeses.named(f.scheduleStep.nemesis()).target() == target);
+        && active.stream().anyMatch(f -> f.step.target() == next.target());
   }
 
-  private synchronized List<InForce> due(double now) {
-    return inForce.stream().filter(f -> f.until + (f.seen ? 0 : PATIENCE_SECONDS) <= now).toList();
+  private synchronized List<ActiveFault> due(double now) {
+    return active.stream()
+        .filter(f -> f.until + (f.seen ? 0 : MAX_EXTENSION_SECONDS) <= now)
+        .toList();
   }
 
-  private synchronized List<InForce> lasting() {
-    return List.copyOf(inForce);
+  private synchronized List<ActiveFault> activeFaults() {
+    return List.copyOf(active);
   }
 
-  private void begin(ScheduleStep scheduleStep, long started) throws InterruptedException {
-    if (!scheduleStep.begin().isEmpty()
-        && Nemeses.named(scheduleStep.nemesis()).target() == Nemesis.Target.NODES) {
-      // A node that an earlier fault left behind would make this one fall flat.
-      var unused = NodeRecovery.mend(lab, cluster, MEND);
+  private void begin(ScheduleStep step, long started) throws InterruptedException {
+    if (!step.begin().isEmpty() && step.target() == Nemesis.Target.NODES) {
+      // This fault would have no effect on a node that is still down from an earlier one.
+      NodeRecovery.mend(lab, cluster, RECOVERY_TIMEOUT);
     }
-    InForce fault = null;
     String problem = "";
-    for (int i = 0; i < TRIES && fault == null; i++) {
+    for (int attempt = 1; attempt <= TRIES; attempt++) {
       try {
-        ScheduleStep bound = stepPlaceholders.bound(scheduleStep);
-        double now = (System.nanoTime() - started) / 1e9;
-        fault =
-            new InForce(
-                bound, Nemeses.named(bound.nemesis()).effect(bound), now + scheduleStep.lasts());
-      } catch (StepPlaceholders.Nothing e) {
-        problem = String.valueOf(e.getMessage());
-        continue;
-      }
-      synchronized (this) {
-        inForce.add(fault);
-      }
-      Begun begun = lines(fault.scheduleStep.begin());
-      if (begun.nothingYet() && i + 1 < TRIES && !fault.seen) {
-        problem = begun.ending().message();
-        synchronized (this) {
-          inForce.remove(fault); // what it was about is gone; there may be another
+        ScheduleStep bound = placeholders.bind(step);
+        double until = (System.nanoTime() - started) / 1e9 + step.seconds();
+        var fault =
+            new ActiveFault(bound, Nemesis.CATALOG.named(bound.nemesis()).effect(bound), until);
+        if (inject(fault, attempt < TRIES)) {
+          listener.accept(fault.played(0));
+          return;
         }
-        fault = null;
-      } else if (begun.ending().status() != 0) {
-        fault.problem = begun.ending().message();
+      } catch (StepPlaceholders.NoValueException e) {
+        problem = String.valueOf(e.getMessage());
       }
     }
-    if (fault == null) {
-      StepResult never =
-          new StepResult(scheduleStep, System.nanoTime(), System.nanoTime(), false, problem);
-      synchronized (this) {
-        played.add(never);
-      }
-      teller.accept(never);
-    } else {
-      teller.accept(fault.played(0));
+    var skipped = new StepResult(step, System.nanoTime(), System.nanoTime(), false, problem);
+    synchronized (this) {
+      played.add(skipped);
     }
+    listener.accept(skipped);
   }
 
-  /**
-   * How far the lines of a fault came.
-   *
-   * @param prepared nothing but what comes before a fault was tried
-   */
-  private record Begun(boolean prepared, CommandResult ending) {
-    /** It may be tried again, elsewhere. */
-    boolean nothingYet() {
-      return ending.status() == MISTAKE || (ending.status() != 0 && prepared);
+  /** Runs the commands that begin a fault. Returns false if the caller should try again. */
+  private boolean inject(ActiveFault fault, boolean mayRetry) {
+    synchronized (this) {
+      active.add(fault);
     }
-  }
-
-  private Begun lines(List<String> lines) {
+    List<String> lines = fault.step.begin();
     for (int i = 0; i < lines.size(); i++) {
-      CommandResult ending = lab.run(lines.get(i), reply -> {});
-      if (ending.status() != 0) {
-        return new Begun(i == 0 && lines.size() > 1, ending);
+      CommandResult result = lab.run(lines.get(i), reply -> {});
+      if (result.status() != 0) {
+        boolean preparation = i == 0 && lines.size() > 1;
+        if (mayRetry && !fault.seen && (preparation || result.status() == USAGE_ERROR)) {
+          synchronized (this) {
+            active.remove(fault); // its node or file is gone; the next attempt may find another
+          }
+          return false;
+        }
+        fault.problem = result.message();
+        break;
       }
     }
-    return new Begun(false, CommandResult.OK);
+    return true;
   }
 
-  private void end(InForce fault) throws InterruptedException {
-    for (String line : fault.scheduleStep.end()) {
-      CommandResult ending = lab.run(line, reply -> {});
-      for (int i = 1; i < TRIES && ending.status() != 0 && ending.status() != MISTAKE; i++) {
+  private void end(ActiveFault fault) throws InterruptedException {
+    for (String line : fault.step.end()) {
+      CommandResult result = lab.run(line, reply -> {});
+      for (int i = 1; i < TRIES && result.status() != 0 && result.status() != USAGE_ERROR; i++) {
         TimeUnit.SECONDS.sleep(1);
-        ending = lab.run(line, reply -> {});
+        result = lab.run(line, reply -> {});
       }
-      if (ending.status() != 0 && ending.status() != MISTAKE) {
-        fault.problem = line + ": " + ending.message();
+      if (result.status() != 0 && result.status() != USAGE_ERROR) {
+        fault.problem = line + ": " + result.message();
       }
     }
     StepResult ended;
     synchronized (this) {
-      inForce.remove(fault);
+      active.remove(fault);
       ended = fault.played(System.nanoTime());
       played.add(ended);
     }
-    teller.accept(ended);
+    listener.accept(ended);
   }
 
   public Schedule schedule() {
@@ -250,35 +203,35 @@ public final class SchedulePlayer implements AutoCloseable {
     return thread.isAlive();
   }
 
-  /** All faults until now, those that last included. */
+  /** All faults so far, including the active ones. */
   public synchronized List<StepResult> played() {
     List<StepResult> all = new ArrayList<>(played);
-    inForce.forEach(f -> all.add(f.played(0)));
+    active.forEach(f -> all.add(f.played(0)));
     return all;
   }
 
-  /** Waits until it has ended by itself. */
+  /** Waits until the schedule has ended. */
   public void await() throws InterruptedException {
     thread.join();
   }
 
-  /** Takes back what is in force, and ends. */
+  /** Heals the active faults, and stops. */
   public void stop() throws InterruptedException {
-    enough = true;
+    stopping = true;
     thread.join();
   }
 
-  /** Ends at once; what is in force stays so. */
+  /** Stops at once. Active faults stay. */
   @Override
   public void close() {
     thread.interrupt();
   }
 
-  private static void close(AutoCloseable listening) {
+  private static void close(AutoCloseable subscription) {
     try {
-      listening.close();
+      subscription.close();
     } catch (Exception e) {
-      throw new IllegalStateException("a listener does not leave", e);
+      throw new IllegalStateException("failed to remove the event listener", e);
     }
   }
 }

@@ -1,37 +1,43 @@
 package sandstore.lab.chaos.nemesis;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * One fault of a schedule. Lines are of the lab's command language, with words in braces for what
- * is known only when it begins: {@code {leader}}, {@code {others}} (all nodes but that one), {@code
- * {next}} (the name that a new member would get), {@code {file}} and {@code {holder}} (a file of a
- * workload, and a node that has a chunk of it).
+ * One fault of a schedule. Its lines are lab commands. Placeholders stand for values that are known
+ * only when the fault begins: {@code {leader}}, {@code {others}} (all other nodes), {@code {next}}
+ * (the name of a new member), {@code {file}} and {@code {holder}} (a file of a workload, and a node
+ * that has one of its chunks).
  *
- * @param at seconds after the schedule's begin
- * @param lasts seconds until it is ended
- * @param nemesis by name
- * @param what in a few words, e.g. {@code isolate the leader}
- * @param begin lines that begin it
- * @param end lines that end it; those that are refused, since there is nothing to end, do no harm
+ * @param at seconds after the start of the schedule
+ * @param seconds its duration
+ * @param nemesis the name of its nemesis
+ * @param what a short description, for example {@code the leader alone}
+ * @param begin the commands that inject it
+ * @param end the commands that heal it; the player ignores a refusal if nothing is left to heal
  */
 public record ScheduleStep(
-    double at, double lasts, String nemesis, String what, List<String> begin, List<String> end) {
+    double at,
+    @JsonProperty("lasts") double seconds,
+    String nemesis,
+    String what,
+    List<String> begin,
+    List<String> end) {
   public ScheduleStep {
     begin = List.copyOf(begin);
     end = List.copyOf(end);
   }
 
   double until() {
-    return at + lasts;
+    return at + seconds;
   }
 
-  /** The word at this place in the first line, e.g. the node that is killed. */
-  String word(int place) {
-    return word(0, place);
+  Nemesis.Target target() {
+    return Nemesis.CATALOG.named(nemesis).target();
   }
 
-  String word(int line, int place) {
-    return begin.get(line).split(" ")[place];
+  /** A word of the first command, from 0; for example the node that is killed. */
+  String word(int index) {
+    return begin.get(0).split(" ")[index];
   }
 }

@@ -1,68 +1,46 @@
 package sandstore.lab.chaos.nemesis;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Four schedules for three nodes that no store without consensus survives: whoever leads goes on
- * alone while the others choose another leader. With consensus nothing comes of them.
+ * Four schedules for three nodes that break a store without consensus: the old leader continues
+ * alone while the others choose a new one. They do no harm to Raft.
  */
 public final class ScriptedSchedules {
   private static final double SECONDS = 20;
 
   private ScriptedSchedules() {}
 
-  /** A schedule and what it does. */
-  public record Script(String name, Schedule schedule) {}
-
-  /** All four; the seed is only that of what clients do. */
-  public static List<Script> all(long seed, String topology) {
-    return List.of(
-        script(
-            "clients with the old leader, then with the new one",
-            seed,
-            topology,
-            step(
-                1,
-                8,
-                "the leader and all clients alone",
-                List.of("partition {leader},client | {others}"),
-                List.of("partition {leader} | {others},client")),
-            step(9.5, 5, "the leader alone, clients with the others", List.of(), healed())),
-        script(
-            "the leader alone",
-            seed,
-            topology,
-            step(1, 10, "the leader alone", List.of("partition {leader} | {others}"), healed())),
-        script(
-            "the leader alone with all clients, and then killed",
-            seed,
-            topology,
-            step(
-                1,
-                8,
-                "the leader and all clients alone",
-                List.of("partition {leader},client | {others}"),
-                List.of("kill {leader}", "heal")),
-            new ScheduleStep(14, 1, "kills", "it comes back", List.of(), List.of("start all"))),
-        script(
-            "the leader alone, twice",
-            seed,
-            topology,
-            step(1, 7, "the leader alone", List.of("partition {leader} | {others}"), healed()),
-            step(10, 7, "the leader alone", List.of("partition {leader} | {others}"), healed())));
+  /** All four schedules. The seed decides only what the clients do. */
+  public static List<Schedule> all(long seed, String topology) {
+    var clientsChangeSides =
+        List.of(
+            leaderWithClients("partition {leader} | {others},client"),
+            partition(9.5, 5, "the leader alone, clients with the others", List.of(), "heal"));
+    var oldLeaderDies =
+        List.of(
+            leaderWithClients("kill {leader}", "heal"),
+            new ScheduleStep(14, 1, "kills", "it comes back", List.of(), List.of("start all")));
+    var isolatedOnce = List.of(leaderAlone(1, 10));
+    var isolatedTwice = List.of(leaderAlone(1, 7), leaderAlone(10, 7));
+    return Stream.of(clientsChangeSides, isolatedOnce, oldLeaderDies, isolatedTwice)
+        .map(steps -> new Schedule(seed, topology, 3, SECONDS, List.of("partitions"), steps))
+        .toList();
   }
 
-  private static List<String> healed() {
-    return List.of("heal");
+  private static ScheduleStep leaderAlone(double at, double seconds) {
+    List<String> begin = List.of("partition {leader} | {others}");
+    return partition(at, seconds, "the leader alone", begin, "heal");
   }
 
-  private static ScheduleStep step(
-      double at, double lasts, String what, List<String> begin, List<String> end) {
-    return new ScheduleStep(at, lasts, "partitions", what, begin, end);
+  private static ScheduleStep leaderWithClients(String... end) {
+    List<String> begin = List.of("partition {leader},client | {others}");
+    return partition(1, 8, "the leader and all clients alone", begin, end);
   }
 
-  private static Script script(String name, long seed, String topology, ScheduleStep... steps) {
-    return new Script(
-        name, new Schedule(seed, topology, 3, SECONDS, List.of("partitions"), List.of(steps)));
+  private static ScheduleStep partition(
+      double at, double seconds, String what, List<String> begin, String... end) {
+    return new ScheduleStep(at, seconds, "partitions", what, begin, List.of(end));
   }
 }

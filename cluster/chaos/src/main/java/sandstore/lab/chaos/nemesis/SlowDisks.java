@@ -2,46 +2,33 @@ package sandstore.lab.chaos.nemesis;
 
 import com.google.auto.service.AutoService;
 import java.util.List;
+import java.util.function.Predicate;
+import sandstore.proto.Event;
 
-/** Each write and each force takes longer. */
+/** Delays each write and each fsync of one node. */
 @AutoService(Nemesis.class)
-public final class SlowDisks implements Nemesis {
-  private static final int LEAST_MILLIS = 30;
+public final class SlowDisks extends Nemesis {
+  private static final int MIN_MILLIS = 30;
 
-  @Override
-  public String name() {
-    return "slow-disks";
+  public SlowDisks() {
+    super("slow-disks", Target.NODES, "delays each write and fsync on a disk by 30 to 130 ms");
   }
 
   @Override
-  public String about() {
-    return "makes each write and force on a disk take 30 to 130 ms longer";
+  ScheduleStep draw(FaultDraw draw) {
+    String node = draw.anyNode();
+    int millis = MIN_MILLIS + draw.random().nextInt(100);
+    String what = "the disk of " + node + " is slow by " + millis + " ms";
+    List<String> begin = List.of("disk " + node + " slow " + millis + "ms");
+    return draw.step(draw.seconds(2, 4), what, begin, "disk " + node + " ok");
   }
 
+  /** A call to the node took at least as long as the shortest delay. */
   @Override
-  public Target target() {
-    return Target.NODES;
-  }
-
-  @Override
-  public ScheduleStep draw(FaultDraw faultDraw) {
-    String who = faultDraw.follower();
-    int millis = LEAST_MILLIS + faultDraw.chance().nextInt(100);
-    return faultDraw.step(
-        this,
-        faultDraw.seconds(2, 4),
-        "the disk of " + who + " is slow by " + millis + " ms",
-        List.of("disk " + who + " slow " + millis + "ms"),
-        List.of("disk " + who + " ok"));
-  }
-
-  /** Whoever asks it to write waits so long; if it leads, others wait for its answers. */
-  @Override
-  public FaultEffect effect(ScheduleStep begun) {
-    return FaultEffect.of(
-        e ->
-            e.hasRpcAnswered()
-                && e.getRpcAnswered().getTo().equals(begun.word(1))
-                && e.getRpcAnswered().getTookMicros() >= LEAST_MILLIS * 1000L);
+  Predicate<Event> effect(ScheduleStep step) {
+    return e ->
+        e.hasRpcAnswered()
+            && e.getRpcAnswered().getTo().equals(step.word(1))
+            && e.getRpcAnswered().getTookMicros() >= MIN_MILLIS * 1000L;
   }
 }

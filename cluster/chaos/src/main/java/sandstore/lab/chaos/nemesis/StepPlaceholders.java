@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Collectors;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
@@ -19,131 +18,115 @@ import sandstore.proto.StatChunksRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 
-/** Replaces the words in braces of a step by what they stand for now. */
-final class StepPlaceholders {
-  private static final Duration LEADER = Duration.ofSeconds(8);
-  private static final Call LOOK = new Call(Optional.empty(), Duration.ofSeconds(5), false);
+/** Replaces the placeholders of a step by their current values. */
+record StepPlaceholders(Cluster cluster, Random random) {
+  private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(8);
+  private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(5), false);
 
-  private final Cluster cluster;
-  private final Random chance;
-
-  StepPlaceholders(Cluster cluster, Random chance) {
-    this.cluster = cluster;
-    this.chance = chance;
-  }
-
-  /** Thrown when a word stands for nothing now. */
-  static final class Nothing extends Exception {
+  /** A placeholder has no value now. */
+  static final class NoValueException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Nothing(String message) {
+    NoValueException(String message) {
       super(message);
     }
   }
 
-  ScheduleStep bound(ScheduleStep scheduleStep) throws InterruptedException, Nothing {
-    String all =
-        String.join("\n", scheduleStep.begin()) + "\n" + String.join("\n", scheduleStep.end());
-    Map<String, String> known = new LinkedHashMap<>();
+  ScheduleStep bind(ScheduleStep step) throws InterruptedException, NoValueException {
+    String all = String.join("\n", step.begin()) + "\n" + String.join("\n", step.end());
+    Map<String, String> values = new LinkedHashMap<>();
     if (all.contains("{leader}") || all.contains("{others}")) {
       String leader = leader();
-      known.put("{leader}", leader);
-      known.put(
-          "{others}",
-          cluster.nodes().stream()
-              .map(NodeId::name)
-              .filter(n -> !n.equals(leader))
-              .collect(Collectors.joining(",")));
+      values.put("{leader}", leader);
+      var others = cluster.nodes().stream().map(NodeId::name).filter(n -> !n.equals(leader));
+      values.put("{others}", String.join(",", others.toList()));
     }
     if (all.contains("{next}")) {
       int last = cluster.nodes().stream().mapToInt(NodeId::number).max().orElse(0);
-      known.put("{next}", "node" + (last + 1));
+      values.put("{next}", "node" + (last + 1));
     }
     if (all.contains("{file}")) {
-      file(known);
+      chooseFile(values);
     }
     return new ScheduleStep(
-        scheduleStep.at(),
-        scheduleStep.lasts(),
-        scheduleStep.nemesis(),
-        replaced(scheduleStep.what(), known),
-        scheduleStep.begin().stream().map(l -> replaced(l, known)).toList(),
-        scheduleStep.end().stream().map(l -> replaced(l, known)).toList());
+        step.at(),
+        step.seconds(),
+        step.nemesis(),
+        replaced(step.what(), values),
+        step.begin().stream().map(l -> replaced(l, values)).toList(),
+        step.end().stream().map(l -> replaced(l, values)).toList());
   }
 
-  private static String replaced(String line, Map<String, String> known) {
+  private static String replaced(String line, Map<String, String> values) {
     String done = line;
-    for (Map.Entry<String, String> e : known.entrySet()) {
+    for (Map.Entry<String, String> e : values.entrySet()) {
       done = done.replace(e.getKey(), e.getValue());
     }
     return done;
   }
 
-  private String leader() throws InterruptedException, Nothing {
-    if (!cluster.await(v -> v.leader().isPresent(), LEADER)) {
-      throw new Nothing("nobody leads");
-    }
-    return cluster
-        .view()
-        .leader()
-        .map(n -> n.id().name())
-        .orElseThrow(() -> new Nothing("nobody leads any more"));
+  private String leader() throws InterruptedException, NoValueException {
+    cluster.await(v -> v.leader().isPresent(), LEADER_TIMEOUT);
+    var leader = cluster.view().leader();
+    return leader.orElseThrow(() -> new NoValueException("there is no leader")).id().name();
   }
 
-  /** A file in any folder of the root, and one of several running nodes that have its chunk. */
-  private void file(Map<String, String> known) throws InterruptedException, Nothing {
-    try (UnrecordedClient unrecordedClient = cluster.visitor("nemesis")) {
-      StoreClient client = unrecordedClient.client();
-      List<FileInfo> folders = client.list("/", "", 0, LOOK).getEntriesList();
+  /** Chooses a file in a top-level folder, and a running node that has its first chunk. */
+  private void chooseFile(Map<String, String> values)
+      throws InterruptedException, NoValueException {
+    try (UnrecordedClient connection = cluster.visitor("nemesis")) {
+      StoreClient client = connection.client();
+      List<FileInfo> folders = client.list("/", "", 0, CALL).getEntriesList();
       for (int tries = 0; tries < 10 && !folders.isEmpty(); tries++) {
-        FileInfo folder = folders.get(chance.nextInt(folders.size()));
+        FileInfo folder = folders.get(random.nextInt(folders.size()));
         if (!folder.getFolder()) {
           continue;
         }
         List<FileInfo> files =
-            client.list(folder.getPath(), "", 0, LOOK).getEntriesList().stream()
+            client.list(folder.getPath(), "", 0, CALL).getEntriesList().stream()
                 .filter(f -> f.getLength() > 0)
                 .toList();
-        if (!files.isEmpty() && holder(client, known, files.get(chance.nextInt(files.size())))) {
+        if (!files.isEmpty()
+            && chooseHolder(client, values, files.get(random.nextInt(files.size())))) {
           return;
         }
       }
-      throw new Nothing("there is no file with several sound copies");
+      throw new NoValueException("there is no file with several sound copies");
     } catch (StoreException e) {
-      throw new Nothing(String.valueOf(e.getMessage()));
+      throw new NoValueException(String.valueOf(e.getMessage()));
     }
   }
 
   /**
-   * Of the first chunk, a node whose copy may go: another that runs has a sound one, too. No store
-   * survives the loss of all copies.
+   * Chooses a replica of the first chunk, if another running node has an intact one, too. No store
+   * survives the loss of all replicas.
    */
-  private boolean holder(StoreClient client, Map<String, String> known, FileInfo file)
+  private boolean chooseHolder(StoreClient client, Map<String, String> values, FileInfo file)
       throws InterruptedException {
-    List<ChunkRef> chunks = client.manifest(file.getPath(), LOOK).getManifest().getChunksList();
+    List<ChunkRef> chunks = client.manifest(file.getPath(), CALL).getManifest().getChunksList();
     List<String> sound = chunks.isEmpty() ? List.of() : sound(chunks.get(0));
     if (sound.size() < 2) {
       return false;
     }
-    known.put("{file}", file.getPath());
-    known.put("{holder}", sound.get(chance.nextInt(sound.size())));
+    values.put("{file}", file.getPath());
+    values.put("{holder}", sound.get(random.nextInt(sound.size())));
     return true;
   }
 
   private List<String> sound(ChunkRef chunk) {
-    StatChunksRequest question = StatChunksRequest.newBuilder().addIds(chunk.getId()).build();
+    StatChunksRequest request = StatChunksRequest.newBuilder().addIds(chunk.getId()).build();
     return cluster.view().running().stream()
         .filter(n -> chunk.getReplicasList().contains(n.id().name()))
-        .filter(n -> isSound(n.id(), question))
+        .filter(n -> isSound(n.id(), request))
         .map(n -> n.id().name())
         .toList();
   }
 
-  private boolean isSound(NodeId node, StatChunksRequest question) {
+  private boolean isSound(NodeId node, StatChunksRequest request) {
     try {
-      return cluster.calls().chunks(node).stat(question).getStatesList().stream()
+      return cluster.calls().chunks(node).stat(request).getStatesList().stream()
           .anyMatch(s -> s.getCondition() == ChunkState.Condition.STORED);
-    } catch (StatusRuntimeException mute) {
+    } catch (StatusRuntimeException unreachable) {
       return false;
     }
   }

@@ -1,18 +1,18 @@
 package sandstore.lab.chaos.nemesis;
 
 /**
- * What became of a step.
+ * The result of one step.
  *
- * @param step with its words in braces replaced
- * @param beganNanos {@link System#nanoTime} when its first line ran
- * @param endedNanos when its last line had run; 0 while it lasts
- * @param seen whether its effect was seen
- * @param problem why it could not be begun or ended; empty if it could
+ * @param scheduleStep the step, with its placeholders replaced
+ * @param beganNanos the {@link System#nanoTime} before its first command
+ * @param endedNanos the time after its last command; 0 while the fault is active
+ * @param seen whether an event showed its effect
+ * @param problem why it could not begin or end; otherwise empty
  */
 public record StepResult(
     ScheduleStep scheduleStep, long beganNanos, long endedNanos, boolean seen, String problem) {
-  /** As a person reads it. */
-  public String words() {
-    return scheduleStep.nemesis() + ": " + scheduleStep.what();
+  /** Whether the fault has not ended yet. */
+  public boolean active() {
+    return endedNanos == 0;
   }
 }

@@ -1,23 +1,22 @@
 /**
- * Nemeses: whoever breaks things while clients work.
+ * Nemeses inject faults while clients work.
  *
- * <p>A {@link sandstore.lab.chaos.nemesis.Nemesis} is one class. It draws faults: which lines of
- * the lab's own command language begin it, which end it, for how long, and by what event one would
- * see that it had an effect. There is nothing that a nemesis does and a person could not type.
+ * <p>A {@link sandstore.lab.chaos.nemesis.Nemesis} draws faults. A fault has commands that begin
+ * it, commands that end it, a duration, and an event that shows its effect. A nemesis uses only
+ * commands that a user could type.
  *
- * <p>{@code SchedulePlanner} makes a {@link sandstore.lab.chaos.nemesis.Schedule} of faults from a
- * seed, before any of it happens; the same seed makes the same schedule. What can only be known
- * then is a word in braces: {@code {leader}} is whoever leads when the fault begins, and the same
- * node when it ends. A schedule is saved as JSON and played again; what cannot be had again is the
- * order in which threads and processes run.
+ * <p>{@code SchedulePlanner} computes a {@link sandstore.lab.chaos.nemesis.Schedule} from a seed,
+ * in advance. Placeholders stand for what is known only later: {@code {leader}} is the node that
+ * leads when the fault begins, and it is the same node when the fault ends. A schedule can be saved
+ * as JSON and replayed. The interleaving of threads and processes cannot be replayed.
  *
- * <p>{@code SchedulePlayer} plays it. A fault lasts as long as the schedule says, and if nobody has
- * seen an effect of it by then, some seconds more: a disk that is full is not noticed while a
- * partition keeps its node from writing. One of which nobody saw an effect even so is told, and
- * counts as a failure of the run: a test that breaks nothing proves nothing.
+ * <p>{@code SchedulePlayer} plays the schedule. It extends a fault by some seconds if the fault has
+ * had no effect yet: a node does not notice a full disk while a partition keeps writes away. If
+ * there is still no effect, the player reports that, and the run does not pass. A test that breaks
+ * nothing proves nothing.
  *
- * <p>Faults of links and faults of nodes may overlap, two of links may not, since the end of one
- * would be the end of both.
+ * <p>A link fault may overlap a node fault. Two link faults never overlap, because healing one
+ * would heal both.
  */
 @NullMarked
 package sandstore.lab.chaos.nemesis;

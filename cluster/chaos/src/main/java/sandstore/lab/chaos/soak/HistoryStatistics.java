@@ -3,15 +3,18 @@ package sandstore.lab.chaos.soak;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.HdrHistogram.Histogram;
 import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.history.Operation;
 import sandstore.lab.history.Operation.Outcome;
 
 /** Counts over a history. Pure. */
 final class HistoryStatistics {
+  private static final int SIGNIFICANT_DIGITS = 3;
+
   private HistoryStatistics() {}
 
-  /** Whether it changed something, and its client was told so. */
+  /** Whether the operation is an acknowledged write. */
   static boolean acknowledged(Operation o) {
     return o.outcome() == Outcome.OK && !o.operationType().reads();
   }
@@ -20,15 +23,12 @@ final class HistoryStatistics {
     return operations.stream().filter(HistoryStatistics::acknowledged).count();
   }
 
-  /** Acknowledged while at least one fault was in force. */
+  /** The number of writes that were acknowledged while a fault was active. */
   static long during(List<Operation> operations, List<StepResult> faults) {
     return operations.stream()
         .filter(HistoryStatistics::acknowledged)
-        .filter(
-            o ->
-                faults.stream()
-                    .anyMatch(
-                        f -> f.beganNanos() <= o.returned() && o.returned() <= f.endedNanos()))
+        .mapToLong(Operation::returned)
+        .filter(at -> faults.stream().anyMatch(f -> f.beganNanos() <= at && at <= f.endedNanos()))
         .count();
   }
 
@@ -36,24 +36,23 @@ final class HistoryStatistics {
     return operations.stream().filter(o -> o.outcome() == Outcome.UNKNOWN).count();
   }
 
-  /** How long operations took, by when they were answered. */
-  static List<TrialResult.Bucket> buckets(List<Operation> operations, long begun) {
+  /** The latencies of answered operations, grouped by the time of the answer. */
+  static List<TrialResult.Bucket> buckets(List<Operation> operations, long startNanos) {
     TreeMap<Integer, List<Long>> micros = new TreeMap<>();
     for (Operation o : operations) {
       boolean answered = o.outcome() == Outcome.OK || o.outcome() == Outcome.MISMATCH;
-      if (answered && o.returned() >= begun) {
-        int at = (int) ((o.returned() - begun) / 1_000_000 / TrialResult.BUCKET_MILLIS);
+      if (answered && o.returned() >= startNanos) {
+        int at = (int) ((o.returned() - startNanos) / 1_000_000 / TrialResult.BUCKET_MILLIS);
         micros.computeIfAbsent(at, a -> new ArrayList<>()).add((o.returned() - o.invoked()) / 1000);
       }
     }
-    List<TrialResult.Bucket> buckets = new ArrayList<>();
-    micros.forEach(
-        (at, all) -> {
-          all.sort(null);
-          buckets.add(
-              new TrialResult.Bucket(
-                  at, all.size(), all.get(all.size() / 2), all.get(all.size() * 99 / 100)));
-        });
-    return buckets;
+    return micros.entrySet().stream().map(e -> bucket(e.getKey(), e.getValue())).toList();
+  }
+
+  private static TrialResult.Bucket bucket(int at, List<Long> micros) {
+    Histogram histogram = new Histogram(SIGNIFICANT_DIGITS);
+    micros.forEach(histogram::recordValue);
+    return new TrialResult.Bucket(
+        at, micros.size(), histogram.getValueAtPercentile(50), histogram.getValueAtPercentile(99));
   }
 }

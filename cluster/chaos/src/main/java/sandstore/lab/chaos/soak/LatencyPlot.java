@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 
 /**
- * How long operations took around the beginnings of faults of one kind: the median over all such
- * faults, as SVG. Pure.
+ * An SVG plot of the latency around the start of one nemesis's faults. Each point is the median
+ * over those faults. Pure.
  */
 final class LatencyPlot {
   private static final double FROM = -2;
@@ -17,75 +18,42 @@ final class LatencyPlot {
   private static final int HEIGHT = 170;
   private static final int LEFT = 52;
   private static final int BOTTOM = 24;
-  private static final double LEAST_MILLIS = 1;
-  private static final double MOST_MILLIS = 10_000;
+  private static final double MIN_MILLIS = 1;
+  private static final double MAX_MILLIS = 10_000;
+  private static final double BUCKET_SECONDS = TrialResult.BUCKET_MILLIS / 1000.0;
+
+  /** The buckets around all faults, by seconds since the start of their fault. */
+  private final Map<Double, List<TrialResult.Bucket>> buckets = new TreeMap<>();
+
+  private final List<TrialResult.Fault> faults = new ArrayList<>();
+  private final StringBuilder svg = new StringBuilder();
 
   private LatencyPlot() {}
 
-  /** A quarter of a second, relative to the fault's begin. */
-  private record Point(double at, double p50, double p99, double rate) {}
-
-  /** One picture a nemesis, by name. */
-  static Map<String, String> byNemesis(List<TrialResult> results) {
-    Map<String, List<List<Point>>> traces = new TreeMap<>();
-    Map<String, List<Double>> lasted = new TreeMap<>();
+  /** One plot for each nemesis, sorted by name. */
+  static List<String> byNemesis(List<TrialResult> results) {
+    Map<String, LatencyPlot> plots = new TreeMap<>();
     for (TrialResult result : results) {
       for (TrialResult.Fault fault : result.faults()) {
-        traces.computeIfAbsent(fault.nemesis(), n -> new ArrayList<>()).add(around(result, fault));
-        lasted
-            .computeIfAbsent(fault.nemesis(), n -> new ArrayList<>())
-            .add(fault.to() - fault.from());
+        plots.computeIfAbsent(fault.nemesis(), n -> new LatencyPlot()).add(result, fault);
       }
     }
-    Map<String, String> pictures = new TreeMap<>();
-    traces.forEach(
-        (nemesis, all) ->
-            pictures.put(
-                nemesis,
-                draw(
-                    nemesis,
-                    together(all),
-                    median(lasted.getOrDefault(nemesis, List.of())),
-                    all.size())));
-    return pictures;
+    return plots.entrySet().stream().map(e -> e.getValue().draw(e.getKey())).toList();
   }
 
-  private static List<Point> around(TrialResult result, TrialResult.Fault fault) {
-    List<Point> points = new ArrayList<>();
-    double width = TrialResult.BUCKET_MILLIS / 1000.0;
-    for (TrialResult.Bucket b : result.buckets()) {
-      double at = b.at() * width - fault.from();
+  private void add(TrialResult result, TrialResult.Fault fault) {
+    faults.add(fault);
+    for (TrialResult.Bucket bucket : result.buckets()) {
+      double at = bucket.at() * BUCKET_SECONDS - fault.from();
       if (at >= FROM && at < TO) {
-        points.add(
-            new Point(
-                Math.floor(at / width) * width,
-                b.p50Micros() / 1000.0,
-                b.p99Micros() / 1000.0,
-                b.operations() / width));
+        double rounded = Math.floor(at / BUCKET_SECONDS) * BUCKET_SECONDS;
+        buckets.computeIfAbsent(rounded, a -> new ArrayList<>()).add(bucket);
       }
     }
-    return points;
   }
 
-  private static List<Point> together(List<List<Point>> traces) {
-    Map<Double, List<Point>> by = new TreeMap<>();
-    traces.forEach(t -> t.forEach(p -> by.computeIfAbsent(p.at, a -> new ArrayList<>()).add(p)));
-    List<Point> medians = new ArrayList<>();
-    by.forEach(
-        (at, points) ->
-            medians.add(
-                new Point(
-                    at,
-                    median(points.stream().map(Point::p50).toList()),
-                    median(points.stream().map(Point::p99).toList()),
-                    // Where nothing was answered there is no point: that counts as 0 a second.
-                    points.stream().mapToDouble(Point::rate).sum() / traces.size())));
-    return medians;
-  }
-
-  private static double median(List<Double> values) {
-    List<Double> sorted = values.stream().sorted().toList();
-    return sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2);
+  private static <T> double median(List<T> items, ToDoubleFunction<T> value) {
+    return items.stream().mapToDouble(value).sorted().toArray()[items.size() / 2];
   }
 
   private static double x(double seconds) {
@@ -93,73 +61,54 @@ final class LatencyPlot {
   }
 
   private static double y(double millis) {
-    double log = Math.log10(Math.max(LEAST_MILLIS, Math.min(MOST_MILLIS, millis)));
-    return HEIGHT - BOTTOM - log / Math.log10(MOST_MILLIS) * (HEIGHT - BOTTOM - 26);
+    double log = Math.log10(Math.max(MIN_MILLIS, Math.min(MAX_MILLIS, millis)));
+    return HEIGHT - BOTTOM - log / Math.log10(MAX_MILLIS) * (HEIGHT - BOTTOM - 26);
   }
 
-  private static String draw(String nemesis, List<Point> points, double lasted, int faults) {
-    StringBuilder svg = new StringBuilder();
+  private String draw(String nemesis) {
+    double seconds = median(faults, f -> f.to() - f.from());
     line(
-        svg,
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\""
             + " font-family=\"sans-serif\" font-size=\"11\">",
-        WIDTH,
-        HEIGHT,
-        WIDTH,
-        HEIGHT);
-    line(svg, "<text x=\"%d\" y=\"14\" font-weight=\"bold\">%s</text>", LEFT, nemesis);
+        WIDTH, HEIGHT, WIDTH, HEIGHT);
+    line("<text x=\"%d\" y=\"14\" font-weight=\"bold\">%s</text>", LEFT, nemesis);
     line(
-        svg,
         "<text x=\"%d\" y=\"14\" text-anchor=\"end\" fill=\"#666\">%d faults, median %.1f s</text>",
-        WIDTH - 10,
-        faults,
-        lasted);
+        WIDTH - 10, faults.size(), seconds);
     line(
-        svg,
         "<rect x=\"%.1f\" y=\"22\" width=\"%.1f\" height=\"%d\" fill=\"#c0392b\" opacity=\"0.12\"/>",
-        x(0),
-        x(Math.min(TO, lasted)) - x(0),
-        HEIGHT - BOTTOM - 22);
-    for (int millis = 1; millis <= MOST_MILLIS; millis *= 10) {
+        x(0), x(Math.min(TO, seconds)) - x(0), HEIGHT - BOTTOM - 22);
+    for (int millis = 1; millis <= MAX_MILLIS; millis *= 10) {
+      String label = millis < 1000 ? millis + " ms" : millis / 1000 + " s";
       line(
-          svg,
           "<line x1=\"%d\" x2=\"%d\" y1=\"%.1f\" y2=\"%.1f\" stroke=\"#ddd\"/>"
               + "<text x=\"%d\" y=\"%.1f\" text-anchor=\"end\" fill=\"#666\">%s</text>",
-          LEFT,
-          WIDTH - 10,
-          y(millis),
-          y(millis),
-          LEFT - 5,
-          y(millis) + 4,
-          millis < 1000 ? millis + " ms" : millis / 1000 + " s");
+          LEFT, WIDTH - 10, y(millis), y(millis), LEFT - 5, y(millis) + 4, label);
     }
     for (int s = (int) FROM; s <= TO; s += 2) {
       line(
-          svg,
           "<text x=\"%.1f\" y=\"%d\" text-anchor=\"middle\" fill=\"#666\">%+d s</text>",
-          x(s),
-          HEIGHT - 8,
-          s);
+          x(s), HEIGHT - 8, s);
     }
-    curve(svg, points, "#2c7fb8", true);
-    curve(svg, points, "#d95f0e", false);
+    curve("#2c7fb8", TrialResult.Bucket::p50Micros);
+    curve("#d95f0e", TrialResult.Bucket::p99Micros);
     return svg.append("</svg>\n").toString();
   }
 
-  private static void curve(StringBuilder svg, List<Point> points, String colour, boolean median) {
+  private void curve(String colour, ToDoubleFunction<TrialResult.Bucket> micros) {
     StringBuilder path = new StringBuilder();
     double last = Double.NEGATIVE_INFINITY;
-    for (Point p : points) {
-      boolean gap = p.at - last > 2.5 * TrialResult.BUCKET_MILLIS / 1000.0;
-      path.append(
-          String.format(
-              Locale.ROOT, "%s%.1f %.1f ", gap ? "M" : "L", x(p.at), y(median ? p.p50 : p.p99)));
-      last = p.at;
+    for (var point : buckets.entrySet()) {
+      double at = point.getKey();
+      boolean gap = at - last > 2.5 * BUCKET_SECONDS;
+      double millis = median(point.getValue(), micros) / 1000;
+      path.append(String.format(Locale.ROOT, "%s%.1f %.1f ", gap ? "M" : "L", x(at), y(millis)));
+      last = at;
     }
-    line(svg, "<path d=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"1.5\"/>", path, colour);
+    line("<path d=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"1.5\"/>", path, colour);
   }
 
-  private static void line(StringBuilder svg, String format, Object... values) {
+  private void line(String format, Object... values) {
     svg.append(String.format(Locale.ROOT, format, values)).append('\n');
   }
 }

@@ -3,71 +3,52 @@ package sandstore.lab.chaos.soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import sandstore.lab.Lab;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import sandstore.lab.CommandContext;
+import sandstore.lab.reply.Style;
 import sandstore.wire.StoreException;
 
-/** Many trials, whose results are kept in a folder. What is there already is not done again. */
-public final class Soak {
-  private static final String SUFFIX = ".result.json";
-
-  private final Lab lab;
+/** Runs trials, and keeps their results in a folder. It skips a trial whose result is there. */
+final class Soak {
+  private final CommandContext context;
   private final Path folder;
-  private final Watcher watcher;
+  private final Map<String, TrialResult> results = new TreeMap<>();
 
-  /** Told how far it is. */
-  public interface Watcher {
-    /** A trial is under way. */
-    void now(String trial, String does);
-
-    /**
-     * A trial has ended, now or in an earlier run.
-     *
-     * @param known whether its result was in the folder
-     */
-    void ended(TrialResult result, boolean known);
-  }
-
-  public Soak(Lab lab, Path folder, Watcher watcher) {
-    this.lab = lab;
+  Soak(CommandContext context, Path folder) {
+    this.context = context;
     this.folder = folder;
-    this.watcher = watcher;
   }
 
-  /** The trial's result, from the folder if it has it. */
-  public TrialResult run(TrialPlan plan) throws InterruptedException, IOException {
-    Files.createDirectories(folder);
-    Path file = folder.resolve(plan.name() + SUFFIX);
-    boolean known = Files.exists(file);
-    TrialResult result;
-    if (known) {
-      result = TrialResult.read(file);
-    } else {
-      SoakTrial soakTrial =
-          new SoakTrial(lab, plan, folder, does -> watcher.now(plan.name(), does));
-      try {
-        result = soakTrial.run();
-        result.write(file);
-      } catch (StoreException e) {
-        result = TrialResult.neverBegan(plan, String.valueOf(e.getMessage())); // another time
-      }
-    }
-    watcher.ended(result, known);
-    return result;
+  /** Runs a trial or reads its stored result, and prints one line about it. */
+  void run(TrialPlan plan) throws InterruptedException, IOException {
+    Path file = folder.resolve(plan.name() + ".result.json");
+    boolean stored = Files.exists(file);
+    TrialResult result = stored ? TrialResult.read(file) : runAndStore(plan, file);
+    results.put(result.name(), result);
+    Style style = result.passed() ? Style.GOOD : result.violated() ? Style.BAD : Style.WARN;
+    String origin = stored ? " (from an earlier run)" : "";
+    context.note(style.of(result.name()) + " " + Style.harmless(result.words()) + origin);
   }
 
-  /** All results in the folder, by name. */
-  public static List<TrialResult> results(Path folder) throws IOException {
-    List<Path> files;
-    try (Stream<Path> all = Files.list(folder)) {
-      files = all.filter(f -> f.toString().endsWith(SUFFIX)).sorted().toList();
+  private TrialResult runAndStore(TrialPlan plan, Path file)
+      throws InterruptedException, IOException {
+    Consumer<String> progress =
+        phase -> context.progress("soak " + plan.name(), results.size(), 0, "trials", phase);
+    try {
+      TrialResult result = new SoakTrial(context.lab(), plan, folder, progress).run();
+      result.write(file);
+      return result;
+    } catch (StoreException e) {
+      // Not stored, so the next soak tries again.
+      return TrialResult.notStarted(plan, String.valueOf(e.getMessage()));
     }
-    List<TrialResult> results = new ArrayList<>();
-    for (Path file : files) {
-      results.add(TrialResult.read(file));
-    }
-    return results;
+  }
+
+  /** The results so far, sorted by name. */
+  List<TrialResult> results() {
+    return List.copyOf(results.values());
   }
 }

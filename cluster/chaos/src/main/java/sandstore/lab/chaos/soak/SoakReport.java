@@ -1,21 +1,22 @@
 package sandstore.lab.chaos.soak;
 
+import com.google.common.base.Joiner;
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.StringJoiner;
 
 /** The report of a soak, as Markdown and as a page with pictures that needs no network. Pure. */
 final class SoakReport {
-  private static final int MOST_ROWS = 2_000;
+  private static final int MAX_ROWS = 2_000;
 
-  private final SoakSummary soakSummary;
+  private final SoakSummary summary;
 
   SoakReport(List<TrialResult> results) {
-    this.soakSummary = SoakSummary.of(results);
+    this.summary = new SoakSummary(results);
   }
 
   /** Writes {@code report.md} and {@code report.html}. */
@@ -25,59 +26,53 @@ final class SoakReport {
   }
 
   private String title() {
-    String topologies =
-        String.join(
-            " and ", soakSummary.all().stream().map(TrialResult::topology).distinct().toList());
+    var names = summary.all().stream().map(TrialResult::topology).distinct().toList();
+    String topologies = String.join(" and ", names);
     return "Soak of " + (topologies.isEmpty() ? "nothing" : topologies);
   }
 
-  private List<String[]> figures() {
+  private List<List<Object>> figures() {
     return List.of(
-        row("trials", "" + soakSummary.all().size()),
-        row("hours", String.format(Locale.ROOT, "%.2f", soakSummary.seconds() / 3600)),
-        row("writes acknowledged", "" + soakSummary.acknowledged()),
-        row("of these while a fault was in force", "" + soakSummary.during()),
-        row("acknowledged writes lost", "" + soakSummary.lost()),
-        row("operations whose outcome nobody knows", "" + soakSummary.unknown()),
-        row("faults", "" + soakSummary.faults()),
-        row("trials with a broken invariant", "" + soakSummary.violated().size()),
-        row("trials that could have found nothing", "" + soakSummary.vain().size()),
-        row("trials that could not be judged", "" + soakSummary.inconclusive().size()));
+        List.of("trials", summary.all().size()),
+        List.of("hours", String.format(Locale.ROOT, "%.2f", summary.seconds() / 3600)),
+        List.of("writes acknowledged", summary.sum(TrialResult::acknowledged)),
+        List.of("of these while a fault was in force", summary.sum(TrialResult::during)),
+        List.of("acknowledged writes lost", summary.sum(TrialResult::lost)),
+        List.of("operations with an unknown outcome", summary.sum(TrialResult::unknown)),
+        List.of("faults", summary.faults()),
+        List.of("trials with a broken invariant", summary.violated().size()),
+        List.of("trials that could have found nothing", summary.vacuous().size()),
+        List.of("trials that could not be judged", summary.inconclusive().size()));
   }
 
-  private static String[] row(String name, String value) {
-    return new String[] {name, value};
+  private static String markdownRow(List<?> cells) {
+    return "| " + Joiner.on(" | ").join(cells) + " |";
+  }
+
+  private static String htmlRow(List<?> cells) {
+    return "<tr><td>" + Joiner.on("</td><td>").join(cells) + "</td></tr>\n";
   }
 
   String markdown() {
     StringJoiner md = new StringJoiner("\n", "", "\n");
     md.add("# " + title()).add("");
-    md.add("**" + capital(soakSummary.bound()) + ".**").add("");
+    md.add("**" + capitalize(summary.bound()) + ".**").add("");
     md.add("| | |").add("|---|---:|");
-    figures().forEach(f -> md.add("| " + f[0] + " | " + f[1] + " |"));
+    figures().forEach(cells -> md.add(markdownRow(cells)));
     md.add("").add("| faults of | |").add("|---|---:|");
-    soakSummary.kinds().forEach((kind, n) -> md.add("| " + kind + " | " + n + " |"));
+    summary.kinds().forEach((kind, n) -> md.add("| " + kind + " | " + n + " |"));
     md.add("");
-    problems("Broken", soakSummary.violated(), md);
-    problems("In vain: these could have found nothing", soakSummary.vain(), md);
-    problems("Not judged", soakSummary.inconclusive(), md);
+    problems("Broken", summary.violated(), md);
+    problems("Vacuous: these could have found nothing", summary.vacuous(), md);
+    problems("Not judged", summary.inconclusive(), md);
     md.add("## Trials").add("");
     md.add("| trial | acknowledged | during faults | unknown | faults | |")
         .add("|---|---:|---:|---:|---|---|");
-    soakSummary.all().stream()
-        .limit(MOST_ROWS)
-        .forEach(
-            r ->
-                md.add(
-                    String.format(
-                        Locale.ROOT,
-                        "| %s | %d | %d | %d | %s | %s |",
-                        r.name(),
-                        r.acknowledged(),
-                        r.during(),
-                        r.unknown(),
-                        kinds(r),
-                        r.passed() ? "ok" : r.violated() ? "broken" : "does not count")));
+    for (TrialResult r : Iterables.limit(summary.all(), MAX_ROWS)) {
+      String verdict = r.passed() ? "ok" : r.violated() ? "broken" : "does not count";
+      var cells = List.of(r.name(), r.acknowledged(), r.during(), r.unknown(), kinds(r), verdict);
+      md.add(markdownRow(cells));
+    }
     return md.toString();
   }
 
@@ -105,51 +100,44 @@ final class SoakReport {
         : r.vain().isEmpty() ? r.inconclusive() : r.vain();
   }
 
-  private static String capital(String sentence) {
+  private static String capitalize(String sentence) {
     return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
   }
 
   String html() {
-    StringBuilder page = new StringBuilder();
-    page.append("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>")
-        .append(escaped(title()))
-        .append(
-            "</title><style>body{font:15px/1.45 sans-serif;max-width:62em;margin:2em auto;padding:0 1em;"
-                + "color:#222;background:#fff}table{border-collapse:collapse;margin:1em 0}"
-                + "td,th{padding:.15em .8em;border-bottom:1px solid #ddd;text-align:left}"
-                + ".bad{color:#c0392b}.plots svg{margin:4px}</style></head><body>\n<h1>")
-        .append(escaped(title()))
-        .append("</h1>\n<p><b>")
-        .append(escaped(capital(soakSummary.bound())))
-        .append(".</b></p>\n<table>\n");
-    for (String[] f : figures()) {
-      page.append("<tr><td>").append(f[0]).append("</td><td>").append(f[1]).append("</td></tr>\n");
-    }
-    page.append(
-            "</table>\n<h2>Latency around faults</h2>\n<p>Of all answered operations, by when they")
-        .append(
-            " were answered: the median (blue) and the 99th percentile (orange) in each quarter of")
-        .append(
-            " a second, each the median over all faults of that kind. The band is as long as the")
-        .append(
-            " median fault. Where a line breaks nothing was answered.</p>\n<div class=\"plots\">\n");
-    Map<String, String> plots = LatencyPlot.byNemesis(soakSummary.all());
-    plots.values().forEach(page::append);
-    page.append("</div>\n<h2>Trials</h2>\n<table><tr><th>trial</th><th>acknowledged</th>")
-        .append("<th>during faults</th><th>unknown</th><th>faults</th><th></th></tr>\n");
-    soakSummary.all().stream().limit(MOST_ROWS).forEach(r -> trial(page, r));
-    return page.append("</table>\n</body></html>\n").toString();
+    String figures = String.join("", figures().stream().map(SoakReport::htmlRow).toList());
+    String plots = String.join("", LatencyPlot.byNemesis(summary.all()));
+    var trials = summary.all().stream().limit(MAX_ROWS).map(SoakReport::trialRow).toList();
+    String bound = escaped(capitalize(summary.bound()));
+    return """
+        <!DOCTYPE html>
+        <html lang="en"><head><meta charset="utf-8"><title>%1$s</title><style>
+        body{font:15px/1.45 sans-serif;max-width:62em;margin:2em auto;padding:0 1em;
+        color:#222;background:#fff}table{border-collapse:collapse;margin:1em 0}
+        td,th{padding:.15em .8em;border-bottom:1px solid #ddd;text-align:left}
+        .bad{color:#c0392b}.plots svg{margin:4px}</style></head><body>
+        <h1>%1$s</h1>
+        <p><b>%2$s.</b></p>
+        <table>%3$s</table>
+        <h2>Latency around faults</h2>
+        <p>The lines show the median (blue) and the 99th percentile (orange) of the operations
+        answered in each quarter of a second. Each point is the median over all faults of that kind.
+        The band is as long as the median fault. A gap means that no operation was answered.</p>
+        <div class="plots">%4$s</div>
+        <h2>Trials</h2>
+        <table><tr><th>trial</th><th>acknowledged</th><th>during faults</th><th>unknown</th>
+        <th>faults</th><th></th></tr>%5$s</table>
+        </body></html>
+        """
+        .formatted(escaped(title()), bound, figures, plots, String.join("", trials));
   }
 
-  private static void trial(StringBuilder page, TrialResult r) {
-    page.append("<tr><td>").append(escaped(r.name())).append("</td><td>").append(r.acknowledged());
-    page.append("</td><td>").append(r.during()).append("</td><td>").append(r.unknown());
-    page.append("</td><td>").append(escaped(kinds(r))).append("</td><td>");
-    page.append(
-        r.passed()
-            ? "ok"
-            : "<span class=\"bad\">" + escaped(String.join("; ", problems(r))) + "</span>");
-    page.append("</td></tr>\n");
+  private static String trialRow(TrialResult r) {
+    String name = escaped(r.name());
+    String problems = escaped(String.join("; ", problems(r)));
+    String verdict = r.passed() ? "ok" : "<span class=\"bad\">" + problems + "</span>";
+    return htmlRow(
+        List.of(name, r.acknowledged(), r.during(), r.unknown(), escaped(kinds(r)), verdict));
   }
 
   private static String escaped(String text) {

@@ -4,57 +4,49 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
-/** What is to be said of many trials. Pure. */
-record SoakSummary(
-    List<TrialResult> all,
-    long acknowledged,
-    long during,
-    long lost,
-    long unknown,
-    long faults,
-    double seconds,
-    List<TrialResult> violated,
-    List<TrialResult> vain,
-    List<TrialResult> inconclusive) {
-  static SoakSummary of(List<TrialResult> all) {
-    return new SoakSummary(
-        List.copyOf(all),
-        all.stream().mapToLong(TrialResult::acknowledged).sum(),
-        all.stream().mapToLong(TrialResult::during).sum(),
-        all.stream().mapToLong(TrialResult::lost).sum(),
-        all.stream().mapToLong(TrialResult::unknown).sum(),
-        all.stream().mapToLong(r -> r.faults().size()).sum(),
-        all.stream().mapToDouble(TrialResult::seconds).sum(),
-        all.stream().filter(TrialResult::violated).toList(),
-        all.stream().filter(r -> !r.violated() && !r.vain().isEmpty()).toList(),
-        all.stream()
-            .filter(r -> !r.violated() && r.vain().isEmpty() && !r.inconclusive().isEmpty())
-            .toList());
+/** The totals of many trials. Pure. */
+record SoakSummary(List<TrialResult> all) {
+  long sum(ToLongFunction<TrialResult> count) {
+    return all.stream().mapToLong(count).sum();
   }
 
-  /** Trials that could have found something and were judged. */
-  long counted() {
-    return all.size() - vain.size() - inconclusive.size();
+  long faults() {
+    return sum(r -> r.faults().size());
   }
 
-  /**
-   * With 95 % confidence less than this part of all trials fails; the rule of three, or its Wilson
-   * counterpart when some failed.
-   */
+  double seconds() {
+    return all.stream().mapToDouble(TrialResult::seconds).sum();
+  }
+
+  /** Trials that broke an invariant. */
+  List<TrialResult> violated() {
+    return all.stream().filter(TrialResult::violated).toList();
+  }
+
+  /** Trials that broke nothing, but could not have found a bug. */
+  List<TrialResult> vacuous() {
+    return all.stream().filter(r -> !r.violated() && !r.vain().isEmpty()).toList();
+  }
+
+  /** The other trials that did not pass: a check had no verdict. */
+  List<TrialResult> inconclusive() {
+    return all.stream().filter(r -> !r.passed() && !r.violated() && r.vain().isEmpty()).toList();
+  }
+
+  /** The 95 % bound on the failure rate (rule of three), or the number of failed trials. */
   String bound() {
-    if (counted() == 0) {
+    int counted = all.size() - vacuous().size() - inconclusive().size();
+    if (counted == 0) {
       return "no trial counts, so nothing is known";
     }
-    if (violated.isEmpty()) {
-      return String.format(
-          Locale.ROOT,
-          "no failure in %d trials: with 95 %% confidence less than 3/%d = %.2f %% of such trials fail",
-          counted(),
-          counted(),
-          Math.min(100, 300.0 / counted()));
+    if (!violated().isEmpty()) {
+      return violated().size() + " of " + counted + " trials failed";
     }
-    return String.format(Locale.ROOT, "%d of %d trials failed", violated.size(), counted());
+    String percent = String.format(Locale.ROOT, "%.2f %%", Math.min(100, 300.0 / counted));
+    return "no failure in %s trials: with 95 %% confidence less than 3/%s = %s of such trials fail"
+        .formatted(counted, counted, percent);
   }
 
   /** How many faults of each kind there were. */
@@ -65,20 +57,13 @@ record SoakSummary(
   }
 
   /** A line for a prompt. */
-  String words() {
-    return String.format(
-        Locale.ROOT,
-        "%d trials in %.0f min: %d writes acknowledged (%d during faults), %d lost, %d unknown, %d faults; "
-            + "%d broken, %d in vain, %d not judged",
-        all.size(),
-        seconds / 60,
-        acknowledged,
-        during,
-        lost,
-        unknown,
-        faults,
-        violated.size(),
-        vain.size(),
-        inconclusive.size());
+  String describe() {
+    return "%s trials in %s min: ".formatted(all.size(), Math.round(seconds() / 60))
+        + "%s writes acknowledged (%s during faults), "
+            .formatted(sum(TrialResult::acknowledged), sum(TrialResult::during))
+        + "%s lost, %s unknown, %s faults; "
+            .formatted(sum(TrialResult::lost), sum(TrialResult::unknown), faults())
+        + "%s broken, %s vacuous, %s not judged"
+            .formatted(violated().size(), vacuous().size(), inconclusive().size());
   }
 }

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import sandstore.lab.Lab;
@@ -16,10 +15,10 @@ import sandstore.lab.chaos.ChaosSession;
 import sandstore.lab.chaos.invariant.InvariantMonitor;
 import sandstore.lab.chaos.nemesis.NodeRecovery;
 import sandstore.lab.chaos.nemesis.SchedulePlayer;
+import sandstore.lab.chaos.nemesis.ScheduleStep;
 import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.chaos.workload.RunningWorkload;
 import sandstore.lab.chaos.workload.Workload;
-import sandstore.lab.chaos.workload.Workloads;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryWriter;
@@ -29,108 +28,95 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 
-/** One run, on a cluster that is made for it and removed after it. */
+/** One trial. It creates its own cluster, and removes it afterwards. An instance runs once. */
 public final class SoakTrial {
-  /** Below this, before anything is wrong, a run would prove nothing. */
-  private static final double FLOOR_A_SECOND = 10;
+  /** A trial with fewer writes before the first fault proves nothing. */
+  private static final double MIN_WRITES_PER_SECOND = 10;
 
   private static final double WARM_UP_SECONDS = 2;
-  private static final double PATIENCE_SECONDS = 30;
-  private static final int LOOK_MILLIS = 100;
+  private static final double TIMEOUT_SECONDS = 30;
+  private static final int POLL_MILLIS = 100;
 
   private final Lab lab;
   private final TrialPlan plan;
   private final Path folder;
-  private final Consumer<String> teller;
+  private final Consumer<String> progress;
+  private final List<String> vacuous = new ArrayList<>();
+  private final List<String> inconclusive = new ArrayList<>();
+  private long startNanos;
+  private long scheduleStartNanos;
+  private double warmUpRate;
 
   /**
-   * @param folder where a run that went wrong leaves its history; and each its schedule
-   * @param teller hears what is done now, in a few words
+   * Prepares a trial.
+   *
+   * @param folder gets the schedule; also the history and a recording if the trial does not pass
+   * @param progress receives the name of each phase
    */
-  public SoakTrial(Lab lab, TrialPlan plan, Path folder, Consumer<String> teller) {
+  public SoakTrial(Lab lab, TrialPlan plan, Path folder, Consumer<String> progress) {
     this.lab = lab;
     this.plan = plan;
     this.folder = folder;
-    this.teller = teller;
+    this.progress = progress;
   }
 
   /**
-   * The lab must have no cluster, and none stored, and has none afterwards.
+   * Runs the trial. The lab must have no cluster, running or stored. It has none afterwards.
    *
    * @throws sandstore.wire.StoreException if the cluster did not come up
    */
   public TrialResult run() throws InterruptedException, IOException {
-    long began = System.nanoTime();
+    startNanos = System.nanoTime();
     Files.createDirectories(folder);
     Files.writeString(folder.resolve(plan.name() + ".schedule.json"), plan.schedule().json());
     try {
-      teller.accept("starting");
-      must(
-          "up "
-              + plan.schedule().topology()
-              + " --nodes "
-              + plan.schedule().nodes()
-              + " --chunk-size 64KiB");
-      must("repair --grace 2s");
-      return onCluster(lab.cluster().orElseThrow(), began);
+      progress.accept("starting");
+      String topology = plan.schedule().topology();
+      runOrThrow("up " + topology + " --nodes " + plan.schedule().nodes() + " --chunk-size 64KiB");
+      runOrThrow("repair --grace 2s");
+      return runOn(lab.cluster().orElseThrow());
     } finally {
       boolean interrupted = Thread.interrupted();
       if (lab.cluster().isPresent()) {
         lab.down();
       }
-      var unused = lab.reset();
+      lab.reset();
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
     }
   }
 
-  private void must(String line) {
-    CommandResult ending = lab.run(line, reply -> {});
-    if (ending.status() != 0) {
-      throw new DefiniteFailure(Failure.Code.INTERNAL, line + ": " + ending.message());
+  private void runOrThrow(String line) {
+    CommandResult result = lab.run(line, reply -> {});
+    if (result.status() != 0) {
+      throw new DefiniteFailure(Failure.Code.INTERNAL, line + ": " + result.message());
     }
   }
 
-  private TrialResult onCluster(Cluster cluster, long began)
-      throws InterruptedException, IOException {
-    ChaosSession chaosSession = ChaosSession.of(lab, cluster);
-    InvariantMonitor invariantMonitor = chaosSession.guard(plan.slack());
-    List<String> vain = new ArrayList<>();
-    List<String> inconclusive = new ArrayList<>();
-    List<RunningWorkload> loads = new ArrayList<>();
-    for (Workload workload : Workloads.all()) {
-      loads.add(
-          chaosSession.start(
-              workload.name(),
-              new RunningWorkload.Plan(workload.clients(), plan.rate(), plan.schedule().seed())));
+  private TrialResult runOn(Cluster cluster) throws InterruptedException, IOException {
+    ChaosSession session = ChaosSession.of(lab, cluster);
+    InvariantMonitor monitor = session.monitor(plan.slack());
+    long seed = plan.schedule().seed();
+    for (Workload workload : Workload.CATALOG.all()) {
+      session.start(workload, new RunningWorkload.Plan(workload.clients(), plan.rate(), seed));
     }
-    teller.accept("clients write");
-    double before = before(loads);
-    if (before < FLOOR_A_SECOND) {
-      vain.add(
-          String.format(Locale.ROOT, "before the first fault only %.1f writes a second", before));
+    progress.accept("clients write");
+    warmUpRate = warmUp(session.loads());
+    if (warmUpRate < MIN_WRITES_PER_SECOND) {
+      String rate = String.format(Locale.ROOT, "%.1f", warmUpRate);
+      vacuous.add("before the first fault only " + rate + " writes a second");
     }
-    long begun = System.nanoTime();
-    SchedulePlayer schedulePlayer =
-        chaosSession.play(
-            plan.schedule(), stepResult -> teller.accept(stepResult.scheduleStep().what()));
-    schedulePlayer.await();
-    teller.accept("all is healed");
-    recovered(cluster, loads, inconclusive);
-    var unused = chaosSession.stop(Optional.empty());
-    teller.accept("a last look");
-    invariantMonitor.inTheEnd();
-    TrialResult result =
-        result(
-            cluster,
-            invariantMonitor,
-            schedulePlayer.played(),
-            begun,
-            before,
-            vain,
-            inconclusive,
-            began);
+    scheduleStartNanos = System.nanoTime();
+    SchedulePlayer player =
+        session.play(plan.schedule(), fault -> progress.accept(fault.scheduleStep().what()));
+    player.await();
+    progress.accept("all is healed");
+    awaitRecovery(cluster, session.loads());
+    session.stop(session.running());
+    progress.accept("final checks");
+    monitor.finalCheck();
+    TrialResult result = result(cluster, monitor, player.played());
     if (!result.passed()) {
       save(cluster.history());
       RecordingWriter.save(folder.resolve(plan.name() + ".rec"), cluster.events());
@@ -138,11 +124,11 @@ public final class SoakTrial {
     return result;
   }
 
-  /** Acknowledged writes a second, over the last two seconds, once there are enough. */
-  private double before(List<RunningWorkload> loads) throws InterruptedException {
+  /** Waits for the minimum rate. Returns the acknowledged writes per second of the last 2 s. */
+  private double warmUp(List<RunningWorkload> loads) throws InterruptedException {
     double rate = 0;
-    long until = System.nanoTime() + within(PATIENCE_SECONDS).toNanos();
-    while (rate < FLOOR_A_SECOND && System.nanoTime() < until) {
+    long until = System.nanoTime() + within(TIMEOUT_SECONDS).toNanos();
+    while (rate < MIN_WRITES_PER_SECOND && System.nanoTime() < until) {
       long from = acknowledged(loads);
       TimeUnit.MILLISECONDS.sleep((long) (WARM_UP_SECONDS * 1000));
       rate = (acknowledged(loads) - from) / WARM_UP_SECONDS;
@@ -151,21 +137,21 @@ public final class SoakTrial {
   }
 
   private static long acknowledged(List<RunningWorkload> loads) {
-    return loads.stream().mapToLong(l -> l.standing().acknowledged()).sum();
+    return loads.stream().mapToLong(l -> l.status().acknowledged()).sum();
   }
 
-  /** All nodes run, one leads, and writes are acknowledged again. */
-  private void recovered(Cluster cluster, List<RunningWorkload> loads, List<String> inconclusive)
+  /** Waits until all nodes run, one leads, and the store acknowledges writes again. */
+  private void awaitRecovery(Cluster cluster, List<RunningWorkload> loads)
       throws InterruptedException {
-    if (!NodeRecovery.mend(lab, cluster, within(PATIENCE_SECONDS))) {
+    if (!NodeRecovery.mend(lab, cluster, within(TIMEOUT_SECONDS))) {
       inconclusive.add("not all nodes run again: " + cluster.view().describe());
     }
-    long aim = acknowledged(loads) + 1;
-    long until = System.nanoTime() + within(PATIENCE_SECONDS).toNanos();
-    while (acknowledged(loads) < aim && System.nanoTime() < until) {
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+    long target = acknowledged(loads) + 1;
+    long until = System.nanoTime() + within(TIMEOUT_SECONDS).toNanos();
+    while (acknowledged(loads) < target && System.nanoTime() < until) {
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
-    if (acknowledged(loads) < aim) {
+    if (acknowledged(loads) < target) {
       inconclusive.add("nothing was acknowledged any more after the heal");
     }
   }
@@ -174,18 +160,10 @@ public final class SoakTrial {
     return Duration.ofMillis((long) (seconds * plan.slack() * 1000));
   }
 
-  private TrialResult result(
-      Cluster cluster,
-      InvariantMonitor invariantMonitor,
-      List<StepResult> played,
-      long begun,
-      double before,
-      List<String> vain,
-      List<String> inconclusive,
-      long began) {
+  private TrialResult result(Cluster cluster, InvariantMonitor monitor, List<StepResult> played) {
     List<Operation> operations = cluster.history().operations();
     List<TrialResult.Broken> broken = new ArrayList<>();
-    for (InvariantMonitor.Report report : invariantMonitor.reports()) {
+    for (InvariantMonitor.Report report : monitor.reports()) {
       String first = report.sentences().isEmpty() ? "" : report.sentences().get(0);
       switch (report.state()) {
         case HOLDS -> {}
@@ -195,42 +173,37 @@ public final class SoakTrial {
     }
     List<TrialResult.Fault> faults = new ArrayList<>();
     for (StepResult p : played) {
+      ScheduleStep step = p.scheduleStep();
+      double from = (p.beganNanos() - scheduleStartNanos) / 1e9;
+      double to = (p.endedNanos() - scheduleStartNanos) / 1e9;
       faults.add(
-          new TrialResult.Fault(
-              p.scheduleStep().nemesis(),
-              p.scheduleStep().what(),
-              (p.beganNanos() - begun) / 1e9,
-              (p.endedNanos() - begun) / 1e9,
-              p.seen(),
-              p.problem()));
+          new TrialResult.Fault(step.nemesis(), step.what(), from, to, p.seen(), p.problem()));
       if (!p.seen()) {
-        vain.add(
-            p.words()
-                + ": no effect was seen"
-                + (p.problem().isEmpty() ? "" : ", and " + p.problem()));
+        String problem = p.problem().isEmpty() ? "" : ", and " + p.problem();
+        vacuous.add(step.nemesis() + ": " + step.what() + ": no effect was seen" + problem);
       }
     }
     long during = HistoryStatistics.during(operations, played);
     if (during == 0) {
-      vain.add("no write was acknowledged while something was wrong");
+      vacuous.add("no write was acknowledged while something was wrong");
     }
     return new TrialResult(
         plan.name(),
         plan.schedule().seed(),
         plan.schedule().topology(),
         plan.schedule().nodes(),
-        (System.nanoTime() - began) / 1e9,
+        (System.nanoTime() - startNanos) / 1e9,
         operations.size(),
         HistoryStatistics.acknowledged(operations),
         during,
         HistoryStatistics.unknown(operations),
-        before,
-        invariantMonitor.lost(),
+        warmUpRate,
+        monitor.lost(),
         faults,
         broken,
-        vain,
+        vacuous,
         inconclusive,
-        HistoryStatistics.buckets(operations, begun));
+        HistoryStatistics.buckets(operations, scheduleStartNanos));
   }
 
   private void save(History history) throws IOException {

@@ -1,27 +1,27 @@
 package sandstore.lab.chaos.soak;
 
 import java.util.List;
-import sandstore.lab.chaos.nemesis.Nemeses;
+import java.util.Locale;
+import sandstore.lab.chaos.nemesis.Nemesis;
 import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlanner;
 import sandstore.lab.chaos.nemesis.ScriptedSchedules;
 
 /**
- * What one run is.
+ * The input of one trial.
  *
- * @param name of its files, e.g. {@code seed-000017}
- * @param schedule of its faults
- * @param rate of each workload's operations a second; 0 = as many as go
- * @param slack how many times the usual time things may take
+ * @param name the prefix of its files, for example {@code seed-000017}
+ * @param rate operations per second of each workload; 0 means no limit
+ * @param slack factor for time limits
  */
 public record TrialPlan(String name, Schedule schedule, double rate, double slack) {
   private static final int KINDS = 4;
   private static final double ELECTION_SECONDS = 1;
 
   /**
-   * Faults by chance, of at least three kinds.
+   * A trial with random faults, of at least three kinds if there are so many.
    *
-   * @param only these nemeses; if empty four, by the seed
+   * @param only the nemeses to use; if empty, the seed chooses four
    */
   public static TrialPlan seeded(
       long seed,
@@ -31,21 +31,17 @@ public record TrialPlan(String name, Schedule schedule, double rate, double slac
       double rate,
       double slack,
       List<String> only) {
-    List<String> kinds =
-        only.isEmpty() ? SchedulePlanner.some(seed, Nemeses.fitting(topology, nodes), KINDS) : only;
+    List<String> fitting = Nemesis.fitting(topology, nodes);
+    List<String> kinds = only.isEmpty() ? SchedulePlanner.sample(seed, fitting, KINDS) : only;
     Schedule schedule =
-        SchedulePlanner.plan(seed, kinds, topology, nodes, seconds, ELECTION_SECONDS);
-    return new TrialPlan(
-        String.format(java.util.Locale.ROOT, "seed-%06d", seed), schedule, rate, slack);
+        new SchedulePlanner(topology, nodes, seconds, ELECTION_SECONDS).plan(seed, kinds);
+    return new TrialPlan(String.format(Locale.ROOT, "seed-%06d", seed), schedule, rate, slack);
   }
 
-  /** One of the four scripts, from 0. */
+  /** A trial with one of the {@link ScriptedSchedules}, 0 to 3. */
   public static TrialPlan scripted(
       int script, long seed, String topology, double rate, double slack) {
-    return new TrialPlan(
-        String.format(java.util.Locale.ROOT, "script-%d-%06d", script + 1, seed),
-        ScriptedSchedules.all(seed, topology).get(script).schedule(),
-        rate,
-        slack);
+    String name = String.format(Locale.ROOT, "script-%d-%06d", script + 1, seed);
+    return new TrialPlan(name, ScriptedSchedules.all(seed, topology).get(script), rate, slack);
   }
 }

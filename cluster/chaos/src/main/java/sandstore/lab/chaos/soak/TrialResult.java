@@ -7,23 +7,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import sandstore.lab.process.LabHome;
 
 /**
- * What became of one run. Kept as JSON, from which reports are made.
+ * The result of one trial. The component names are the fields of its JSON file.
  *
- * @param seconds that the whole run took
- * @param operations that clients began
- * @param acknowledged operations that changed something and were acknowledged
- * @param during those of them that were acknowledged while a fault was in force
- * @param unknown operations of which nobody knows what became
- * @param before acknowledged writes a second, before the first fault
- * @param lost acknowledged writes that are gone, at least
+ * @param seconds the duration of the whole trial
+ * @param operations all operations that clients began
+ * @param acknowledged acknowledged writes
+ * @param during writes that were acknowledged while a fault was active
+ * @param unknown operations with an unknown outcome
+ * @param before acknowledged writes per second before the first fault
+ * @param lost a lower bound for the acknowledged writes that were lost
  * @param faults in the order in which they ended
- * @param broken invariants, by id, with the first sentence
- * @param vain why this run could not have found anything; empty if it could
- * @param inconclusive what could not be judged
- * @param buckets operations by when they ended, {@link #BUCKET_MILLIS} each, from the schedule's
- *     begin
+ * @param broken the broken invariants, each with its first violation
+ * @param vain why the trial is vacuous, that is, could not have found a bug; otherwise empty
+ * @param inconclusive the checks that had no verdict
+ * @param buckets latencies for each {@link #BUCKET_MILLIS} since the start of the schedule
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TrialResult(
@@ -50,7 +50,7 @@ public record TrialResult(
   /**
    * A fault.
    *
-   * @param from seconds after the schedule's begin
+   * @param from seconds after the start of the schedule
    */
   public record Fault(
       String nemesis, String what, double from, double to, boolean seen, String problem) {}
@@ -59,15 +59,14 @@ public record TrialResult(
   public record Broken(String id, String sentence) {}
 
   /**
-   * Operations that ended in some quarter of a second and were answered.
+   * The latencies of the operations that were answered in one interval, to three digits.
    *
-   * @param at which, from 0
-   * @param p50Micros of those that were answered in it
+   * @param at the number of the interval, from 0
    */
   public record Bucket(int at, int operations, long p50Micros, long p99Micros) {}
 
-  /** Of one whose cluster did not even come up, or whose clients could not begin. */
-  static TrialResult neverBegan(TrialPlan plan, String why) {
+  /** The result of a trial whose cluster or clients did not start. */
+  static TrialResult notStarted(TrialPlan plan, String why) {
     return new TrialResult(
         plan.name(),
         plan.schedule().seed(),
@@ -93,7 +92,7 @@ public record TrialResult(
     return !broken.isEmpty();
   }
 
-  /** Nothing was broken, it could have been, and everything could be judged. */
+  /** Whether all invariants held, and the trial is neither vacuous nor inconclusive. */
   @JsonIgnore
   public boolean passed() {
     return broken.isEmpty() && vain.isEmpty() && inconclusive.isEmpty();
@@ -103,26 +102,20 @@ public record TrialResult(
   @JsonIgnore
   public String words() {
     String counts =
-        String.format(
-            java.util.Locale.ROOT,
-            "%d acknowledged (%d during faults), %d unknown, %d faults",
-            acknowledged,
-            during,
-            unknown,
-            faults.size());
+        "%s acknowledged (%s during faults), %s unknown, %s faults"
+            .formatted(acknowledged, during, unknown, faults.size());
     if (violated()) {
       return "BROKEN " + broken.get(0).id() + ": " + broken.get(0).sentence() + "; " + counts;
     }
     if (!vain.isEmpty()) {
-      return "in vain: " + vain.get(0) + "; " + counts;
+      return "vacuous: " + vain.get(0) + "; " + counts;
     }
     return inconclusive.isEmpty() ? "ok, " + counts : "not judged: " + inconclusive.get(0);
   }
 
-  /** Writes it whole, or not at all. */
+  /** Writes the file atomically. */
   void write(Path file) throws IOException {
-    sandstore.lab.process.LabHome.replace(
-        file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(this));
+    LabHome.replace(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(this));
   }
 
   static TrialResult read(Path file) throws IOException {

@@ -20,120 +20,93 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 
 /**
- * How one client of a workload does things: each operation is written down with what became of it.
- * For one thread.
+ * The operations of one workload client. Each method records its operation and the outcome in the
+ * history. Not thread-safe.
+ *
+ * @param number of the client in its workload, from 0
  */
-public final class ClientActions {
+record ClientActions(
+    int number, StoreClient client, ClientLog.Lane lane, WorkloadFolder folder, Random random) {
   /** Longer than an election, so that most operations outlive one. */
-  private static final Duration PATIENCE = Duration.ofSeconds(4);
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-  static final Call CALL = new Call(Optional.empty(), PATIENCE, false);
-
-  private final int number;
-  private final StoreClient client;
-  private final ClientLog.Lane lane;
-  private final WorkloadFolder workloadFolder;
-  private final Random chance;
-
-  ClientActions(
-      int number,
-      StoreClient client,
-      ClientLog.Lane lane,
-      WorkloadFolder workloadFolder,
-      Random chance) {
-    this.number = number;
-    this.client = client;
-    this.lane = lane;
-    this.workloadFolder = workloadFolder;
-    this.chance = chance;
-  }
+  static final Call CALL = new Call(Optional.empty(), TIMEOUT, false);
 
   /**
    * What a path held.
    *
    * @param etag 0: nothing was there
    */
-  record Version(HistoryValue historyValue, long etag) {
-    static final Version NOTHING = new Version(HistoryValue.NIL, 0);
+  record Version(HistoryValue value, long etag) {
+    static final Version ABSENT = new Version(HistoryValue.NIL, 0);
   }
 
-  /** Which client of its load it is, from 0. */
-  public int number() {
-    return number;
+  /** The full path of a name in the workload's folder. */
+  String path(String name) {
+    return folder.path() + "/" + name;
   }
 
-  public Random chance() {
-    return chance;
+  /** New, unique content of at least this many bytes. */
+  WorkloadContents.Content newContent(int bytes) {
+    return folder.contents().fresh(bytes);
   }
 
-  WorkloadFolder workloadFolder() {
-    return workloadFolder;
+  void observe(ClientObservation observation) {
+    folder.observe(observation);
   }
 
-  StoreClient client() {
-    return client;
-  }
-
-  ClientLog.Note asks(OperationType operationType, String path, HistoryValue... arguments) {
-    return lane.asks(operationType, path, arguments);
-  }
-
-  String lane() {
-    return lane.client();
-  }
-
-  /** Reads it whole; null if nobody would say. */
+  /** Reads the whole file; null if the read failed. */
   @Nullable Version get(String path) throws InterruptedException {
     ByteArrayOutputStream got = new ByteArrayOutputStream();
-    return look(
+    return read(
         path,
         () -> {
           FileInfo info = client.get(path, got, Optional.empty(), CALL, Progress.NONE);
-          return new Version(seen(path, WorkloadContents.hex(got.toByteArray())), info.getEtag());
+          return new Version(
+              valueOf(path, WorkloadContents.hex(got.toByteArray())), info.getEtag());
         });
   }
 
-  /** Asks only the metadata what is there; null if nobody would say. */
+  /** Reads only the metadata; null if the read failed. */
   @Nullable Version stat(String path) throws InterruptedException {
-    return look(
+    return read(
         path,
         () -> {
           FileInfo info = client.stat(path, CALL).getInfo();
           String sha = HexFormat.of().formatHex(info.getSha256().toByteArray());
-          return new Version(seen(path, sha), info.getEtag());
+          return new Version(valueOf(path, sha), info.getEtag());
         });
   }
 
-  private HistoryValue seen(String path, String sha256) {
-    Optional<HistoryValue> known = workloadFolder.workloadContents().known(sha256);
+  private HistoryValue valueOf(String path, String sha256) {
+    Optional<HistoryValue> known = folder.contents().known(sha256);
     if (known.isEmpty()) {
-      workloadFolder.observe(
-          new ClientObservation.BadBytes(
-              path, lane.client(), "a content with SHA-256 " + sha256 + ", which nobody wrote"));
+      String detail = "content with SHA-256 " + sha256 + ", which no client wrote";
+      observe(new ClientObservation.BadBytes(path, lane.client(), detail));
     }
     return known.orElseGet(() -> HistoryValue.content(sha256));
   }
 
-  private interface Look {
-    Version at() throws InterruptedException;
+  private interface Read {
+    Version run() throws InterruptedException;
   }
 
-  private @Nullable Version look(String path, Look look) throws InterruptedException {
+  private @Nullable Version read(String path, Read read) throws InterruptedException {
     ClientLog.Note note = lane.asks(OperationType.READ, path);
     try {
-      Version version = look.at();
-      note.ok(version.historyValue());
-      workloadFolder.ended(Outcome.OK);
+      Version version = read.run();
+      note.ok(version.value());
+      folder.recordOutcome(Outcome.OK);
       return version;
     } catch (StoreException e) {
       if (e.code() == Failure.Code.NOT_FOUND) {
         note.ok(HistoryValue.NIL);
-        workloadFolder.ended(Outcome.OK);
-        return Version.NOTHING;
+        folder.recordOutcome(Outcome.OK);
+        return Version.ABSENT;
       }
-      failed(path, e);
+      reportDataLoss(path, e);
       note.not();
-      workloadFolder.ended(Outcome.NOT);
+      folder.recordOutcome(Outcome.NOT);
       return null;
     } catch (InterruptedException e) {
       note.not();
@@ -141,90 +114,75 @@ public final class ClientActions {
     }
   }
 
-  private void failed(String path, StoreException e) {
+  private void reportDataLoss(String path, StoreException e) {
     if (e.code() == Failure.Code.DATA_LOSS) {
-      workloadFolder.observe(new ClientObservation.Lost(path, String.valueOf(e.getMessage())));
-    }
-    if (e.code() == Failure.Code.NO_SPACE || e.code() == Failure.Code.INSUFFICIENT_REPLICAS) {
-      workloadFolder.observe(new ClientObservation.NoSpace());
+      folder.observe(new ClientObservation.Lost(path, String.valueOf(e.getMessage())));
     }
   }
 
-  interface Deed {
-    void perform() throws InterruptedException;
+  interface Write {
+    void run() throws InterruptedException;
   }
 
-  /** A new version, whatever is there. */
-  Outcome put(String path, WorkloadContents.Piece piece) throws InterruptedException {
+  /** Writes unconditionally. */
+  Outcome put(String path, WorkloadContents.Content content) throws InterruptedException {
     return change(
-        lane.asks(OperationType.WRITE, path, piece.historyValue()),
+        lane.asks(OperationType.WRITE, path, content.value()),
         path,
-        () -> put(path, piece, null));
+        () -> put(path, content, null));
   }
 
-  /** A new version, if what is there is still that. */
-  Outcome swap(String path, Version there, WorkloadContents.Piece piece)
+  /** Writes only if the path still has the expected version. */
+  Outcome compareAndSet(String path, Version expected, WorkloadContents.Content content)
       throws InterruptedException {
-    return change(
-        lane.asks(OperationType.CAS, path, there.historyValue(), piece.historyValue()),
-        path,
-        () -> put(path, piece, there.etag()));
+    ClientLog.Note note = lane.asks(OperationType.CAS, path, expected.value(), content.value());
+    return change(note, path, () -> put(path, content, expected.etag()));
   }
 
-  private void put(String path, WorkloadContents.Piece piece, @Nullable Long ifEtag)
+  private void put(String path, WorkloadContents.Content content, @Nullable Long ifEtag)
       throws InterruptedException {
-    var unused =
-        client.put(
-            new ByteArrayInputStream(piece.bytes()),
-            piece.bytes().length,
-            path,
-            ifEtag,
-            CALL,
-            Progress.NONE);
+    byte[] bytes = content.bytes();
+    client.put(new ByteArrayInputStream(bytes), bytes.length, path, ifEtag, CALL, Progress.NONE);
   }
 
   Outcome remove(String path) throws InterruptedException {
-    return change(
-        lane.asks(OperationType.WRITE, path, HistoryValue.NIL),
-        path,
-        () -> client.remove(path, false, CALL));
+    ClientLog.Note note = lane.asks(OperationType.WRITE, path, HistoryValue.NIL);
+    return change(note, path, () -> client.remove(path, false, CALL));
   }
 
   Outcome rename(String from, String to, boolean replace) throws InterruptedException {
-    return change(
-        lane.asks(OperationType.RENAME, from, HistoryValue.text(to)),
-        from,
-        () -> client.rename(from, to, replace, CALL));
+    ClientLog.Note note = lane.asks(OperationType.RENAME, from, HistoryValue.text(to));
+    return change(note, from, () -> client.rename(from, to, replace, CALL));
   }
 
-  /** Carries it out, and writes down how it ended. */
-  Outcome change(ClientLog.Note note, String path, Deed deed) throws InterruptedException {
+  /** Runs a write, and records its outcome. */
+  Outcome change(ClientLog.Note note, String path, Write write) throws InterruptedException {
     Outcome outcome;
     try {
-      deed.perform();
+      write.run();
       note.ok();
       outcome = Outcome.OK;
-      workloadFolder.observe(new ClientObservation.Acknowledged(System.nanoTime()));
+      folder.observe(new ClientObservation.Acknowledged(System.nanoTime()));
     } catch (DefiniteFailure e) {
-      failed(path, e);
-      outcome = refused(note, e);
+      reportDataLoss(path, e);
+      outcome = recordRefusal(note, e);
     } catch (StoreException e) {
       note.unknown();
       outcome = Outcome.UNKNOWN;
     } catch (InterruptedException e) {
-      note.unknown(); // of several attempts an earlier one may have succeeded
+      note.unknown(); // an earlier attempt may have succeeded
       throw e;
     }
-    workloadFolder.ended(outcome);
+    folder.recordOutcome(outcome);
     return outcome;
   }
 
-  /** Some refusals tell what is there. */
-  private static Outcome refused(ClientLog.Note note, DefiniteFailure e) {
-    boolean nothing =
+  /** Some refusals show what the path holds, so the checker can use them like reads. */
+  private static Outcome recordRefusal(ClientLog.Note note, DefiniteFailure e) {
+    boolean absent =
         e.code() == Failure.Code.NOT_FOUND
             || (e.code() == Failure.Code.ETAG_MISMATCH && e.failure().getEtag() == 0);
-    if (nothing) {
+    if (absent) {
       note.found(HistoryValue.NIL);
       return Outcome.MISMATCH;
     }

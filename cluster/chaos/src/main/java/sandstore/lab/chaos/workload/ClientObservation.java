@@ -1,19 +1,16 @@
 package sandstore.lab.chaos.workload;
 
-/** What a client saw by itself, as it happened. */
+/** A fact that one client can see alone, without a search of the history. */
 public sealed interface ClientObservation {
   /** A write was acknowledged; the store can be written. */
   record Acknowledged(long nanos) implements ClientObservation {}
 
-  /** A read returned bytes that nobody wrote. */
+  /** A read returned bytes that no client wrote. */
   record BadBytes(String path, String client, String detail) implements ClientObservation {}
 
-  /** Something that was acknowledged is not there any more, and nobody removed it. */
+  /** An acknowledged write is gone, and no client removed it. */
   record Lost(String path, String detail) implements ClientObservation {}
 
   /** One request, sent several times under one id, had two different outcomes. */
   record TwoAnswers(String path, String client, String detail) implements ClientObservation {}
-
-  /** Something was refused for want of space. */
-  record NoSpace() implements ClientObservation {}
 }

@@ -19,112 +19,94 @@ import sandstore.proto.OperationResult;
 import sandstore.proto.Remove;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
+import sandstore.wire.UnknownOutcome;
 
 /**
- * Each request is sent one to three times under one id. Folders are made and removed, which cannot
- * be done twice: a second time that takes effect has another answer than the first.
+ * Sends each request one to three times with the same id. The requests create and remove folders.
+ * That is not idempotent: if the store applied a request twice, the two answers would differ.
  */
 @AutoService(Workload.class)
-public final class DuplicateWorkload implements Workload {
+public final class DuplicateWorkload extends Workload {
   private static final HistoryValue FOLDER = HistoryValue.word("a-folder");
   private static final long SESSION_MILLIS = 600_000;
 
-  private final AtomicInteger made = new AtomicInteger();
+  private final AtomicInteger created = new AtomicInteger();
   private final Set<String> kept = ConcurrentHashMap.newKeySet();
-  private final Map<Integer, Client> clients = new ConcurrentHashMap<>();
+  private final Map<Integer, ClientState> clients = new ConcurrentHashMap<>();
 
   /** A client's session with the store, which gives requests their ids. */
-  private static final class Client {
+  private static final class ClientState {
     long session;
     long sequence;
-    @Nullable String there;
+    @Nullable String lastFolder;
+  }
+
+  public DuplicateWorkload() {
+    super("repeats", "sends each request one to three times; it must take effect only once", 2);
   }
 
   @Override
-  public String name() {
-    return "repeats";
-  }
-
-  @Override
-  public String about() {
-    return "every request is sent one to three times under one id, and takes effect once";
-  }
-
-  @Override
-  public int clients() {
-    return 2;
-  }
-
-  @Override
-  public void act(ClientActions clientActions) throws InterruptedException {
-    Client client = clients.computeIfAbsent(clientActions.number(), n -> new Client());
-    if (client.session == 0 && !open(clientActions, client)) {
+  void runOperation(ClientActions actions) throws InterruptedException {
+    ClientState client = clients.computeIfAbsent(actions.number(), n -> new ClientState());
+    if (client.session == 0 && !openSession(actions, client)) {
       return;
     }
-    String there = client.there;
-    if (there != null && clientActions.chance().nextBoolean()) {
-      client.there = null;
-      kept.remove(there);
-      Operation.Builder remove =
-          Operation.newBuilder().setRemove(Remove.newBuilder().setPath(there));
-      var unused = send(clientActions, client, there, HistoryValue.NIL, remove);
+    String lastFolder = client.lastFolder;
+    if (lastFolder != null && actions.random().nextBoolean()) {
+      client.lastFolder = null;
+      kept.remove(lastFolder);
+      var remove = Operation.newBuilder().setRemove(Remove.newBuilder().setPath(lastFolder));
+      send(actions, client, lastFolder, HistoryValue.NIL, remove);
     } else {
-      String path = clientActions.workloadFolder().path("d" + made.incrementAndGet());
-      Operation.Builder make =
-          Operation.newBuilder().setMakeFolder(MakeFolder.newBuilder().setPath(path));
-      client.there = send(clientActions, client, path, FOLDER, make) == Outcome.OK ? path : null;
-      if (client.there != null) {
+      String path = actions.path("d" + created.incrementAndGet());
+      var make = Operation.newBuilder().setMakeFolder(MakeFolder.newBuilder().setPath(path));
+      client.lastFolder = send(actions, client, path, FOLDER, make) == Outcome.OK ? path : null;
+      if (client.lastFolder != null) {
         kept.add(path);
       }
     }
   }
 
   @Override
-  public void finish(ClientActions clientActions) throws InterruptedException {
+  void readBack(ClientActions actions) throws InterruptedException {
     for (String path : kept) {
       try {
-        var unused = clientActions.client().stat(path, ClientActions.CALL);
+        actions.client().stat(path, ClientActions.CALL);
       } catch (StoreException e) {
         if (e.code() == Failure.Code.NOT_FOUND) {
-          clientActions
-              .workloadFolder()
-              .observe(
-                  new ClientObservation.Lost(
-                      path, "this folder was acknowledged, and is not there"));
+          actions.observe(new ClientObservation.Lost(path, "this acknowledged folder is missing"));
         }
       }
     }
   }
 
-  private static boolean open(ClientActions clientActions, Client client)
+  private static boolean openSession(ClientActions actions, ClientState client)
       throws InterruptedException {
-    Operation open =
-        Operation.newBuilder()
-            .setOpenSession(
-                OpenSession.newBuilder()
-                    .setClient(clientActions.lane())
-                    .setTimeoutMillis(SESSION_MILLIS))
-            .build();
+    var request =
+        OpenSession.newBuilder()
+            .setClient(actions.lane().client())
+            .setTimeoutMillis(SESSION_MILLIS);
     try {
-      client.session = settle(clientActions, open).getSession();
+      client.session =
+          settle(actions, Operation.newBuilder().setOpenSession(request).build()).getSession();
       client.sequence = 0;
       return true;
     } catch (StoreException e) {
-      return false; // a session that nobody uses is no effect
+      return false; // if the session was opened, it stays unused and does no harm
     }
   }
 
-  /** Under ids of our own: that is what this way of asking is for. */
-  private static OperationResult settle(ClientActions clientActions, Operation operation)
+  /** Sends an operation with the id that it already has. */
+  private static OperationResult settle(ClientActions actions, Operation operation)
       throws InterruptedException {
-    return clientActions
+    return actions
         .client()
         .settle(new OpenQuestion(operation, "sent once more"), ClientActions.CALL);
   }
 
   private static Outcome send(
-      ClientActions clientActions,
-      Client client,
+      ClientActions actions,
+      ClientState client,
       String path,
       HistoryValue becomes,
       Operation.Builder what)
@@ -135,55 +117,47 @@ public final class DuplicateWorkload implements Workload {
             .setSequence(sequence)
             .setAcknowledgedBelow(sequence)
             .build();
-    int times = 1 + clientActions.chance().nextInt(3);
-    ClientLog.Note note = clientActions.asks(OperationType.WRITE, path, becomes);
-    Outcome outcome =
-        clientActions.change(
-            note,
-            path,
-            () -> {
-              StoreException unknown = null;
-              Answer first = null;
-              for (int i = 0; i < times; i++) {
-                try {
-                  Answer answer = answer(clientActions, operation);
-                  first = first == null ? answer : first;
-                  compare(clientActions, path, first, answer);
-                } catch (StoreException e) {
-                  unknown = e;
-                }
-              }
-              if (first == null && unknown != null) {
-                throw unknown;
-              }
-              DefiniteFailure refused = first == null ? null : first.failure();
-              if (refused != null) {
-                twice(clientActions, path, refused);
-                throw refused;
-              }
-            });
+    ClientLog.Note note = actions.lane().asks(OperationType.WRITE, path, becomes);
+    Outcome outcome = actions.change(note, path, () -> sendRepeatedly(actions, path, operation));
     if (outcome == Outcome.UNKNOWN) {
-      client.session = 0; // its window stays open for this one
+      client.session = 0; // a later request of this session would acknowledge the open one
     }
     return outcome;
   }
 
-  /** Nobody else makes or removes this folder: it can be there, or be gone, only by ourselves. */
-  private static void twice(ClientActions clientActions, String path, DefiniteFailure refused) {
-    if (refused.code() == Failure.Code.ALREADY_EXISTS || refused.code() == Failure.Code.NOT_FOUND) {
-      clientActions
-          .workloadFolder()
-          .observe(
-              new ClientObservation.TwoAnswers(
-                  path,
-                  clientActions.lane(),
-                  "refused since it was done before: " + refused.getMessage()));
+  /** Compares all answers. Throws if the first answer is a refusal, or if none arrives. */
+  private static void sendRepeatedly(ClientActions actions, String path, Operation operation)
+      throws InterruptedException {
+    Answer first = null;
+    for (int left = 1 + actions.random().nextInt(3); left > 0; left--) {
+      try {
+        Answer answer = answer(actions, operation);
+        if (first == null) {
+          first = answer;
+        } else if (!first.same(answer)) {
+          String detail =
+              "first: " + first.describe() + "; then, to the same id: " + answer.describe();
+          reportAppliedTwice(actions, path, detail);
+        }
+      } catch (StoreException e) {
+        if (first == null && left == 1) {
+          throw e;
+        }
+      }
+    }
+    DefiniteFailure refusal = first == null ? null : first.failure();
+    if (refusal != null) {
+      // Only this client uses the folder, so only a copy of this request can cause these codes.
+      if (Set.of(Failure.Code.ALREADY_EXISTS, Failure.Code.NOT_FOUND).contains(refusal.code())) {
+        reportAppliedTwice(actions, path, "refused as already done: " + refusal.getMessage());
+      }
+      throw refusal;
     }
   }
 
-  /** What the state machine answered: a result, or that it is not to be. */
+  /** The answer of the state machine: a result or a refusal. */
   private record Answer(OperationResult result, @Nullable DefiniteFailure failure) {
-    String words() {
+    String describe() {
       return failure == null ? "done" : String.valueOf(failure.getMessage());
     }
 
@@ -194,31 +168,20 @@ public final class DuplicateWorkload implements Workload {
     }
   }
 
-  /**
-   * @throws StoreException nobody knows
-   */
-  private static Answer answer(ClientActions clientActions, Operation operation)
+  /** Throws a {@link StoreException} if the outcome is unknown. */
+  private static Answer answer(ClientActions actions, Operation operation)
       throws InterruptedException {
     try {
-      return new Answer(settle(clientActions, operation), null);
+      return new Answer(settle(actions, operation), null);
     } catch (DefiniteFailure e) {
       if (e.code() == Failure.Code.SESSION_EXPIRED) {
-        throw new sandstore.wire.UnknownOutcome(e.code(), String.valueOf(e.getMessage()), e);
+        throw new UnknownOutcome(e.code(), String.valueOf(e.getMessage()), e);
       }
       return new Answer(OperationResult.getDefaultInstance(), e);
     }
   }
 
-  private static void compare(
-      ClientActions clientActions, String path, Answer first, Answer again) {
-    if (!first.same(again)) {
-      clientActions
-          .workloadFolder()
-          .observe(
-              new ClientObservation.TwoAnswers(
-                  path,
-                  clientActions.lane(),
-                  "first: " + first.words() + "; then, to the same id: " + again.words()));
-    }
+  private static void reportAppliedTwice(ClientActions actions, String path, String detail) {
+    actions.observe(new ClientObservation.TwoAnswers(path, actions.lane().client(), detail));
   }
 }

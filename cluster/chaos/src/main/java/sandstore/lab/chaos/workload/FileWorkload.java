@@ -1,72 +1,54 @@
 package sandstore.lab.chaos.workload;
 
 import com.google.auto.service.AutoService;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.lab.history.Operation.Outcome;
 
-/** Files come, go and change their names; three names at a time, which renames tie together. */
+/** Creates, removes and renames files. Renames stay within a group of three names. */
 @AutoService(Workload.class)
-public final class FileWorkload implements Workload {
+public final class FileWorkload extends Workload {
   private static final String NAMES = "abc";
-  private static final int LIFE = 60;
+  private static final int OPERATIONS_PER_KEY = 60;
 
-  private final KeyRotation keyRotation = new KeyRotation("f", 1, LIFE);
-  private final Map<String, Boolean> used = new ConcurrentHashMap<>();
+  private final KeyRotation keys = new KeyRotation("f", 1, OPERATIONS_PER_KEY);
+  private final Set<String> used = ConcurrentHashMap.newKeySet();
 
-  @Override
-  public String name() {
-    return "files";
+  public FileWorkload() {
+    super("files", "creates, removes, renames and looks up files", 3);
   }
 
   @Override
-  public String about() {
-    return "files are created, removed, renamed and looked for";
-  }
-
-  @Override
-  public int clients() {
-    return 3;
-  }
-
-  @Override
-  public void act(ClientActions clientActions) throws InterruptedException {
-    KeyRotation.Key key = keyRotation.any(clientActions.chance());
-    String one = any(clientActions, key);
-    int kind = clientActions.chance().nextInt(10);
+  void runOperation(ClientActions actions) throws InterruptedException {
+    KeyRotation.Key key = keys.any(actions.random());
+    String path = any(actions, key);
+    int kind = actions.random().nextInt(10);
     Outcome outcome = Outcome.OK;
     if (kind < 3) {
-      outcome =
-          clientActions.swap(
-              one,
-              ClientActions.Version.NOTHING,
-              clientActions.workloadFolder().workloadContents().fresh(20));
+      outcome = actions.compareAndSet(path, ClientActions.Version.ABSENT, actions.newContent(20));
     } else if (kind < 4) {
-      outcome = clientActions.remove(one);
+      outcome = actions.remove(path);
     } else if (kind < 7) {
-      String other = any(clientActions, key);
-      if (!other.equals(one)) {
-        outcome = clientActions.rename(one, other, clientActions.chance().nextBoolean());
+      String other = any(actions, key);
+      if (!other.equals(path)) {
+        outcome = actions.rename(path, other, actions.random().nextBoolean());
       }
     } else {
-      var unused = clientActions.stat(one);
+      actions.stat(path);
     }
-    keyRotation.ended(key, outcome);
+    keys.recordOutcome(key, outcome);
   }
 
-  private String any(ClientActions clientActions, KeyRotation.Key key) {
-    String path =
-        clientActions
-            .workloadFolder()
-            .path(key.name() + NAMES.charAt(clientActions.chance().nextInt(NAMES.length())));
-    used.put(path, true);
+  private String any(ClientActions actions, KeyRotation.Key key) {
+    String path = actions.path(key.name() + NAMES.charAt(actions.random().nextInt(NAMES.length())));
+    used.add(path);
     return path;
   }
 
   @Override
-  public void finish(ClientActions clientActions) throws InterruptedException {
-    for (String path : used.keySet()) {
-      var unused = clientActions.stat(path);
+  void readBack(ClientActions actions) throws InterruptedException {
+    for (String path : used) {
+      actions.stat(path);
     }
   }
 }

@@ -1,48 +1,49 @@
 package sandstore.lab.chaos.workload;
 
+import java.util.Arrays;
 import java.util.Random;
 import sandstore.lab.history.Operation.Outcome;
 
 /**
- * Keys that are used for a while and then left for fresh ones: after so many operations, and soon
- * after one had an unknown outcome. Threads share it.
+ * Replaces a key after a fixed number of operations, or soon after an operation on it had an
+ * unknown outcome. Thread-safe.
  */
 final class KeyRotation {
   private static final int AFTER_UNKNOWN = 20;
 
   private final String prefix;
-  private final int life;
+  private final int operationsPerKey;
   private final int[] generation;
   private final int[] left;
 
   /**
    * @param prefix of the keys' names
    * @param keys how many are in use at a time
-   * @param life operations on one
+   * @param operationsPerKey how many operations use a key
    */
-  KeyRotation(String prefix, int keys, int life) {
+  KeyRotation(String prefix, int keys, int operationsPerKey) {
     this.prefix = prefix;
-    this.life = life;
+    this.operationsPerKey = operationsPerKey;
     this.generation = new int[keys];
     this.left = new int[keys];
-    java.util.Arrays.fill(left, life);
+    Arrays.fill(left, operationsPerKey);
   }
 
   /** One of the keys in use. */
-  record Key(int place, String name) {}
+  record Key(int slot, String name) {}
 
-  synchronized Key any(Random chance) {
-    int place = chance.nextInt(left.length);
-    if (--left[place] <= 0) {
-      generation[place]++;
-      left[place] = life;
+  synchronized Key any(Random random) {
+    int slot = random.nextInt(left.length);
+    if (--left[slot] <= 0) {
+      generation[slot]++;
+      left[slot] = operationsPerKey;
     }
-    return new Key(place, prefix + place + "." + generation[place]);
+    return new Key(slot, prefix + slot + "." + generation[slot]);
   }
 
-  synchronized void ended(Key key, Outcome outcome) {
+  synchronized void recordOutcome(Key key, Outcome outcome) {
     if (outcome == Outcome.UNKNOWN) {
-      left[key.place] = Math.min(left[key.place], AFTER_UNKNOWN);
+      left[key.slot] = Math.min(left[key.slot], AFTER_UNKNOWN);
     }
   }
 }

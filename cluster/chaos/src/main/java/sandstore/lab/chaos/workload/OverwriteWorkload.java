@@ -1,54 +1,39 @@
 package sandstore.lab.chaos.workload;
 
 import com.google.auto.service.AutoService;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Files of several chunks (64 KiB each, where the cluster was started so), overwritten and read.
- */
+/** Overwrites and reads files of 100 to 250 KiB: several chunks, if a chunk has 64 KiB. */
 @AutoService(Workload.class)
-public final class OverwriteWorkload implements Workload {
-  private static final int LEAST_BYTES = 100 << 10;
+public final class OverwriteWorkload extends Workload {
+  private static final int MIN_BYTES = 100 << 10;
   private static final int MORE_BYTES = 150 << 10;
 
-  private final KeyRotation keyRotation = new KeyRotation("o", 2, 60);
-  private final Map<String, Boolean> used = new ConcurrentHashMap<>();
+  private final KeyRotation keys = new KeyRotation("o", 2, 60);
+  private final Set<String> used = ConcurrentHashMap.newKeySet();
 
-  @Override
-  public String name() {
-    return "overwrites";
+  public OverwriteWorkload() {
+    super("overwrites", "overwrites files of several chunks; a read must get one whole version", 2);
   }
 
   @Override
-  public String about() {
-    return "files of several chunks are overwritten and read: one version whole, or another";
-  }
-
-  @Override
-  public int clients() {
-    return 2;
-  }
-
-  @Override
-  public void act(ClientActions clientActions) throws InterruptedException {
-    KeyRotation.Key key = keyRotation.any(clientActions.chance());
-    String path = clientActions.workloadFolder().path(key.name());
-    used.put(path, true);
-    if (clientActions.chance().nextBoolean()) {
-      var unused = clientActions.get(path);
+  void runOperation(ClientActions actions) throws InterruptedException {
+    KeyRotation.Key key = keys.any(actions.random());
+    String path = actions.path(key.name());
+    used.add(path);
+    if (actions.random().nextBoolean()) {
+      actions.get(path);
     } else {
-      int bytes = LEAST_BYTES + clientActions.chance().nextInt(MORE_BYTES);
-      keyRotation.ended(
-          key,
-          clientActions.put(path, clientActions.workloadFolder().workloadContents().fresh(bytes)));
+      int bytes = MIN_BYTES + actions.random().nextInt(MORE_BYTES);
+      keys.recordOutcome(key, actions.put(path, actions.newContent(bytes)));
     }
   }
 
   @Override
-  public void finish(ClientActions clientActions) throws InterruptedException {
-    for (String path : used.keySet()) {
-      var unused = clientActions.get(path);
+  void readBack(ClientActions actions) throws InterruptedException {
+    for (String path : used) {
+      actions.get(path);
     }
   }
 }

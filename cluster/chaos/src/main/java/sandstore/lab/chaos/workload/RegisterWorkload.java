@@ -2,68 +2,56 @@ package sandstore.lab.chaos.workload;
 
 import com.google.auto.service.AutoService;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.Operation.Outcome;
 
-/** Small files that are read, written, and compared and set: the classic. */
+/** Uses small files as registers: read, write and compare-and-set. */
 @AutoService(Workload.class)
-public final class RegisterWorkload implements Workload {
+public final class RegisterWorkload extends Workload {
   private static final int KEYS = 10;
-  private static final int LIFE = 200;
-  private static final int MOST_CLIENTS_A_KEY = 8;
+  private static final int OPERATIONS_PER_KEY = 200;
+  private static final int MAX_CLIENTS_PER_KEY = 8;
 
   private final Map<Integer, KeyRotation> rotations = new ConcurrentHashMap<>();
-  private final Map<String, Boolean> used = new ConcurrentHashMap<>();
+  private final Set<String> used = ConcurrentHashMap.newKeySet();
 
-  @Override
-  public String name() {
-    return "registers";
+  public RegisterWorkload() {
+    super("registers", "reads, writes and compare-and-sets ten small files at a time", 5);
   }
 
   @Override
-  public String about() {
-    return "reads, writes and compare-and-sets of ten small files, and then fresh ones";
-  }
-
-  @Override
-  public int clients() {
-    return 5;
-  }
-
-  @Override
-  public void act(ClientActions clientActions) throws InterruptedException {
-    int group = clientActions.number() / MOST_CLIENTS_A_KEY;
-    KeyRotation keyRotation =
-        rotations.computeIfAbsent(group, g -> new KeyRotation("r" + g + "-", KEYS, LIFE));
-    KeyRotation.Key key = keyRotation.any(clientActions.chance());
-    String path = clientActions.workloadFolder().path(key.name());
-    used.put(path, true);
-    int kind = clientActions.chance().nextInt(10);
+  void runOperation(ClientActions actions) throws InterruptedException {
+    int group = actions.number() / MAX_CLIENTS_PER_KEY;
+    KeyRotation keys =
+        rotations.computeIfAbsent(
+            group, g -> new KeyRotation("r" + g + "-", KEYS, OPERATIONS_PER_KEY));
+    KeyRotation.Key key = keys.any(actions.random());
+    String path = actions.path(key.name());
+    used.add(path);
+    int kind = actions.random().nextInt(10);
     if (kind < 4) {
-      var unused = clientActions.get(path);
+      actions.get(path);
     } else if (kind < 7) {
-      keyRotation.ended(
-          key,
-          clientActions.put(path, clientActions.workloadFolder().workloadContents().fresh(20)));
+      keys.recordOutcome(key, actions.put(path, actions.newContent(20)));
     } else {
-      keyRotation.ended(key, swap(clientActions, path));
+      keys.recordOutcome(key, compareAndSet(actions, path));
     }
   }
 
-  private static Outcome swap(ClientActions clientActions, String path)
+  private static Outcome compareAndSet(ClientActions actions, String path)
       throws InterruptedException {
-    ClientActions.@Nullable Version there = clientActions.stat(path);
-    return there == null
+    ClientActions.@Nullable Version current = actions.stat(path);
+    return current == null
         ? Outcome.NOT
-        : clientActions.swap(
-            path, there, clientActions.workloadFolder().workloadContents().fresh(20));
+        : actions.compareAndSet(path, current, actions.newContent(20));
   }
 
   @Override
-  public void finish(ClientActions clientActions) throws InterruptedException {
-    for (String path : used.keySet()) {
-      var unused = clientActions.get(path);
+  void readBack(ClientActions actions) throws InterruptedException {
+    for (String path : used) {
+      actions.get(path);
     }
   }
 }

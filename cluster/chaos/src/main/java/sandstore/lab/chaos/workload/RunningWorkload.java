@@ -1,49 +1,58 @@
 package sandstore.lab.chaos.workload;
 
+import com.google.common.util.concurrent.RateLimiter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.UnrecordedClient;
-import sandstore.lab.history.ClientLog;
+import sandstore.lab.history.Operation.Outcome;
+import sandstore.wire.DaemonThreads;
 
-/** A workload at work: so many clients, each with a thread and connections of its own. */
+/** A workload that runs. Each client has its own thread and connections. */
 public final class RunningWorkload implements AutoCloseable {
   private static final Call MAKE_FOLDER = new Call(Optional.empty(), Duration.ofSeconds(20), false);
 
-  /** What is left to do when the load ends must not take longer than a person waits. */
-  private static final Duration END = Duration.ofSeconds(30);
+  /** How long {@link #stop} waits for each client. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+
+  /** A limiter without a warm-up saves permits during an outage, and sends a burst after it. */
+  private static final Duration LIMITER_WARM_UP = Duration.ofMillis(1);
 
   private final String name;
   private final Workload workload;
   private final Plan plan;
-  private final WorkloadFolder workloadFolder;
-  private final List<UnrecordedClient> visitors = new ArrayList<>();
-  private final List<ClientActions> hands = new ArrayList<>();
+  private final WorkloadFolder folder;
+  private final List<UnrecordedClient> connections = new ArrayList<>();
+  private final List<ClientActions> clients = new ArrayList<>();
   private final List<Thread> threads = new ArrayList<>();
-  private final ClientActions last;
-  private final long begun = System.nanoTime();
-  private volatile long ended;
-  private volatile boolean enough;
-  private volatile @Nullable RuntimeException broken;
+  private final ClientActions finalReader;
+  private final long startNanos = System.nanoTime();
+  private volatile long endNanos;
+  private volatile boolean stopping;
+  private volatile @Nullable RuntimeException failure;
 
   /**
-   * How much of it.
+   * The size of a workload.
    *
-   * @param rate operations a second, of all clients together; 0 = as many as go
-   * @param seed of what each client does next
+   * @param rate operations per second, of all clients together; 0 means no limit
+   * @param seed decides the operations of each client
    */
   public record Plan(int clients, double rate, long seed) {}
 
-  /** How far it is. */
-  public record Standing(
+  /**
+   * The counts so far.
+   *
+   * @param ok operations that took effect or saw a value
+   * @param acknowledged those of them that changed the store
+   */
+  public record Status(
       String name,
       int clients,
       double seconds,
@@ -53,7 +62,8 @@ public final class RunningWorkload implements AutoCloseable {
       long refused,
       long unknown) {}
 
-  private RunningWorkload(
+  /** Connects the clients. The workload's folder is {@code /name}. */
+  public RunningWorkload(
       Cluster cluster,
       String name,
       Workload workload,
@@ -62,82 +72,57 @@ public final class RunningWorkload implements AutoCloseable {
     this.name = name;
     this.workload = workload;
     this.plan = plan;
-    this.workloadFolder = new WorkloadFolder("/" + name, observer);
-    ClientLog clientLog = cluster.clientLog();
+    this.folder = new WorkloadFolder("/" + name, observer);
     for (int i = 0; i <= plan.clients(); i++) {
-      UnrecordedClient unrecordedClient = cluster.visitor(name);
-      visitors.add(unrecordedClient);
-      boolean acts = i < plan.clients();
-      hands.add(
-          new ClientActions(
-              i,
-              unrecordedClient.client(),
-              clientLog.lane(name + "-" + (acts ? i + 1 : "last")),
-              workloadFolder,
-              new Random(plan.seed() * 1000 + i)));
+      UnrecordedClient connection = cluster.visitor(name);
+      connections.add(connection);
+      var lane = cluster.clientLog().lane(name + "-" + (i < plan.clients() ? i + 1 : "last"));
+      Random random = new Random(plan.seed() * 1000 + i);
+      clients.add(new ClientActions(i, connection.client(), lane, folder, random));
     }
-    this.last = hands.remove(plan.clients());
+    this.finalReader = clients.remove(plan.clients());
   }
 
   /**
-   * Begins.
+   * Creates the folder, and starts the clients.
    *
-   * @param name of this load, and of its folder in the store's root
-   * @throws sandstore.wire.StoreException if its folder could not be made
+   * @throws sandstore.wire.StoreException if the folder could not be created; the workload is
+   *     closed then
    */
-  public static RunningWorkload start(
-      Cluster cluster,
-      String name,
-      Workload workload,
-      Plan plan,
-      Consumer<ClientObservation> observer)
-      throws InterruptedException {
-    RunningWorkload runningWorkload = new RunningWorkload(cluster, name, workload, plan, observer);
-    boolean begun = false;
+  public void start() throws InterruptedException {
     try {
-      var unused =
-          runningWorkload
-              .last
-              .client()
-              .makeFolder(runningWorkload.workloadFolder.folder(), true, MAKE_FOLDER);
-      runningWorkload.begin();
-      begun = true;
-    } finally {
-      if (!begun) {
-        runningWorkload.visitors.forEach(UnrecordedClient::close);
-      }
+      finalReader.client().makeFolder(folder.path(), true, MAKE_FOLDER);
+    } catch (InterruptedException | RuntimeException | Error e) {
+      close();
+      throw e;
     }
-    return runningWorkload;
+    RateLimiter limiter = plan.rate() > 0 ? RateLimiter.create(plan.rate(), LIMITER_WARM_UP) : null;
+    for (ClientActions actions : clients) {
+      var factory = new DaemonThreads(actions.lane().client());
+      threads.add(factory.newThread(() -> work(actions, limiter)));
+    }
+    threads.forEach(Thread::start);
   }
 
-  private void begin() {
-    for (ClientActions clientActions : hands) {
-      Thread thread =
-          new Thread(() -> work(clientActions), name + "-" + (clientActions.number() + 1));
-      thread.setDaemon(true);
-      threads.add(thread);
-      thread.start();
+  /** Waits for a permit, and returns whether the workload still runs. */
+  private boolean awaitTurn(@Nullable RateLimiter limiter) {
+    if (limiter != null && !stopping) {
+      limiter.acquire();
     }
+    return !stopping;
   }
 
-  private void work(ClientActions clientActions) {
-    long period = plan.rate() <= 0 ? 0 : (long) (plan.clients() / plan.rate() * 1e9);
-    long next = System.nanoTime() + (long) (period * clientActions.chance().nextDouble());
+  private void work(ClientActions actions, @Nullable RateLimiter limiter) {
     try {
-      while (!enough) {
-        if (period > 0) {
-          long wait = next - System.nanoTime();
-          TimeUnit.NANOSECONDS.sleep(Math.max(0, wait));
-          next = Math.max(next, System.nanoTime() - period) + period;
-        }
-        workload.act(clientActions);
+      while (awaitTurn(limiter)) {
+        workload.runOperation(actions);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      broken = e;
-      enough = true;
-      LoggerFactory.getLogger(RunningWorkload.class).error("{} stumbles", name, e);
+      failure = e;
+      stopping = true;
+      LoggerFactory.getLogger(RunningWorkload.class).error("workload {} failed", name, e);
     }
   }
 
@@ -146,56 +131,55 @@ public final class RunningWorkload implements AutoCloseable {
   }
 
   public boolean running() {
-    return ended == 0;
+    return endNanos == 0;
   }
 
-  public Standing standing() {
-    WorkloadFolder.Count count = workloadFolder.count();
-    long now = ended == 0 ? System.nanoTime() : ended;
-    return new Standing(
+  public Status status() {
+    long now = endNanos == 0 ? System.nanoTime() : endNanos;
+    return new Status(
         name,
         plan.clients(),
-        (now - begun) / 1e9,
+        (now - startNanos) / 1e9,
         running(),
-        count.ok(),
-        count.acknowledged(),
-        count.refused(),
-        count.unknown());
+        folder.count(Outcome.OK) + folder.count(Outcome.MISMATCH),
+        folder.acknowledged(),
+        folder.count(Outcome.NOT),
+        folder.count(Outcome.UNKNOWN));
   }
 
   /**
-   * Ends: clients end what they are doing, and then have a last look.
+   * Waits for the operations in progress, then runs the final reads.
    *
-   * @throws IllegalStateException if the workload itself stumbled
+   * @throws IllegalStateException if the code of the workload threw an exception
    */
   public synchronized void stop() throws InterruptedException {
-    if (ended != 0) {
+    if (endNanos != 0) {
       return;
     }
-    enough = true;
+    stopping = true;
     for (Thread thread : threads) {
-      thread.join(END.toMillis());
+      thread.join(STOP_TIMEOUT.toMillis());
     }
-    RuntimeException why = broken;
-    if (why == null) {
-      workload.finish(last);
+    RuntimeException cause = failure;
+    if (cause == null) {
+      workload.readBack(finalReader);
     }
     end();
-    if (why != null) {
-      throw new IllegalStateException("the workload " + name + " stumbled: " + why, why);
+    if (cause != null) {
+      throw new IllegalStateException("the workload " + name + " failed: " + cause, cause);
     }
   }
 
   private void end() {
-    ended = System.nanoTime();
-    visitors.forEach(UnrecordedClient::close);
+    endNanos = System.nanoTime();
+    connections.forEach(UnrecordedClient::close);
   }
 
-  /** Ends at once, without a last look. */
+  /** Stops at once, without the final reads. */
   @Override
   public void close() {
-    if (ended == 0) {
-      enough = true;
+    if (endNanos == 0) {
+      stopping = true;
       threads.forEach(Thread::interrupt);
       end();
     }

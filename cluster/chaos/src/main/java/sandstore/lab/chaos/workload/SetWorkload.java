@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.history.Operation.Outcome;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
@@ -16,88 +17,67 @@ import sandstore.proto.ListResponse;
 import sandstore.wire.StoreException;
 
 /**
- * A set that only grows: empty files are created, never removed, and listed in the end. Whatever
- * was acknowledged must be in the list, and nothing that was refused.
+ * A grow-only set: clients create empty files and never remove them. The final list must have every
+ * acknowledged name, and no refused one.
  */
 @AutoService(Workload.class)
-public final class SetWorkload implements Workload {
+public final class SetWorkload extends Workload {
   private static final int TRIES = 20;
 
-  private final AtomicInteger made = new AtomicInteger();
+  private final AtomicInteger created = new AtomicInteger();
   private final ConcurrentLinkedQueue<String> acknowledged = new ConcurrentLinkedQueue<>();
   private final Set<String> unknown = ConcurrentHashMap.newKeySet();
 
-  @Override
-  public String name() {
-    return "names";
+  public SetWorkload() {
+    super("names", "a grow-only set: creates names, and lists all of them at the end", 3);
   }
 
   @Override
-  public String about() {
-    return "a set that only grows: names are created, and all of them listed in the end";
-  }
-
-  @Override
-  public int clients() {
-    return 3;
-  }
-
-  @Override
-  public void act(ClientActions clientActions) throws InterruptedException {
-    String name = String.format(Locale.ROOT, "n%07d", made.incrementAndGet());
-    String path = clientActions.workloadFolder().path(name);
+  void runOperation(ClientActions actions) throws InterruptedException {
+    String name = String.format(Locale.ROOT, "n%07d", created.incrementAndGet());
+    String path = actions.path(name);
     Outcome outcome =
-        clientActions.swap(
-            path,
-            ClientActions.Version.NOTHING,
-            clientActions.workloadFolder().workloadContents().empty());
+        actions.compareAndSet(
+            path, ClientActions.Version.ABSENT, actions.folder().contents().empty());
     if (outcome == Outcome.OK) {
       acknowledged.add(name);
     } else if (outcome == Outcome.UNKNOWN) {
       unknown.add(name);
-      var unused = clientActions.stat(path);
+      actions.stat(path);
     }
-    if (clientActions.chance().nextInt(20) == 0) {
-      var unused = clientActions.stat(clientActions.workloadFolder().path(earlier(clientActions)));
+    if (actions.random().nextInt(20) == 0) {
+      actions.stat(actions.path(earlier(actions)));
     }
   }
 
-  private String earlier(ClientActions clientActions) {
-    return String.format(Locale.ROOT, "n%07d", 1 + clientActions.chance().nextInt(made.get()));
+  private String earlier(ClientActions actions) {
+    return String.format(Locale.ROOT, "n%07d", 1 + actions.random().nextInt(created.get()));
   }
 
   /**
-   * The list comes in pages, and is no read of one moment; but what was acknowledged before its
-   * first page must be in it.
+   * The list comes in pages, so it is not atomic. But it must have every name that was acknowledged
+   * before its first page.
    */
   @Override
-  public void finish(ClientActions clientActions) throws InterruptedException {
-    Set<String> there = null;
-    for (int i = 0; i < TRIES && there == null; i++) {
-      there = list(clientActions);
+  void readBack(ClientActions actions) throws InterruptedException {
+    Set<String> listed = null;
+    for (int i = 0; i < TRIES && listed == null; i++) {
+      listed = list(actions);
     }
-    if (there == null) {
-      return; // nobody would say: whether the store can be used again is judged elsewhere
+    if (listed == null) {
+      return; // availability has its own invariant
     }
     for (String name : acknowledged) {
-      if (!there.remove(name)) {
-        clientActions
-            .workloadFolder()
-            .observe(
-                new ClientObservation.Lost(
-                    clientActions.workloadFolder().path(name),
-                    "it was acknowledged, and is not in the list"));
+      if (!listed.remove(name)) {
+        String detail = "it was acknowledged, and is not in the list";
+        actions.observe(new ClientObservation.Lost(actions.path(name), detail));
       }
     }
-    there.removeAll(unknown);
-    for (String name : there) {
-      clientActions
-          .workloadFolder()
-          .observe(
-              new ClientObservation.BadBytes(
-                  clientActions.workloadFolder().path(name),
-                  clientActions.lane(),
-                  "it was refused, and is in the list"));
+    listed.removeAll(unknown);
+    for (String name : listed) {
+      String detail = "it was refused, and is in the list";
+      actions.observe(
+          new ClientObservation.BadBytes(actions.path(name), actions.lane().client(), detail));
     }
   }
 
@@ -105,16 +85,13 @@ public final class SetWorkload implements Workload {
     return entry.getPath().substring(entry.getPath().lastIndexOf('/') + 1);
   }
 
-  private static @org.jspecify.annotations.Nullable Set<String> list(ClientActions clientActions)
-      throws InterruptedException {
+  private static @Nullable Set<String> list(ClientActions actions) throws InterruptedException {
     Set<String> all = new HashSet<>();
     String after = "";
     while (true) {
       try {
         ListResponse page =
-            clientActions
-                .client()
-                .list(clientActions.workloadFolder().folder(), after, 0, ClientActions.CALL);
+            actions.client().list(actions.folder().path(), after, 0, ClientActions.CALL);
         List<FileInfo> entries = page.getEntriesList();
         entries.forEach(e -> all.add(name(e)));
         if (entries.isEmpty() || !page.getMore()) {

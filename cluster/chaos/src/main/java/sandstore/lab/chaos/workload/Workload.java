@@ -1,25 +1,34 @@
 package sandstore.lab.chaos.workload;
 
+import sandstore.lab.catalog.CatalogEntry;
+import sandstore.lab.catalog.ServiceCatalog;
+
 /**
- * What the clients of a workload do. To add one is to write one class, {@code @AutoService} of
- * this; an instance is made for each load, and its clients share it.
+ * What the clients of a workload do. To add a workload, write a subclass with {@code @AutoService}.
+ * Each run has its own instance, which its clients share.
  */
-public interface Workload {
-  /** One word, as it is typed. */
-  String name();
+public abstract class Workload extends CatalogEntry {
+  public static final ServiceCatalog<Workload> CATALOG =
+      new ServiceCatalog<>(Workload.class, "workload");
 
-  /** What it does, in a line. */
-  String about();
+  private final int clients;
 
-  /** How many clients it usually has. */
-  int clients();
+  Workload(String name, String description, int clients) {
+    super(name, description);
+    this.clients = clients;
+  }
+
+  /** The default number of clients. */
+  public final int clients() {
+    return clients;
+  }
 
   /**
-   * One client's next operation; called again and again, by one thread a client. What the store
-   * answers is no exception: {@link ClientActions} has written it down.
+   * Runs the next operation of one client, on that client's thread. A failure of the store is not
+   * thrown: {@link ClientActions} records it.
    */
-  void act(ClientActions clientActions) throws InterruptedException;
+  abstract void runOperation(ClientActions actions) throws InterruptedException;
 
-  /** When all clients have ended: last looks, by which it is seen what became of the writes. */
-  default void finish(ClientActions clientActions) throws InterruptedException {}
+  /** Reads the writes back, after all clients have stopped. */
+  abstract void readBack(ClientActions actions) throws InterruptedException;
 }

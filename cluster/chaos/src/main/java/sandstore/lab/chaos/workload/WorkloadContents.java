@@ -9,50 +9,50 @@ import java.util.concurrent.atomic.AtomicLong;
 import sandstore.lab.history.HistoryValue;
 
 /**
- * What the clients of one load write: no two contents are the same, and of each it is remembered
- * that somebody meant to write it. Threads share it.
+ * Creates the contents that the clients of one workload write, and remembers their hashes. No two
+ * contents are equal. Thread-safe.
  */
 final class WorkloadContents {
-  private final Map<String, HistoryValue> meant = new ConcurrentHashMap<>();
-  private final AtomicLong made = new AtomicLong();
-  private final String where;
+  private final Map<String, HistoryValue> bySha256 = new ConcurrentHashMap<>();
+  private final AtomicLong created = new AtomicLong();
+  private final String folder;
 
   /**
-   * @param where the load's folder: contents of two loads differ
+   * @param folder the load's folder: contents of two loads differ
    */
-  WorkloadContents(String where) {
-    this.where = where;
+  WorkloadContents(String folder) {
+    this.folder = folder;
     register(new byte[0], "an empty file");
   }
 
-  /** Some bytes, and the value that they are in a history. */
-  record Piece(byte[] bytes, HistoryValue historyValue) {}
+  /** Bytes, and their value in the history. */
+  record Content(byte[] bytes, HistoryValue value) {}
 
-  /** Bytes that were never made before, at least so many, and different in each of their lines. */
-  Piece fresh(int bytes) {
-    long number = made.incrementAndGet();
-    StringBuilder text = new StringBuilder("v" + number + " " + where + "\n");
+  /** New content of at least this many bytes. All its lines differ. */
+  Content fresh(int bytes) {
+    long number = created.incrementAndGet();
+    StringBuilder text = new StringBuilder("v" + number + " " + folder + "\n");
     for (int line = 1; text.length() < bytes; line++) {
       text.append("v").append(number).append(" line ").append(line).append('\n');
     }
     byte[] all = text.toString().getBytes(StandardCharsets.UTF_8);
-    return new Piece(all, register(all, "v" + number));
+    return new Content(all, register(all, "v" + number));
   }
 
-  Piece empty() {
-    return new Piece(new byte[0], known(hex(new byte[0])).orElseThrow());
+  Content empty() {
+    return new Content(new byte[0], known(hex(new byte[0])).orElseThrow());
   }
 
   private HistoryValue register(byte[] bytes, String label) {
     String sha = hex(bytes);
-    HistoryValue historyValue = HistoryValue.content(sha).shownAs(label);
-    meant.put(sha, historyValue);
-    return historyValue;
+    HistoryValue value = HistoryValue.content(sha).shownAs(label);
+    bySha256.put(sha, value);
+    return value;
   }
 
-  /** The value with this SHA-256, if anybody meant to write it. */
+  /** The value with this SHA-256, if a client tried to write it. */
   Optional<HistoryValue> known(String sha256) {
-    return Optional.ofNullable(meant.get(sha256));
+    return Optional.ofNullable(bySha256.get(sha256));
   }
 
   static String hex(byte[] bytes) {

@@ -1,62 +1,49 @@
 package sandstore.lab.chaos.workload;
 
+import com.google.common.util.concurrent.AtomicLongMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import sandstore.lab.history.Operation.Outcome;
 
-/** Where one load works, and what all its clients share. */
+/** What the clients of one workload share: folder, contents and counters. Thread-safe. */
 final class WorkloadFolder {
-  private final String folder;
-  private final WorkloadContents workloadContents;
+  private final String path;
+  private final WorkloadContents contents;
   private final Consumer<ClientObservation> observer;
-  private final AtomicLong ok = new AtomicLong();
+  private final AtomicLongMap<Outcome> outcomes = AtomicLongMap.create();
   private final AtomicLong acknowledged = new AtomicLong();
-  private final AtomicLong refused = new AtomicLong();
-  private final AtomicLong unknown = new AtomicLong();
 
-  WorkloadFolder(String folder, Consumer<ClientObservation> observer) {
-    this.folder = folder;
-    this.workloadContents = new WorkloadContents(folder);
+  WorkloadFolder(String path, Consumer<ClientObservation> observer) {
+    this.path = path;
+    this.contents = new WorkloadContents(path);
     this.observer = observer;
   }
 
-  /**
-   * How many operations ended, and how.
-   *
-   * @param ok all that took effect or saw something
-   * @param acknowledged those of them that changed something
-   */
-  record Count(long ok, long acknowledged, long refused, long unknown) {}
-
-  /** A path in the load's folder. */
-  String path(String name) {
-    return folder + "/" + name;
+  String path() {
+    return path;
   }
 
-  String folder() {
-    return folder;
+  WorkloadContents contents() {
+    return contents;
   }
 
-  WorkloadContents workloadContents() {
-    return workloadContents;
-  }
-
-  void observe(ClientObservation seen) {
-    if (seen instanceof ClientObservation.Acknowledged) {
+  void observe(ClientObservation observation) {
+    if (observation instanceof ClientObservation.Acknowledged) {
       acknowledged.incrementAndGet();
     }
-    observer.accept(seen);
+    observer.accept(observation);
   }
 
-  void ended(Outcome outcome) {
-    switch (outcome) {
-      case OK, MISMATCH -> ok.incrementAndGet();
-      case NOT -> refused.incrementAndGet();
-      case UNKNOWN -> unknown.incrementAndGet();
-    }
+  void recordOutcome(Outcome outcome) {
+    outcomes.incrementAndGet(outcome);
   }
 
-  Count count() {
-    return new Count(ok.get(), acknowledged.get(), refused.get(), unknown.get());
+  long count(Outcome outcome) {
+    return outcomes.get(outcome);
+  }
+
+  /** The number of acknowledged writes. */
+  long acknowledged() {
+    return acknowledged.get();
   }
 }

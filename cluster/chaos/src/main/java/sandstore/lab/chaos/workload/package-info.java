@@ -1,26 +1,23 @@
 /**
- * Workloads: clients that use the store, and write down what they asked for and what they were
- * told.
+ * Workloads: clients that use the store, and record each request and its answer.
  *
- * <p>A {@link sandstore.lab.chaos.workload.Workload} is one class: it says what one client does
- * next. Everything else is the same for all. A {@code RunningWorkload} runs some clients, each with
- * a thread and connections of its own, so that two of them can believe in two leaders. A client
- * acts through a {@link sandstore.lab.chaos.workload.ClientActions}, which carries out an operation
- * and tells its history ({@link sandstore.lab.history.ClientLog}) how it ended: it happened, it did
- * not, or nobody knows.
+ * <p>A {@link sandstore.lab.chaos.workload.Workload} chooses the next operation of a client. {@code
+ * RunningWorkload} runs the clients. Each has its own thread and connections, so two clients can
+ * follow two different leaders. {@code ClientActions} runs an operation, and records the outcome in
+ * the {@link sandstore.lab.history.ClientLog}: it happened, it did not happen, or it is unknown.
  *
- * <p>What a client can see to be wrong by itself, without any order of operations, it tells at
- * once: bytes that nobody wrote, two answers to one request, a file that was acknowledged and is
- * not in the list. These are {@link sandstore.lab.chaos.workload.ClientObservation}s.
+ * <p>A client can see some violations alone: bytes that no client wrote, two answers to one
+ * request, an acknowledged file that is not listed. It reports them at once as a {@link
+ * sandstore.lab.chaos.workload.ClientObservation}.
  *
- * <p><b>Values are unique</b>, which makes a history easy to judge, and known by their SHA-256,
- * which makes a bad byte a value that nobody wrote. <b>Keys are left</b> after some hundred
- * operations, and soon after an operation on them had an unknown outcome: each unknown write may
- * take effect at any later time, and a checker has to try them all. At most eight clients share a
- * key, for the same reason.
+ * <p><b>Values are unique</b>, which makes a history easy to check. A value is identified by its
+ * SHA-256, so one bad byte gives a value that no client wrote. <b>Keys rotate</b> after at most 200
+ * operations, and soon after an unknown outcome. An unknown write may take effect at any later
+ * time, and the checker must try them all. For the same reason, at most eight clients share a
+ * register.
  *
- * <p>A workload works in a folder of its own. Left out: what a person does in that folder by hand
- * is in the history too, but bytes that a person puts there are bytes that no client wrote.
+ * <p>Each workload has its own folder. Left out: operations by hand in that folder are in the
+ * history too, but their bytes count as bytes that no client wrote.
  */
 @NullMarked
 package sandstore.lab.chaos.workload;

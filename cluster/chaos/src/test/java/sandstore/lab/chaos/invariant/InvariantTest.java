@@ -16,12 +16,12 @@ import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkLost;
 import sandstore.proto.Event;
 
-/** What each invariant makes of what it hears and sees. */
+/** What the invariants report for events and observations. */
 final class InvariantTest {
   private final List<String> found = new ArrayList<>();
   private long order;
 
-  private final InvariantFindings invariantFindings =
+  private final InvariantFindings findings =
       new InvariantFindings() {
         @Override
         public void broken(String sentence, long... events) {
@@ -34,9 +34,9 @@ final class InvariantTest {
         }
       };
 
-  private void hears(Invariant invariant, Event.Builder event) {
+  private void onEvent(Invariant invariant, Event.Builder event) {
     LabEvent next = new LabEvent(++order, order, event.build());
-    invariant.hears(next, ClusterView.EMPTY, ClusterView.EMPTY, invariantFindings);
+    invariant.onEvent(next, ClusterView.EMPTY, ClusterView.EMPTY, findings);
   }
 
   private static Event.Builder applied(String node, long to, long hash) {
@@ -48,24 +48,24 @@ final class InvariantTest {
   @Test
   void thereAreNine() {
     TreeSet<String> ids = new TreeSet<>();
-    ServiceLoader.load(Invariant.class).forEach(i -> ids.add(i.id()));
+    ServiceLoader.load(Invariant.class).forEach(i -> ids.add(i.name()));
     assertThat(ids).containsExactly("I1", "I2", "I3", "I4", "I5", "I6", "I7", "I8", "I9");
   }
 
   @Test
   void statesAreComparedAtTheSameEntryOnly() {
     EqualStates equal = new EqualStates();
-    hears(equal, applied("node1", 5, 100));
-    hears(equal, applied("node2", 6, 200));
-    hears(equal, applied("node2", 5, 100));
+    onEvent(equal, applied("node1", 5, 100));
+    onEvent(equal, applied("node2", 6, 200));
+    onEvent(equal, applied("node2", 5, 100));
     assertThat(found).isEmpty();
-    hears(equal, applied("node3", 6, 201));
+    onEvent(equal, applied("node3", 6, 201));
     assertThat(found).containsExactly("node2 and node3 have different states after entry 6 [2, 4]");
   }
 
   @Test
-  void aChunkWithoutASoundCopyIsToldWithItsEvent() {
-    hears(
+  void aLostChunkIsReportedWithItsEvent() {
+    onEvent(
         new OnlyGarbageDeleted(),
         Event.newBuilder()
             .setChunkLost(
@@ -80,10 +80,9 @@ final class InvariantTest {
             new ClientObservation.Lost("/a", "gone"),
             new ClientObservation.BadBytes("/b", "c1", "bad"),
             new ClientObservation.TwoAnswers("/c", "c2", "two"),
-            new ClientObservation.Acknowledged(1),
-            new ClientObservation.NoSpace());
+            new ClientObservation.Acknowledged(1));
     for (Invariant invariant : ServiceLoader.load(Invariant.class)) {
-      seen.forEach(s -> invariant.sees(s, invariantFindings));
+      seen.forEach(s -> invariant.onObservation(s, findings));
     }
     assertThat(found)
         .containsExactlyInAnyOrder(

@@ -27,7 +27,7 @@ final class LostWriteSearchTest {
         SavedHistory.parse(json.toString(), "test", Optional.of(HistoryFormat.JSON_LINES))
             .history();
     return LostWriteSearch.in(history.operations()).stream()
-        .map(LostWriteSearch.Lost::words)
+        .map(LostWriteSearch.Lost::describe)
         .toList();
   }
 
@@ -59,7 +59,7 @@ final class LostWriteSearchTest {
   }
 
   @Test
-  void soMayWhatNobodyKnowsTheOutcomeOf() {
+  void soMayAWriteWithAnUnknownOutcome() {
     assertThat(
             lost(
                 "1 invoke write 1", "1 info write 1",

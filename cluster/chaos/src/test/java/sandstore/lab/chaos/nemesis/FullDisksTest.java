@@ -3,37 +3,38 @@ package sandstore.lab.chaos.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.ChunkStored;
 import sandstore.proto.Event;
 import sandstore.proto.NodeExited;
 
 /**
- * Seed 4 of a soak: what was deleted on the full disk made room for the log, so that its node went
- * on. That it took no chunk was not seen as an effect.
+ * Deletions on a full disk can free space for the log, so its node may keep running. The fault then
+ * shows in the chunks that the node does not get.
  */
 final class FullDisksTest {
   private final ScheduleStep full =
       new ScheduleStep(
           1, 2, "full-disks", "full", List.of("disk node1 full 0B"), List.of("disk node1 ok"));
-  private final FaultEffect faultEffect = new FullDisks().effect(full);
+  private final Predicate<Event> effect = new FullDisks().effect(full);
 
   @Test
   void aNodeThatIsPassedOverForLongIsFull() {
     for (int i = 0; i < 29; i++) {
-      assertThat(faultEffect.hears(stored("node2"))).isFalse();
+      assertThat(effect.test(stored("node2"))).isFalse();
     }
-    assertThat(faultEffect.hears(stored("node1"))).as("it took one").isFalse();
+    assertThat(effect.test(stored("node1"))).as("it took one").isFalse();
     for (int i = 0; i < 29; i++) {
-      assertThat(faultEffect.hears(stored("node3"))).isFalse();
+      assertThat(effect.test(stored("node3"))).isFalse();
     }
-    assertThat(faultEffect.hears(stored("node3"))).isTrue();
+    assertThat(effect.test(stored("node3"))).isTrue();
   }
 
   @Test
   void aNodeThatEndsIsFull() {
-    assertThat(faultEffect.hears(exited("node2"))).isFalse();
-    assertThat(faultEffect.hears(exited("node1"))).isTrue();
+    assertThat(effect.test(exited("node2"))).isFalse();
+    assertThat(effect.test(exited("node1"))).isTrue();
   }
 
   private static Event stored(String node) {

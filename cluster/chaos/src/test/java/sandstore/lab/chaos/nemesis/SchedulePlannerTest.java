@@ -15,8 +15,8 @@ final class SchedulePlannerTest {
   private static final double SECONDS = 15;
 
   private static Schedule of(long seed) {
-    List<String> kinds = SchedulePlanner.some(seed, Nemeses.fitting("raft", 5), 4);
-    return SchedulePlanner.plan(seed, kinds, "raft", 5, SECONDS, 1);
+    List<String> kinds = SchedulePlanner.sample(seed, Nemesis.fitting("raft", 5), 4);
+    return new SchedulePlanner("raft", 5, SECONDS, 1).plan(seed, kinds);
   }
 
   @Test
@@ -33,7 +33,7 @@ final class SchedulePlannerTest {
       assertThat(kinds).as("kinds of seed %d", seed).hasSizeGreaterThanOrEqualTo(3);
       all.addAll(kinds);
     }
-    assertThat(all).containsExactlyInAnyOrderElementsOf(Nemeses.fitting("raft", 5));
+    assertThat(all).containsExactlyInAnyOrderElementsOf(Nemesis.fitting("raft", 5));
   }
 
   @Test
@@ -44,7 +44,7 @@ final class SchedulePlannerTest {
         ScheduleStep a = steps.get(i);
         assertThat(a.until()).as("seed %d: %s", seed, a).isLessThanOrEqualTo(SECONDS + 0.02);
         for (ScheduleStep b : steps.subList(i + 1, steps.size())) {
-          boolean same = Nemeses.named(a.nemesis()).target() == Nemeses.named(b.nemesis()).target();
+          boolean same = a.target() == b.target();
           boolean apart = a.until() <= b.at() || b.until() <= a.at();
           assertThat(!same || apart).as("seed %d: %s and %s", seed, a, b).isTrue();
         }
@@ -57,14 +57,14 @@ final class SchedulePlannerTest {
     for (long seed = 1; seed <= 200; seed++) {
       Schedule schedule = of(seed);
       assertThat(Schedule.parse(schedule.json())).isEqualTo(schedule);
-      for (ScheduleStep scheduleStep : schedule.steps()) {
-        scheduleStep.begin().forEach(l -> assertThat(CommandLineParser.parse(l)).hasSize(1));
-        scheduleStep.end().forEach(l -> assertThat(CommandLineParser.parse(l)).hasSize(1));
+      for (ScheduleStep step : schedule.steps()) {
+        step.begin().forEach(l -> assertThat(CommandLineParser.parse(l)).hasSize(1));
+        step.end().forEach(l -> assertThat(CommandLineParser.parse(l)).hasSize(1));
       }
     }
     for (String topology : List.of("raft", "replicated")) {
       ScriptedSchedules.all(1, topology)
-          .forEach(s -> assertThat(Schedule.parse(s.schedule().json())).isEqualTo(s.schedule()));
+          .forEach(s -> assertThat(Schedule.parse(s.json())).isEqualTo(s));
     }
   }
 
@@ -76,7 +76,7 @@ final class SchedulePlannerTest {
       assertThat(text).contains(line);
       assertThatThrownBy(() -> Schedule.parse(text))
           .isInstanceOf(UsageException.class)
-          .hasMessageContaining("is no line of a schedule");
+          .hasMessageContaining("is not allowed");
     }
     assertThatThrownBy(() -> Schedule.parse("[]")).isInstanceOf(UsageException.class);
     assertThatThrownBy(() -> Schedule.parse("nonsense")).isInstanceOf(UsageException.class);

@@ -7,11 +7,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is said of many runs. */
+/** The summary and the report of many trials. */
 final class SoakReportTest {
   @TempDir Path folder;
 
-  private static TrialResult result(int seed, List<TrialResult.Broken> broken, List<String> vain) {
+  private static TrialResult result(
+      int seed, List<TrialResult.Broken> broken, List<String> vacuous) {
     return new TrialResult(
         String.format("seed-%06d", seed),
         seed,
@@ -26,7 +27,7 @@ final class SoakReportTest {
         broken.isEmpty() ? 0 : 1,
         List.of(new TrialResult.Fault("kills", "kill node1", 1, 3, true, "")),
         broken,
-        vain,
+        vacuous,
         List.of(),
         List.of(
             new TrialResult.Bucket(3, 30, 4000, 9000), new TrialResult.Bucket(5, 20, 900, 5000)));
@@ -37,33 +38,33 @@ final class SoakReportTest {
   }
 
   @Test
-  void ofNTrialsWithoutAFailureABoundIsSaid() {
-    assertThat(SoakSummary.of(List.of(ok(1), ok(2), ok(3), ok(4))).bound())
+  void trialsWithoutAFailureGiveABound() {
+    assertThat(new SoakSummary(List.of(ok(1), ok(2), ok(3), ok(4))).bound())
         .isEqualTo(
             "no failure in 4 trials: with 95 % confidence less than 3/4 = 75.00 % of such trials fail");
   }
 
   @Test
-  void aTrialInVainDoesNotCount() {
-    TrialResult vain = result(3, List.of(), List.of("kills: kill node1: no effect was seen"));
-    SoakSummary soakSummary = SoakSummary.of(List.of(ok(1), ok(2), vain));
-    assertThat(soakSummary.bound()).startsWith("no failure in 2 trials");
-    assertThat(vain.passed()).isFalse();
-    assertThat(SoakSummary.of(List.of(vain)).bound())
+  void aVacuousTrialDoesNotCount() {
+    TrialResult vacuous = result(3, List.of(), List.of("kills: kill node1: no effect was seen"));
+    SoakSummary summary = new SoakSummary(List.of(ok(1), ok(2), vacuous));
+    assertThat(summary.bound()).startsWith("no failure in 2 trials");
+    assertThat(vacuous.passed()).isFalse();
+    assertThat(new SoakSummary(List.of(vacuous)).bound())
         .isEqualTo("no trial counts, so nothing is known");
   }
 
   @Test
-  void aFailureIsSaidAsSuch() {
+  void aFailureIsInBothReports() {
     TrialResult bad =
         result(2, List.of(new TrialResult.Broken("I2", "/x: write <1> is gone")), List.of());
-    SoakReport soakReport = new SoakReport(List.of(ok(1), bad));
-    assertThat(soakReport.markdown())
+    SoakReport report = new SoakReport(List.of(ok(1), bad));
+    assertThat(report.markdown())
         .contains("**1 of 2 trials failed.**")
         .contains("| acknowledged writes lost | 1 |")
         .contains("- `seed-000002` I2: /x: write <1> is gone")
         .contains("| seed-000001 | 2000 | 700 | 3 | kills | ok |");
-    assertThat(soakReport.html())
+    assertThat(report.html())
         .contains("/x: write &lt;1&gt; is gone")
         .contains("<svg")
         .doesNotContain("http://localhost")
@@ -76,6 +77,5 @@ final class SoakReportTest {
     Path file = folder.resolve("seed-000005.result.json");
     result.write(file);
     assertThat(TrialResult.read(file)).isEqualTo(result);
-    assertThat(Soak.results(folder)).containsExactly(result);
   }
 }

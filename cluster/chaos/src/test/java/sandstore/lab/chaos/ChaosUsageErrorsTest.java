@@ -11,13 +11,13 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.reply.CommandResult;
 
-/** What a person gets wrong is told in a line that says what to do. */
-final class MistakesTest {
+/** Bad input gets one line that says what to do. */
+final class ChaosUsageErrorsTest {
   @TempDir Path folder;
 
   @Test
   void eachIsRefusedWithAHint() {
-    List<String> told = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     LabSettings settings =
         new LabSettings(folder.resolve("home"), Path.of("java"), "", List.of(), folder);
     try (Lab lab = new Lab(settings)) {
@@ -34,6 +34,10 @@ final class MistakesTest {
               "nemesis start",
               "nemesis start partitions",
               "nemesis replay",
+              "incident dance",
+              "incident --seed 1 give-up",
+              "workload --rate 5 status registers",
+              "nemesis --seed 1 -- start kills",
               "invariants",
               "soak --topology basic",
               "soak --nemesis dances",
@@ -42,28 +46,32 @@ final class MistakesTest {
               "soak --seeds 1 --hours 1",
               "soak --nodes 7",
               "soak --slack 0")) {
-        CommandResult ending = lab.run(line, reply -> {});
-        assertThat(ending.status()).as(line).isEqualTo(2);
-        told.add(line + ": " + ending.message() + " / " + ending.hint());
+        CommandResult result = lab.run(line, reply -> {});
+        assertThat(result.status()).as(line).isEqualTo(2);
+        errors.add(line + ": " + result.message() + " / " + result.hint());
       }
     }
     assertThat(folder.resolve("soak")).doesNotExist();
-    assertThat(String.join("\n", told)).isEqualTo(EXPECTED.strip());
+    assertThat(String.join("\n", errors)).isEqualTo(EXPECTED.strip());
   }
 
   private static final String EXPECTED =
       """
       workload: VERB is missing / usage: workload [--clients=N] [--for=DURATION] [--rate=R] [--seed=S] VERB [NAME] (more: help workload)
-      workload dance: workload does not know "dance" / workload start NAME, stop [NAME], status, or list
-      workload start: which? / workload start registers; workload list says what there is
+      workload dance: VERB: 'dance' is none of start, stop, status, list / usage: workload [--clients=N] [--for=DURATION] [--rate=R] [--seed=S] VERB [NAME] (more: help workload)
+      workload start: NAME is missing / workload start registers; see workload list
       workload start dances: there is no workload dances / there are files, names, overwrites, registers, repeats
       workload start registers --clients 65: at most 64 clients / --clients 8
       workload start registers --rate -1: a rate is 0 to 100000 operations a second / --rate 100
       workload start registers: no cluster is up / start one: up raft --nodes 3
       workload stop: no cluster is up / start one: up raft --nodes 3
-      nemesis start: which? / nemesis start partitions; nemesis list says what there is
+      nemesis start: NAME is missing / nemesis start partitions; see nemesis list
       nemesis start partitions: no cluster is up / start one: up raft --nodes 3
       nemesis replay: which file? / nemesis replay FILE
+      incident dance: VERB: 'dance' is none of list, start, status, answer, give-up / usage: incident [--seed=N] [--because=EVENTS[,EVENTS...]]... VERB [WHAT] [WHERE...] (more: help incident)
+      incident --seed 1 give-up: no cluster is up / start one: up raft --nodes 3
+      workload --rate 5 status registers: no cluster is up / start one: up raft --nodes 3
+      nemesis --seed 1 -- start kills: no cluster is up / start one: up raft --nodes 3
       invariants: no cluster is up / start one: up raft --nodes 3
       soak --topology basic: there is nothing to break in basic / raft or replicated
       soak --nemesis dances: there is no nemesis dances / there are broken-disks, damages, delays, duplicates, full-disks, kills, losses, members, partitions, pauses, powerlosses, rot, slow-disks

@@ -14,14 +14,16 @@ import sandstore.proto.RpcFailed;
 import sandstore.proto.RpcReceived;
 import sandstore.proto.SnapshotInstalled;
 
-/** Which events are a trace of what, and of what not. */
-class TracesTest {
-  private static boolean shows(String trouble, String place, Event.Builder event) {
-    return shows(trouble, place, event, 0);
+/** Which events are evidence for which incident. */
+class IncidentEvidenceTest {
+  private static boolean shows(String incident, String place, Event.Builder event) {
+    return shows(incident, place, event, 0);
   }
 
-  private static boolean shows(String trouble, String place, Event.Builder event, long ahead) {
-    return IncidentCatalog.named(trouble).leaves(new IncidentTrace(event.build(), ahead), place);
+  private static boolean shows(String incident, String place, Event.Builder event, long ahead) {
+    return Incident.CATALOG
+        .named(incident)
+        .isShownBy(new IncidentTrace(event.build(), ahead), place);
   }
 
   private static Event.Builder by(String node) {
@@ -50,10 +52,10 @@ class TracesTest {
 
   @Test
   void aFullDiskSaysSo() {
-    Event.Builder told =
+    Event.Builder failed =
         by("node2").setRpcFailed(RpcFailed.newBuilder().setReason("No space left on device"));
-    assertThat(shows("full-disk", "node2", told)).isTrue();
-    assertThat(shows("full-disk", "node3", told)).isFalse();
+    assertThat(shows("full-disk", "node2", failed)).isTrue();
+    assertThat(shows("full-disk", "node3", failed)).isFalse();
     assertThat(shows("full-disk", "node2", suspects("node2", "node3"))).isFalse();
   }
 
@@ -68,7 +70,7 @@ class TracesTest {
   }
 
   @Test
-  void whoStandsStillIsMissed() {
+  void aPausedLeaderIsSuspected() {
     assertThat(shows("paused-leader", "node1", suspects("node2", "node1"))).isTrue();
     assertThat(shows("paused-leader", "node1", suspects("node2", "node3"))).isFalse();
     assertThat(shows("paused-leader", "node1", by("node2"))).isFalse();
@@ -87,7 +89,7 @@ class TracesTest {
   }
 
   @Test
-  void anEmptyNodeIsAdmittedAnew() {
+  void aWipedNodeIsAdmittedAgain() {
     MemberAdmitted.Builder admitted = MemberAdmitted.newBuilder().setNode("node2");
     assertThat(shows("wiped-follower", "node2", by("node1").setMemberAdmitted(admitted)))
         .as("its first life")
