@@ -7,8 +7,8 @@ import org.jline.terminal.Terminal;
 import sandstore.lab.LabSession;
 import sandstore.lab.reply.Reply;
 import sandstore.shell.line.FullScreen;
-import sandstore.shell.view.Watch;
-import sandstore.shell.view.WatchCommand;
+import sandstore.shell.view.command.WatchCommand;
+import sandstore.shell.view.terminal.Watch;
 
 /**
  * Opens a live view when {@code watch} is typed at the prompt. Prompt and views do not depend on

@@ -44,7 +44,7 @@ import sandstore.shell.reply.JsonPrinter;
 import sandstore.shell.reply.PlainPrinter;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.train.WarmUp;
-import sandstore.shell.view.ReplayCommand;
+import sandstore.shell.view.command.ReplayCommand;
 import sandstore.wire.ErrorText;
 
 /**

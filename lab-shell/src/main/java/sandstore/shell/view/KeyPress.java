@@ -5,9 +5,9 @@ package sandstore.shell.view;
  *
  * @param character of {@link Key#CHARACTER}; else 0
  */
-record KeyPress(Key key, char character) {
+public record KeyPress(Key key, char character) {
   /** The keys of views. All others are {@code NOTHING}. */
-  enum Key {
+  public enum Key {
     CHARACTER,
     LEFT,
     RIGHT,
@@ -29,24 +29,24 @@ record KeyPress(Key key, char character) {
     NOTHING
   }
 
-  static KeyPress of(Key key) {
+  public static KeyPress of(Key key) {
     return new KeyPress(key, (char) 0);
   }
 
-  static KeyPress of(char character) {
+  public static KeyPress of(char character) {
     return new KeyPress(Key.CHARACTER, character);
   }
 
-  boolean is(char c) {
+  public boolean is(char c) {
     return key == Key.CHARACTER && character == c;
   }
 
-  boolean is(Key other) {
+  public boolean is(Key other) {
     return key == other;
   }
 
   /** Rows to scroll, up being positive: for the arrow and page keys, k and j; 0 for other keys. */
-  int rowsUp(int line, int page) {
+  public int rowsUp(int line, int page) {
     return switch (key) {
       case UP -> line;
       case DOWN -> -line;

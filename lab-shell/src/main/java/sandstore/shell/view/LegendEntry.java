@@ -6,4 +6,4 @@ package sandstore.shell.view;
  * @param sign as it is drawn, or an example; at most 12 columns
  * @param meaning at most one sentence
  */
-record LegendEntry(String sign, String meaning) {}
+public record LegendEntry(String sign, String meaning) {}

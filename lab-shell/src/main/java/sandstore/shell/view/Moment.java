@@ -18,12 +18,12 @@ import sandstore.lab.view.ClusterView;
  * @param nowNanos on the lab's monotonic clock
  * @param live it is the newest moment, and the clock goes on
  */
-record Moment(
+public record Moment(
     ClusterView view, EventTimeline eventTimeline, long order, long nowNanos, boolean live) {
   private static final long NANOS_A_MILLI = 1_000_000;
 
   /** The events of no cluster. */
-  static final EventTimeline NOTHING =
+  public static final EventTimeline NOTHING =
       new EventTimeline() {
         @Override
         public long first() {
@@ -47,13 +47,13 @@ record Moment(
       };
 
   /** The newest moment. */
-  static Moment live(EventTimeline eventTimeline, long nowNanos) {
+  public static Moment live(EventTimeline eventTimeline, long nowNanos) {
     long order = eventTimeline.last();
     return new Moment(eventTimeline.viewAt(order), eventTimeline, order, nowNanos, true);
   }
 
   /** The moment right after an event. */
-  static Moment at(EventTimeline eventTimeline, long order) {
+  public static Moment at(EventTimeline eventTimeline, long order) {
     long there = Math.max(Math.min(eventTimeline.first(), eventTimeline.last()), order);
     long at = Math.min(there, eventTimeline.last());
     long nanos = eventTimeline.event(at).map(LabEvent::receivedNanos).orElse(0L);
@@ -61,14 +61,14 @@ record Moment(
   }
 
   /** Milliseconds since that time. */
-  long ageMillis(long nanos) {
+  public long ageMillis(long nanos) {
     return (nowNanos - nanos) / NANOS_A_MILLI;
   }
 
   /**
    * Visits events from the newest to older ones, up to this age, while {@code more} returns true.
    */
-  void back(long millis, Predicate<LabEvent> more) {
+  public void back(long millis, Predicate<LabEvent> more) {
     long oldest = nowNanos - millis * NANOS_A_MILLI;
     for (long i = order; i >= eventTimeline.first(); i--) {
       Optional<LabEvent> event = eventTimeline.event(i);
@@ -79,7 +79,7 @@ record Moment(
   }
 
   /** Events of the last milliseconds, oldest first; only the newest {@code limit} of them. */
-  List<LabEvent> recent(long millis, int limit) {
+  public List<LabEvent> recent(long millis, int limit) {
     List<LabEvent> events = new ArrayList<>();
     back(
         millis,
@@ -92,7 +92,7 @@ record Moment(
   }
 
   /** The newest events that match, newest first, among the last {@code reach} events. */
-  List<LabEvent> newest(int limit, int reach, Predicate<LabEvent> wanted) {
+  public List<LabEvent> newest(int limit, int reach, Predicate<LabEvent> wanted) {
     List<LabEvent> found = new ArrayList<>();
     long end = Math.max(eventTimeline.first(), order - reach + 1);
     for (long i = order; i >= end && found.size() < limit; i--) {
@@ -102,7 +102,7 @@ record Moment(
   }
 
   /** The same as sentences, oldest first. */
-  List<String> sentences(int limit, int reach, Predicate<LabEvent> wanted) {
+  public List<String> sentences(int limit, int reach, Predicate<LabEvent> wanted) {
     List<String> sentences = new ArrayList<>();
     newest(limit, reach, wanted)
         .forEach(e -> sentences.add("e" + e.order() + ": " + EventSentence.of(e.event()) + "."));
@@ -111,7 +111,7 @@ record Moment(
   }
 
   /** Seconds from the first saved event to this one. */
-  double seconds(LabEvent event) {
+  public double seconds(LabEvent event) {
     long zero = eventTimeline.event(eventTimeline.first()).map(LabEvent::receivedNanos).orElse(0L);
     return (event.receivedNanos() - zero) / 1e9;
   }

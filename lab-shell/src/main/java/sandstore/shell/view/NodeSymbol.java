@@ -6,7 +6,7 @@ import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
 /** How the state of a node is drawn. The names are those of {@link NodeStatus}. */
-enum NodeSymbol {
+public enum NodeSymbol {
   LEADS("leader", Ink.LEADER, Canvas.Line.HEAVY),
   FOLLOWS("follower", Ink.GOOD, Canvas.Line.SOFT),
   BACKS_UP("backup", Ink.GOOD, Canvas.Line.SOFT),
@@ -17,10 +17,10 @@ enum NodeSymbol {
   GONE("dead", Ink.BAD, Canvas.Line.DOTTED),
   QUARANTINED("quarantined", Ink.BAD, Canvas.Line.DASHED);
 
-  final char glyph;
-  final String word;
-  final Ink ink;
-  final Canvas.Line frame;
+  public final char glyph;
+  public final String word;
+  public final Ink ink;
+  public final Canvas.Line frame;
 
   NodeSymbol(String word, Ink ink, Canvas.Line frame) {
     this.glyph = NodeStatus.valueOf(name()).glyph();
@@ -29,12 +29,12 @@ enum NodeSymbol {
     this.frame = frame;
   }
 
-  static NodeSymbol of(NodeView node) {
+  public static NodeSymbol of(NodeView node) {
     return valueOf(NodeStatus.of(node).name());
   }
 
   /** The word for the node's state. A leader without Raft is {@code primary} or {@code alone}. */
-  static String word(NodeView node) {
+  public static String word(NodeView node) {
     NodeSymbol nodeSymbol = of(node);
     return nodeSymbol != LEADS
         ? nodeSymbol.word

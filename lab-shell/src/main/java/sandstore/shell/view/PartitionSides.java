@@ -15,11 +15,11 @@ import sandstore.wire.NodeId;
  * The sides of a partition. Two nodes are on one side if links without cuts connect them, directly
  * or over other nodes.
  */
-final class PartitionSides {
+public final class PartitionSides {
   private PartitionSides() {}
 
   /** One side without a partition. Nodes are sorted, and sides are sorted by their first node. */
-  static List<List<NodeId>> of(ClusterView view) {
+  public static List<List<NodeId>> of(ClusterView view) {
     List<List<NodeId>> sides = new ArrayList<>();
     Set<NodeId> left = new TreeSet<>(view.nodes().keySet());
     while (!left.isEmpty()) {
@@ -49,7 +49,7 @@ final class PartitionSides {
   }
 
   /** {@code 2 of 5, no quorum}. */
-  static String votes(ClusterView view, List<NodeId> side) {
+  public static String votes(ClusterView view, List<NodeId> side) {
     List<NodeId> voters = view.voters();
     if (voters.isEmpty()) {
       return EventSentence.count(side.size(), "node");
@@ -59,7 +59,7 @@ final class PartitionSides {
     return alive + " of " + voters.size() + ", " + quorum;
   }
 
-  static int majority(List<NodeId> voters) {
+  public static int majority(List<NodeId> voters) {
     return voters.size() / 2 + 1;
   }
 
@@ -68,7 +68,7 @@ final class PartitionSides {
   }
 
   /** Number of running voters on the largest side. */
-  static long together(ClusterView view) {
+  public static long together(ClusterView view) {
     List<NodeId> voters = view.voters();
     return of(view).stream()
         .mapToLong(s -> s.stream().filter(voters::contains).filter(n -> alive(view, n)).count())

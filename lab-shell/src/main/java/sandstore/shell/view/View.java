@@ -7,7 +7,7 @@ import sandstore.shell.view.draw.Canvas;
  * One picture of the cluster: a pure function of a moment and of the user's options. Each view is
  * one class with {@code @AutoService(View.class)}.
  */
-interface View {
+public interface View {
   /**
    * Texts about the view.
    *

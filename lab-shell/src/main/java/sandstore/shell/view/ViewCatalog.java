@@ -8,8 +8,8 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 /** All views, in the order of their keys. */
-final class ViewCatalog {
-  static final List<View> ALL =
+public final class ViewCatalog {
+  public static final List<View> ALL =
       ServiceLoader.load(View.class, View.class.getClassLoader()).stream()
           .map(ServiceLoader.Provider::get)
           .sorted(Comparator.comparingInt(view -> view.info().number()))
@@ -20,7 +20,7 @@ final class ViewCatalog {
   /**
    * @throws UsageException if there is no view of this name
    */
-  static View named(String name) {
+  public static View named(String name) {
     return ALL.stream()
         .filter(v -> v.name().equals(name))
         .findFirst()
@@ -35,7 +35,7 @@ final class ViewCatalog {
   }
 
   /** The view this many places further. */
-  static View after(String name, int steps) {
+  public static View after(String name, int steps) {
     int i = ALL.indexOf(named(name));
     return ALL.get(Math.floorMod(i + steps, ALL.size()));
   }

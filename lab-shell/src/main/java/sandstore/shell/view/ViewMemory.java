@@ -10,7 +10,7 @@ import sandstore.lab.event.LabEvent;
  * A state that is computed from all events up to a moment. For a later moment it only adds the new
  * events. Otherwise it starts again from the beginning; the result is the same.
  */
-final class ViewMemory<S> {
+public final class ViewMemory<S> {
   private static final int REACH = 100_000;
 
   private final Supplier<S> start;
@@ -19,12 +19,12 @@ final class ViewMemory<S> {
   private @Nullable S state;
   private long order;
 
-  ViewMemory(Supplier<S> start, BiConsumer<S, LabEvent> fold) {
+  public ViewMemory(Supplier<S> start, BiConsumer<S, LabEvent> fold) {
     this.start = start;
     this.fold = fold;
   }
 
-  synchronized S at(Moment moment) {
+  public synchronized S at(Moment moment) {
     S now = state;
     boolean goesOn =
         now != null

@@ -18,7 +18,7 @@ import sandstore.shell.view.draw.Theme;
  * @param paneUp rows that a lesson's text is scrolled up from its end
  * @param as shows what this node believes; empty = what the lab knows
  */
-record ViewOptions(
+public record ViewOptions(
     String view,
     Mode mode,
     long frozenAt,
@@ -33,103 +33,103 @@ record ViewOptions(
     String as,
     Theme theme) {
 
-  enum Mode {
+  public enum Mode {
     LOOKING,
     FILTERING,
     COMMANDING,
     LEAVING
   }
 
-  static ViewOptions of(String view, Theme theme) {
+  public static ViewOptions of(String view, Theme theme) {
     return new ViewOptions(view, Mode.LOOKING, 0, 0, 0, "", 0, false, false, false, 0, "", theme);
   }
 
-  boolean frozen() {
+  public boolean frozen() {
     return frozenAt > 0;
   }
 
-  ViewOptions showing(String name) {
+  public ViewOptions showing(String name) {
     return new ViewOptions(
         name, mode, frozenAt, 0, 0, filter, 0, false, false, chatter, paneUp, as, theme);
   }
 
-  ViewOptions with(Mode other) {
+  public ViewOptions with(Mode other) {
     return new ViewOptions(
         view, other, frozenAt, across, down, filter, helpPage, swapped, detail, chatter, paneUp, as,
         theme);
   }
 
   /** Freezes a live view at this moment. */
-  ViewOptions freeze(Moment moment) {
+  public ViewOptions freeze(Moment moment) {
     return frozen() ? this : frozenAt(moment.order());
   }
 
-  ViewOptions frozenAt(long order) {
+  public ViewOptions frozenAt(long order) {
     return new ViewOptions(
         view, mode, order, across, down, filter, helpPage, swapped, detail, chatter, paneUp, as,
         theme);
   }
 
-  ViewOptions at(int newAcross, int newDown) {
+  public ViewOptions at(int newAcross, int newDown) {
     int a = Math.max(0, newAcross);
     int d = Math.max(0, newDown);
     return new ViewOptions(
         view, mode, frozenAt, a, d, filter, helpPage, swapped, detail, chatter, paneUp, as, theme);
   }
 
-  ViewOptions filtering(String word) {
+  public ViewOptions filtering(String word) {
     return new ViewOptions(
         view, mode, frozenAt, across, 0, word, helpPage, swapped, detail, chatter, paneUp, as,
         theme);
   }
 
-  boolean help() {
+  public boolean help() {
     return helpPage > 0;
   }
 
   /** Opens the help at its first page, or closes it. */
-  ViewOptions helping(boolean on) {
+  public ViewOptions helping(boolean on) {
     return helpPage(on ? 1 : 0);
   }
 
-  ViewOptions helpPage(int page) {
+  public ViewOptions helpPage(int page) {
     return new ViewOptions(
         view, mode, frozenAt, across, down, filter, page, swapped, detail, chatter, paneUp, as,
         theme);
   }
 
-  ViewOptions swapped(boolean on) {
+  public ViewOptions swapped(boolean on) {
     return new ViewOptions(
         view, mode, frozenAt, across, down, filter, helpPage, on, detail, chatter, paneUp, as,
         theme);
   }
 
-  ViewOptions detailed(boolean on) {
+  public ViewOptions detailed(boolean on) {
     return new ViewOptions(
         view, mode, frozenAt, across, down, filter, helpPage, swapped, on, chatter, paneUp, as,
         theme);
   }
 
-  ViewOptions chattering(boolean on) {
+  public ViewOptions chattering(boolean on) {
     return new ViewOptions(
         view, mode, frozenAt, across, down, filter, helpPage, swapped, detail, on, paneUp, as,
         theme);
   }
 
-  ViewOptions as(String node) {
+  public ViewOptions as(String node) {
     return new ViewOptions(
         view, mode, frozenAt, across, down, filter, helpPage, swapped, detail, chatter, paneUp,
         node, theme);
   }
 
-  ViewOptions paneUp(int rows) {
+  public ViewOptions paneUp(int rows) {
     int up = Math.max(0, rows);
     return new ViewOptions(
         view, mode, frozenAt, across, down, filter, helpPage, swapped, detail, chatter, up, as,
         theme);
   }
 
-  ViewOptions looking(Theme other) {
+  public ViewOptions looking(Theme other) {
     return new ViewOptions(
         view, mode, frozenAt, across, down, filter, helpPage, swapped, detail, chatter, paneUp, as,
         other);

@@ -9,7 +9,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.draw.Theme;
 
 /** Settings of the views from the environment. */
-final class ViewSettings {
+public final class ViewSettings {
   private static final String THEME = "SANDSTORE_LAB_THEME";
 
   private ViewSettings() {}
@@ -18,11 +18,11 @@ final class ViewSettings {
    * @param asked a theme's name; empty for the one in the environment, or the dark one
    * @throws UsageException if there is no theme of this name
    */
-  static Theme theme(String asked) {
+  public static Theme theme(String asked) {
     return theme(asked, System.getenv());
   }
 
-  static Theme theme(String asked, Map<String, String> environment) {
+  public static Theme theme(String asked, Map<String, String> environment) {
     if (asked.isEmpty() && !environment.getOrDefault("NO_COLOR", "").isEmpty()) {
       return Theme.MONO;
     }
@@ -37,7 +37,7 @@ final class ViewSettings {
   }
 
   /** An error message if the environment names an unknown theme. The dark one is used then. */
-  static Optional<String> complaint(Map<String, String> environment) {
+  public static Optional<String> complaint(Map<String, String> environment) {
     String name = environment.getOrDefault(THEME, "");
     return name.isEmpty() || Theme.named(name).isPresent()
         ? Optional.empty()
@@ -46,7 +46,7 @@ final class ViewSettings {
                 .formatted(THEME, Style.harmless(name), Theme.labels()));
   }
 
-  static boolean unicode(Terminal terminal) {
+  public static boolean unicode(Terminal terminal) {
     return terminal.encoding() == null || terminal.encoding().equals(StandardCharsets.UTF_8);
   }
 }

@@ -17,6 +17,7 @@ import sandstore.lab.view.SafetySetting;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
+import sandstore.shell.view.screen.Frame;
 
 /**
  * Whole screens as text. After a change that is meant, {@code mvn test -Dgolden=write

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.reply.Reply;
+import sandstore.shell.view.screen.ViewHelp;
 
 /**
  * The pages of the manual that are made from the code. {@code mvn test -Dgolden=write

@@ -43,7 +43,7 @@ import sandstore.proto.TermRun;
 import sandstore.proto.VoteCast;
 
 /** A story of events as a cluster would tell them, with a clock of its own. */
-final class Scene {
+public final class Scene {
   private static final long MILLI = 1_000_000;
   private static final List<String> FIVE = List.of("node1", "node2", "node3", "node4", "node5");
 
@@ -284,7 +284,7 @@ final class Scene {
   }
 
   /** Both ways between the two sides. */
-  Scene partition(List<String> one, List<String> other) {
+  public Scene partition(List<String> one, List<String> other) {
     for (String a : one) {
       for (String b : other) {
         cut(a, b).cut(b, a);
@@ -344,11 +344,11 @@ final class Scene {
                     .setIndex(index)));
   }
 
-  EventLog log() {
+  public EventLog log() {
     return log;
   }
 
-  Moment now() {
+  public Moment now() {
     return Moment.live(log, nanos);
   }
 }

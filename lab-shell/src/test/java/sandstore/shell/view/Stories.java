@@ -7,11 +7,11 @@ import sandstore.lab.SidePanel.Piece;
 import sandstore.proto.HeldFate;
 
 /** What the golden frames show. */
-final class Stories {
+public final class Stories {
   private Stories() {}
 
   /** Heartbeats, and a file that is stored and committed. */
-  static Scene calm() {
+  public static Scene calm() {
     Scene scene = Scene.five().after(2000);
     for (int i = 2; i <= 5; i++) {
       String to = "node" + i;
@@ -30,7 +30,7 @@ final class Stories {
   }
 
   /** The leader is dead; node3 has three votes of five, node5 refused. */
-  static Scene election() {
+  public static Scene election() {
     Scene scene = Scene.five().after(500).killed("node1").after(1400);
     scene.campaigns("node3", 2);
     for (int i : new int[] {2, 4, 5}) {
@@ -44,7 +44,7 @@ final class Stories {
   }
 
   /** Two sides, two leaders of different terms, and an entry that will be lost. */
-  static Scene partition() {
+  public static Scene partition() {
     Scene scene = Scene.five().after(300);
     scene.partition(List.of("node1", "node2"), List.of("node3", "node4", "node5")).after(100);
     scene.appended("node1", 5, 6, 1).appended("node2", 5, 6, 1).after(1200);
@@ -100,7 +100,7 @@ final class Stories {
   }
 
   /** After the heal: the old tail is struck out. */
-  static Scene struck() {
+  public static Scene struck() {
     Scene scene = partition();
     scene.follows("node1", "node3", 2).truncated("node1", 5, 6, 1, "put /lost");
     return scene.appended("node1", 5, 5, 2).after(200);

@@ -1,0 +1,39 @@
+package sandstore.shell.view.command;
+
+import com.google.auto.service.AutoService;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.shell.view.network.Overview;
+
+@AutoService(LabCommand.class)
+@Command(
+    name = "as",
+    headerHeading = "Looking",
+    description = "Shows what one node believes, and where the lab knows better.",
+    footer = {
+      "In a view, as node2 adds this to the overview, and as lab removes it.",
+      "",
+      "  as node2"
+    })
+public final class AsCommand implements LabCommand {
+  private static final String LAB = "lab";
+
+  @Parameters(paramLabel = "NODE", description = "node2, leader ..; lab for none")
+  private String target = "";
+
+  @Override
+  public void run(CommandContext commandContext) {
+    if (target.equals(LAB)) {
+      commandContext.result("as", Map.of("node", ""), List.of());
+      return;
+    }
+    String node = commandContext.nodes(List.of(target)).get(0).name();
+    List<String> lines =
+        Overview.Belief.lines(commandContext.view(), node).stream().map(l -> l[0]).toList();
+    commandContext.result("as", Map.of("node", node, "believes", lines), lines);
+  }
+}

@@ -1,0 +1,222 @@
+package sandstore.shell.view.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.awt.Color;
+import java.awt.Font;
+import java.awt.FontMetrics;
+import java.awt.Graphics2D;
+import java.awt.RenderingHints;
+import java.awt.image.BufferedImage;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import javax.imageio.ImageIO;
+import sandstore.lab.event.EventTimeline;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.syntax.UsageException;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.FrameSize;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.draw.Palette;
+import sandstore.shell.view.draw.Theme;
+import sandstore.shell.view.screen.Frame;
+
+/**
+ * Writes a view to a file: a picture ({@code .png .svg .txt}) of one moment, or a film ({@code
+ * .cast}).
+ */
+record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions viewOptions) {
+  private static final int FRAMES_A_SECOND = 5;
+  private static final int FONT_SIZE = 16;
+  private static final char DOTS = '\u2800';
+
+  /**
+   * @param at the moment of a picture; a film shows the whole timeline
+   * @throws UsageException if the file name has another extension
+   */
+  void write(Path file, long at) throws IOException {
+    String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
+    if (name.endsWith(".cast")) {
+      film(file);
+    } else if (name.endsWith(".png")) {
+      png(file, frame(at));
+    } else if (name.endsWith(".svg")) {
+      Files.writeString(file, svg(frame(at), viewOptions.theme()), UTF_8);
+    } else if (name.endsWith(".txt")) {
+      Files.write(file, frame(at).lines(), UTF_8);
+    } else {
+      throw new UsageException(
+          file.getFileName() + " has no known extension", "use .png, .svg, .txt or .cast");
+    }
+  }
+
+  private Canvas frame(long at) {
+    return Frame.draw(frameSize.columns(), frameSize.rows(), moment(at), viewOptions, 0);
+  }
+
+  private Moment moment(long nanos) {
+    long low = eventTimeline.first() - 1;
+    long high = eventTimeline.last();
+    while (low < high) {
+      long middle = (low + high + 1) >>> 1;
+      if (eventTimeline.event(middle).map(LabEvent::receivedNanos).orElse(0L) <= nanos) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return new Moment(eventTimeline.viewAt(low), eventTimeline, low, nanos, false);
+  }
+
+  /**
+   * Asciicast, version 2: a header, then one line for each frame that differs from the one before.
+   */
+  private void film(Path file) throws IOException {
+    try (BufferedWriter out = Files.newBufferedWriter(file, UTF_8)) {
+      out.write(
+          "{\"version\": 2, \"width\": %s, \"height\": %s, \"title\": \"Sandstore Lab: %s\"}\n"
+              .formatted(frameSize.columns(), frameSize.rows(), viewOptions.view()));
+      long begin =
+          eventTimeline.event(eventTimeline.first()).map(LabEvent::receivedNanos).orElse(0L);
+      long end =
+          eventTimeline.event(eventTimeline.last()).map(LabEvent::receivedNanos).orElse(begin);
+      List<String> before = List.of();
+      for (long t = begin; t <= end; t += 1_000_000_000 / FRAMES_A_SECOND) {
+        List<String> rows = frame(t).ansi(viewOptions.theme());
+        StringBuilder data = new StringBuilder(before.isEmpty() ? "\u001b[2J\u001b[?25l" : "");
+        for (int y = 0; y < rows.size(); y++) {
+          if (before.isEmpty() || !rows.get(y).equals(before.get(y))) {
+            data.append("\u001b[").append(y + 1).append(";1H").append(rows.get(y));
+          }
+        }
+        if (data.length() > 0) {
+          char[] text = JsonStringEncoder.getInstance().quoteAsString(data);
+          double seconds = (t - begin) / 1e9;
+          out.write(
+              String.format(Locale.ROOT, "[%.3f, \"o\", \"%s\"]\n", seconds, new String(text)));
+        }
+        before = rows;
+      }
+    }
+  }
+
+  private void png(Path file, Canvas canvas) throws IOException {
+    Font font = new Font("DejaVu Sans Mono", Font.PLAIN, FONT_SIZE);
+    FontMetrics metrics =
+        new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB).createGraphics().getFontMetrics(font);
+    int w = metrics.charWidth('m');
+    int h = metrics.getHeight();
+    BufferedImage image =
+        new BufferedImage(canvas.width() * w, canvas.height() * h, BufferedImage.TYPE_INT_RGB);
+    Graphics2D g = image.createGraphics();
+    g.setRenderingHint(
+        RenderingHints.KEY_TEXT_ANTIALIASING, RenderingHints.VALUE_TEXT_ANTIALIAS_ON);
+    g.setFont(font);
+    for (int y = 0; y < canvas.height(); y++) {
+      for (int x = 0; x < canvas.width(); x++) {
+        Theme.Look look = viewOptions.theme().look(canvas.inkAt(x, y));
+        g.setColor(new Color(Palette.background(look, viewOptions.theme())));
+        g.fillRect(x * w, y * h, w, h);
+      }
+    }
+    for (int y = 0; y < canvas.height(); y++) {
+      for (int x = 0; x < canvas.width(); x++) {
+        String cell = canvas.cellAt(x, y);
+        if (!cell.isBlank()) {
+          Theme.Look look = viewOptions.theme().look(canvas.inkAt(x, y));
+          g.setFont(look.bold() ? font.deriveFont(Font.BOLD) : font);
+          g.setColor(new Color(Palette.foreground(look, viewOptions.theme())));
+          int dots = cell.charAt(0) - DOTS;
+          if (dots >= 0 && dots <= 0xff) {
+            dots(g, dots, x * w, y * h, w, h);
+          } else {
+            g.drawString(cell, x * w, y * h + metrics.getAscent());
+          }
+        }
+      }
+    }
+    g.dispose();
+    ImageIO.write(image, "png", file.toFile());
+  }
+
+  /** Draws the dots of a braille character, because few fonts have them. */
+  private static void dots(Graphics2D g, int bits, int x, int y, int w, int h) {
+    for (int dy = 0; dy < 4; dy++) {
+      for (int dx = 0; dx < 2; dx++) {
+        int bit = dy < 3 ? 1 << (dx * 3 + dy) : dx == 0 ? 0x40 : 0x80;
+        if ((bits & bit) != 0) {
+          g.fillRect(x + (2 * dx + 1) * w / 4 - 1, y + (2 * dy + 1) * h / 8 - 1, 2, 2);
+        }
+      }
+    }
+  }
+
+  /** Cells of 8 x 17 units, for a monospaced font. */
+  static String svg(Canvas canvas, Theme theme) {
+    int w = 8;
+    int h = 17;
+    StringBuilder out = new StringBuilder();
+    out.append(
+        String.format(
+            Locale.ROOT,
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\""
+                + " font-family=\"monospace\" font-size=\"13\" xml:space=\"preserve\">%n",
+            canvas.width() * w,
+            canvas.height() * h));
+    out.append(
+        String.format(
+            Locale.ROOT,
+            "<rect width=\"100%%\" height=\"100%%\" fill=\"#%06x\"/>%n",
+            Palette.paper(theme)));
+    for (int y = 0; y < canvas.height(); y++) {
+      int x = 0;
+      while (x < canvas.width()) {
+        int from = x;
+        Ink ink = canvas.inkAt(x, y);
+        StringBuilder text = new StringBuilder();
+        while (x < canvas.width() && canvas.inkAt(x, y) == ink) {
+          text.append(canvas.cellAt(x++, y));
+        }
+        run(out, theme, ink, text.toString(), from * w, y * h, (x - from) * w, h);
+      }
+    }
+    return out.append("</svg>\n").toString();
+  }
+
+  private static void run(
+      StringBuilder out, Theme theme, Ink ink, String text, int x, int y, int w, int h) {
+    Theme.Look look = theme.look(ink);
+    int back = Palette.background(look, theme);
+    if (back != Palette.paper(theme)) {
+      out.append(
+          String.format(
+              Locale.ROOT,
+              "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#%06x\"/>%n",
+              x,
+              y,
+              w,
+              h,
+              back));
+    }
+    if (!text.isBlank()) {
+      String safe = text.replace("&", "&amp;").replace("<", "&lt;");
+      out.append(
+          String.format(
+              Locale.ROOT,
+              "<text x=\"%d\" y=\"%d\" textLength=\"%d\" fill=\"#%06x\"%s>%s</text>%n",
+              x,
+              y + 13,
+              w,
+              Palette.foreground(look, theme),
+              look.bold() ? " font-weight=\"bold\"" : "",
+              safe));
+    }
+  }
+}

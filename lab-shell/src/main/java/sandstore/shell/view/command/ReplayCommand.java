@@ -1,0 +1,112 @@
+package sandstore.shell.view.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jline.terminal.Terminal;
+import sandstore.lab.explain.Explanation;
+import sandstore.lab.explain.Questions;
+import sandstore.lab.record.Recording;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewSettings;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.FrameSize;
+import sandstore.shell.view.screen.Frame;
+import sandstore.shell.view.terminal.RecordingPlayer;
+import sandstore.shell.view.terminal.Watch;
+
+/** {@code lab replay FILE}: shows a recording without a cluster. */
+public final class ReplayCommand {
+  private static final Pattern SECONDS = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?)s?");
+
+  private final Recording recording;
+  private final String view;
+  private final long at;
+
+  /**
+   * @param at seconds after the beginning, as typed; empty for the end, or for the beginning of a
+   *     film
+   * @throws UsageException if the file is not a complete recording, or an argument is wrong
+   */
+  public ReplayCommand(Path file, String view, String at) throws IOException {
+    try {
+      recording = Recording.read(file);
+    } catch (NoSuchFileException e) {
+      throw new UsageException("there is no recording " + file, "record FILE makes one");
+    }
+    this.view = ViewCatalog.named(view.isEmpty() ? "overview" : view).name();
+    this.at = at.isEmpty() ? -1 : RecordingPlayer.position(recording, seconds(at));
+  }
+
+  private static double seconds(String typed) {
+    Matcher m = SECONDS.matcher(typed);
+    if (!m.matches()) {
+      throw new UsageException(
+          Style.harmless(typed) + " is not a time", "give seconds, as in --at 12.5s");
+    }
+    return Double.parseDouble(m.group(1));
+  }
+
+  private long place() {
+    return at < 0 ? recording.nanos(recording.last()) : at;
+  }
+
+  /** Describes a frame in sentences. */
+  public void describe(PrintStream out) {
+    WatchCommand.sentences(RecordingPlayer.moment(recording, place()), view).forEach(out::println);
+  }
+
+  /** Prints one frame. */
+  public void once(PrintStream out, String size, boolean ascii) {
+    FrameSize frameSize = FrameSize.of(size);
+    ViewOptions viewOptions = ViewOptions.of(view, ViewSettings.theme(""));
+    Canvas frame =
+        Frame.draw(
+            frameSize.columns(),
+            frameSize.rows(),
+            RecordingPlayer.moment(recording, place()),
+            viewOptions,
+            0);
+    (ascii ? frame.inAscii() : frame).lines().forEach(out::println);
+  }
+
+  /**
+   * Prints the answer to a question, by the events up to that time.
+   *
+   * @param question the words after {@code why}
+   */
+  public void why(PrintStream out, String question) {
+    Moment moment = RecordingPlayer.moment(recording, place());
+    Explanation explanation =
+        Questions.ask(
+            List.of(question.strip().split("\\s+")),
+            Questions.upTo(moment.eventTimeline(), moment.order()));
+    out.println(explanation.says());
+    explanation.chain().forEach(b -> out.println(String.format("%8s", b.id()) + "  " + b.says()));
+  }
+
+  /** Writes a picture or a film. */
+  public void export(Path to, String size, String theme) throws IOException {
+    FrameSize frameSize = FrameSize.of(size);
+    Export export =
+        new Export(recording, frameSize, ViewOptions.of(view, ViewSettings.theme(theme)));
+    export.write(to, place());
+  }
+
+  /** Plays it on the terminal until the user leaves. */
+  public void play(Terminal terminal, String theme) {
+    long begin = at < 0 ? recording.nanos(recording.first()) : at;
+    Watch.recording(
+        terminal,
+        new RecordingPlayer(recording, begin, System::nanoTime),
+        ViewOptions.of(view, ViewSettings.theme(theme)));
+  }
+}

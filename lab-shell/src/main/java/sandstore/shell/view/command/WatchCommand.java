@@ -1,0 +1,132 @@
+package sandstore.shell.view.command;
+
+import com.google.auto.service.AutoService;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.LabSession;
+import sandstore.lab.SidePanel;
+import sandstore.lab.event.EventTimeline;
+import sandstore.lab.reply.Reply;
+import sandstore.shell.reply.PlainSentences;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewSettings;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.FrameSize;
+import sandstore.shell.view.screen.Frame;
+
+/**
+ * {@code watch}. Its reply is one frame as text. A user interface with a terminal opens the live
+ * view instead. That may be another process than the lab's.
+ */
+@AutoService(LabCommand.class)
+@Command(
+    name = "watch",
+    headerHeading = "Looking",
+    description = "Shows the live cluster: nodes, logs, messages, chunks, events, metrics.",
+    footer = {
+      "Keys: 1 to 6 and Tab change the view, : opens a command line, space freezes, ? explains,",
+      "q leaves. A lesson is shown beside the view. Without a terminal, and with --once, one",
+      "frame is printed as text.",
+      "",
+      "  watch",
+      "  watch log",
+      "  watch --once overview --size 100x30 --ascii"
+    })
+public final class WatchCommand implements LabCommand {
+  private static final int USUAL_ROWS = 40;
+  private static final String USUAL_SIZE = "120x" + USUAL_ROWS;
+
+  @Parameters(
+      paramLabel = "VIEW",
+      arity = "0..1",
+      defaultValue = "",
+      description = "overview, log, messages, chunks, events, metrics")
+  private String view = "";
+
+  @Option(names = "--once", description = "print one frame, and end")
+  private boolean once;
+
+  @Option(
+      names = "--size",
+      paramLabel = "COLSxROWS",
+      description = "of the printed frame (as wide as the terminal; 120x40 where there is none)")
+  private @Nullable String size;
+
+  @Option(names = "--ascii", description = "draw with ASCII characters only")
+  private boolean ascii;
+
+  @Option(
+      names = "--theme",
+      paramLabel = "THEME",
+      description = "dark, light, colour-blind, mono; $$SANDSTORE_LAB_THEME when left out")
+  private @Nullable String theme;
+
+  @Override
+  public void run(CommandContext commandContext) {
+    SidePanel sidePanel = commandContext.lab().sidePanel();
+    String shown = view.isEmpty() ? sidePanel.view() : view;
+    view = ViewCatalog.named(shown.isEmpty() ? "overview" : shown).name();
+    FrameSize frameSize = FrameSize.of(size == null ? USUAL_SIZE : size);
+    String look = theme == null ? "" : theme;
+    ViewOptions viewOptions = ViewOptions.of(view, ViewSettings.theme(look));
+    EventTimeline eventTimeline = commandContext.lab().timeline().orElse(Moment.NOTHING);
+    Moment moment = Moment.live(eventTimeline, System.nanoTime());
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("view", view);
+    fields.put("once", once);
+    fields.put("ascii", ascii);
+    fields.put("theme", look);
+    fields.put("sized", size != null);
+    List<String> lines = lines(moment, viewOptions, sidePanel, frameSize, ascii);
+    fields.put("lines", lines);
+    fields.put(PlainSentences.FIELD, sentences(moment, view));
+    commandContext.result("watch", fields, lines);
+  }
+
+  private static List<String> lines(
+      Moment moment,
+      ViewOptions viewOptions,
+      SidePanel sidePanel,
+      FrameSize frameSize,
+      boolean ascii) {
+    Canvas frame =
+        Frame.draw(frameSize.columns(), frameSize.rows(), moment, viewOptions, 0, sidePanel);
+    return (ascii ? frame.inAscii() : frame).lines();
+  }
+
+  static List<String> sentences(Moment moment, String view) {
+    return moment.view().topology().isEmpty()
+        ? List.of("No cluster is up; up raft starts three nodes.")
+        : ViewCatalog.named(view).describe(moment);
+  }
+
+  /**
+   * The printed frame for a terminal of this width, unless the user chose a size. A narrow terminal
+   * gets sentences.
+   */
+  public static List<String> fitted(Reply.Result result, LabSession lab, int columns) {
+    Map<String, ?> fields = result.fields();
+    if (!Boolean.FALSE.equals(fields.get("sized"))) {
+      return result.text();
+    }
+    String view = String.valueOf(fields.get("view"));
+    Moment moment = Moment.live(lab.timeline().orElse(Moment.NOTHING), System.nanoTime());
+    if (columns <= Frame.LEAST_WIDTH) {
+      return sentences(moment, view);
+    }
+    ViewOptions viewOptions =
+        ViewOptions.of(view, ViewSettings.theme(String.valueOf(fields.get("theme"))));
+    FrameSize frameSize = new FrameSize(columns - 1, USUAL_ROWS);
+    return lines(
+        moment, viewOptions, lab.sidePanel(), frameSize, Boolean.TRUE.equals(fields.get("ascii")));
+  }
+}

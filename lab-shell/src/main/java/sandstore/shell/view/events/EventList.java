@@ -1,0 +1,84 @@
+package sandstore.shell.view.events;
+
+import java.util.Locale;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventImportance;
+import sandstore.proto.Event;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.draw.Ink;
+
+/** Classifies events for lists. */
+public final class EventList {
+  private EventList() {}
+
+  /** Timers, calls and counts are so many that they hide other events. */
+  static boolean chatter(Event e) {
+    return switch (e.getKindCase()) {
+      case RPC_SENT,
+          RPC_RECEIVED,
+          RPC_ANSWERED,
+          ELECTION_TIMER_RESET,
+          REPLICATOR_MOVED,
+          APPLIED,
+          COMMIT_ADVANCED,
+          REPLICATION_COUNTED,
+          REPAIR_PROGRESS,
+          NODE_STATE,
+          ORDERS_OBEYED,
+          CHUNK_VERIFIED,
+          RPC_DROPPED,
+          RPC_FAILED,
+          RPC_RELEASED ->
+          true;
+      default -> false;
+    };
+  }
+
+  /** The user's actions and their direct results. */
+  public static boolean userAction(Event e) {
+    return switch (e.getKindCase()) {
+      case NODE_SPAWNED,
+          NODE_EXITED,
+          NODE_PAUSED,
+          NODE_RESUMED,
+          FAULT_SET,
+          FAULT_CLEARED,
+          VOTE_CAST,
+          PRE_VOTE_STARTED,
+          FILE_COMMITTED,
+          FILE_REMOVED,
+          OPERATION_FAILED,
+          RPC_RELEASED ->
+          true;
+      default -> false;
+    };
+  }
+
+  public static Ink ink(Event e) {
+    return switch (e.getKindCase()) {
+      case INVARIANT_JUDGED -> e.getInvariantJudged().getBroken() ? Ink.BAD : Ink.GOOD;
+      case NODE_EXITED, DISK_FAILED, QUARANTINED, REPLICA_CORRUPT, OPERATION_UNKNOWN -> Ink.BAD;
+      case ENTRIES_TRUNCATED,
+          FAULT_SET,
+          NODE_PAUSED,
+          OPERATION_FAILED,
+          RPC_DROPPED,
+          RPC_FAILED,
+          RPC_HELD ->
+          Ink.WARN;
+      case ROLE_CHANGED, LEADER_ELECTED, ELECTION_STARTED, VOTE_CAST, PRE_VOTE_STARTED ->
+          Ink.ACCENT;
+      case FILE_COMMITTED, OPERATION_OK, REPAIR_DONE, FAULT_CLEARED, NODE_RESUMED, NODE_SPAWNED ->
+          Ink.GOOD;
+      default -> EventImportance.of(e) == EventImportance.ROUTINE ? Ink.DIM : Ink.PLAIN;
+    };
+  }
+
+  /** Columns of {@link #clock}. */
+  public static final int CLOCK = 8;
+
+  /** Seconds since the first saved event. */
+  public static String clock(Moment moment, LabEvent e) {
+    return String.format(Locale.ROOT, "%8.3f", moment.seconds(e));
+  }
+}

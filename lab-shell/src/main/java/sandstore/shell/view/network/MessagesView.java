@@ -1,0 +1,68 @@
+package sandstore.shell.view.network;
+
+import com.google.auto.service.AutoService;
+import java.util.List;
+import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.LegendEntry;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.View;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+
+/**
+ * A space-time diagram: a lane for each node, a row for each event, time flows down. An arrow goes
+ * from the sending of a request to its arrival, and a dotted arrow back for the reply. A cross
+ * marks a lost message.
+ */
+@AutoService(View.class)
+public final class MessagesView implements View {
+  private static final int REACH = 6_000;
+
+  @Override
+  public Info info() {
+    return new Info(
+        "messages",
+        3,
+        "who sent which message to whom, and when it arrived",
+        "up down: scroll  b: heartbeats");
+  }
+
+  @Override
+  public ViewOptions press(ViewOptions viewOptions, KeyPress keyPress, Moment moment) {
+    int up = keyPress.rowsUp(3, 30);
+    return up == 0 ? viewOptions : viewOptions.freeze(moment).at(0, viewOptions.down() + up);
+  }
+
+  @Override
+  public List<LegendEntry> legend() {
+    return List.of(
+        new LegendEntry("\u2500\u2500\u25b8", "a call, from where it was sent to where it came"),
+        new LegendEntry("\u00b7\u00b7\u25b8", "its answer"),
+        new LegendEntry("\u2573", "lost on the way"),
+        new LegendEntry("\u2016", "held: it waits until deliver or drop names it"),
+        new LegendEntry(
+            "[A node1.3]", "its name, after a letter for AppendEntries; A' is the answer"),
+        new LegendEntry("t3 5..7", "term 3, entries 5 to 7"),
+        new LegendEntry("\u2503 \u2506 \u250a", "the node leads, campaigns, is paused"),
+        new LegendEntry("yes no", "a vote that was given, refused"),
+        new LegendEntry("ok refused", "entries fit the follower's log, do not fit"));
+  }
+
+  @Override
+  public void draw(Canvas canvas, Moment moment, ViewOptions viewOptions) {
+    String title = "Messages" + (viewOptions.chatter() ? "" : ", without heartbeats");
+    Canvas inside = canvas.panel(title);
+    String legend =
+        " \u2500\u25b8 call  \u00b7\u00b7\u25b8 answer  \u2573 lost  \u2016 held  \u2503 leads  \u250a paused  ";
+    canvas.textTo(canvas.width() - 2, canvas.height() - 1, legend, Ink.DIM);
+    new Diagram(moment, viewOptions).draw(inside);
+  }
+
+  @Override
+  public List<String> describe(Moment moment) {
+    List<String> lines =
+        moment.sentences(20, REACH, e -> RpcCall.of(e) && !RpcCall.heartbeat(e.event()));
+    return lines.isEmpty() ? List.of("Only heartbeats lately.") : lines;
+  }
+}

@@ -1,0 +1,293 @@
+package sandstore.shell.view.network;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.LinkRule;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.NodeSymbol;
+import sandstore.shell.view.PartitionSides;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Glyphs;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.network.NodeRing.Place;
+import sandstore.wire.NodeId;
+
+/**
+ * Draws the nodes on a ring, the links between them, and the messages on the links. A finished call
+ * is visible for 300 ms. A delayed message moves along its link. A lost message ends in a cross.
+ */
+final class Network {
+  private static final long TRAIL_MILLIS = 300;
+  private static final long OPEN_MILLIS = 1_000;
+  private static final int REACH = 4_000;
+  private static final Place NOWHERE = new Place(0, 0, 0, 0);
+
+  private final Canvas canvas;
+  private final Moment moment;
+  private final ClusterView view;
+  private final HeartbeatAges heartbeatAges;
+  private final Map<NodeId, Place> places = new LinkedHashMap<>();
+  private final Map<NodeId, Integer> sideOf = new LinkedHashMap<>();
+  private final Map<Integer, Place> regions = new LinkedHashMap<>();
+
+  private Network(Canvas canvas, Moment moment, HeartbeatAges heartbeatAges) {
+    this.canvas = canvas;
+    this.moment = moment;
+    this.view = moment.view();
+    this.heartbeatAges = heartbeatAges;
+  }
+
+  static void draw(Canvas canvas, Moment moment, HeartbeatAges heartbeatAges, boolean chatter) {
+    Network network = new Network(canvas, moment, heartbeatAges);
+    network.placeNodes();
+    network.links();
+    network.calls(chatter);
+    network.nodes();
+    HeldMarks.draw(canvas, moment.view().heldMessagesView(), network.places);
+  }
+
+  /** One ring; in a partition one region with a ring for each side. */
+  private void placeNodes() {
+    List<List<NodeId>> sides = PartitionSides.of(view);
+    if (sides.size() == 1) {
+      places.putAll(NodeRing.places(sides.get(0), canvas.width(), canvas.height()));
+      sides.get(0).forEach(n -> sideOf.put(n, 0));
+      return;
+    }
+    double weights = sides.stream().mapToDouble(Network::weight).sum();
+    double done = 0;
+    boolean across = canvas.width() >= 20 * sides.size();
+    int all = across ? canvas.width() : canvas.height();
+    for (int s = 0; s < sides.size(); s++) {
+      List<NodeId> side = sides.get(s);
+      int from = (int) Math.round(all * done / weights);
+      done += weight(side);
+      int room = (int) Math.round(all * done / weights) - from - (s + 1 < sides.size() ? 1 : 0);
+      int x = across ? from : 0;
+      int y = across ? 0 : from;
+      int w = across ? room : canvas.width();
+      int h = across ? canvas.height() : room;
+      Canvas region = canvas.part(x, y, w, h);
+      region.frame(Canvas.Line.DASHED, Ink.WARN);
+      String title = " " + (char) ('A' + s) + ": " + PartitionSides.votes(view, side) + " ";
+      region.fitted(2, 0, title, w - 4, Ink.WARN);
+      int index = s;
+      regions.put(s, new Place(x, y, w, h));
+      NodeRing.places(side, w - 4, h - 2)
+          .forEach(
+              (n, p) -> {
+                places.put(n, p.moved(x + 2, y + 1));
+                sideOf.put(n, index);
+              });
+    }
+  }
+
+  private static double weight(List<NodeId> side) {
+    return side.size() + 1.0;
+  }
+
+  private void links() {
+    List<NodeId> nodes = List.copyOf(places.keySet());
+    for (int i = 0; i < nodes.size(); i++) {
+      for (int j = i + 1; j < nodes.size(); j++) {
+        link(nodes.get(i), nodes.get(j));
+      }
+    }
+  }
+
+  private void link(NodeId a, NodeId b) {
+    boolean apart = !sideOf.getOrDefault(a, 0).equals(sideOf.getOrDefault(b, 0));
+    LinkRule there = view.rule(a, b).orElse(LinkRule.getDefaultInstance());
+    LinkRule back = view.rule(b, a).orElse(LinkRule.getDefaultInstance());
+    if (apart) {
+      return; // the regions show it
+    }
+    boolean wrong = there.getCut() || back.getCut();
+    line(a, b, 0, 1, wrong ? 3 : 5, wrong ? Ink.BAD : Ink.FRAME);
+    mark(a, b, there);
+    mark(b, a, back);
+  }
+
+  private void mark(NodeId from, NodeId to, LinkRule rule) {
+    if (rule.getCut()) {
+      at(from, to, 0.36, "\u2573", Ink.BAD);
+    } else {
+      String delay = rule.getDelayMillis() > 0 ? rule.getDelayMillis() + "ms" : "";
+      String loss = rule.getLoss() > 0 ? Math.round(rule.getLoss() * 100) + "%lost" : "";
+      String words = delay + (delay.isEmpty() || loss.isEmpty() ? "" : " ") + loss;
+      if (!words.isEmpty()) {
+        at(from, to, 0.36, words + arrow(from, to), Ink.WARN);
+      }
+    }
+  }
+
+  private void calls(boolean chatter) {
+    long reach = TRAIL_MILLIS + longestDelay();
+    List<LabEvent> events = moment.recent(Math.max(OPEN_MILLIS, reach), REACH);
+    List<RpcCall> calls = new ArrayList<>(RpcCall.in(events));
+    calls.removeIf(c -> c.kind.equals("MemberHeartbeat") && !chatter);
+    calls.sort(Comparator.comparingInt(c -> c.letter() == 'H' ? 0 : 1));
+    calls.forEach(this::call);
+  }
+
+  private long longestDelay() {
+    return view.faults().stream().mapToLong(LinkRule::getDelayMillis).max().orElse(0);
+  }
+
+  private void call(RpcCall rpcCall) {
+    NodeId from = new NodeId(rpcCall.from);
+    NodeId to = new NodeId(rpcCall.to);
+    LabEvent sent = rpcCall.sent;
+    LabEvent ended = rpcCall.ended;
+    if (!places.containsKey(from) || !places.containsKey(to)) {
+      return;
+    }
+    if (ended != null) {
+      if (moment.ageMillis(ended.receivedNanos()) <= TRAIL_MILLIS) {
+        trail(rpcCall, from, to);
+      }
+    } else if (sent != null) {
+      long age = moment.ageMillis(sent.receivedNanos());
+      if (rpcCall.delayMillis > 0 && rpcCall.received == null) {
+        double way = Math.min(1, age / (double) rpcCall.delayMillis);
+        at(from, to, 0.15 + 0.7 * way, rpcCall.letter() + arrow(from, to), Ink.STRONG);
+      } else if (age > TRAIL_MILLIS) {
+        double way = rpcCall.received == null ? 0.22 : 0.78;
+        at(from, to, way, rpcCall.letter() + "\u2026", Ink.WARN);
+      }
+    }
+  }
+
+  private void trail(RpcCall rpcCall, NodeId from, NodeId to) {
+    switch (rpcCall.fate) {
+      case DROPPED -> {
+        double way = lostAt(from, to);
+        line(from, to, 0, way, 2, Ink.BAD);
+        at(from, to, way, rpcCall.letter() + "\u2573", Ink.BAD);
+      }
+      case REPLY_DROPPED -> {
+        line(from, to, 0, 1, 2, rpcCall.ink());
+        at(from, to, 0.6, "\u2573" + rpcCall.letter(), Ink.BAD);
+      }
+      case FAILED -> at(from, to, 0.22, rpcCall.letter() + "\u2573", Ink.BAD);
+      default -> {
+        line(from, to, 0, 1, rpcCall.letter() == 'H' ? 2 : 1, rpcCall.ink());
+        String answer =
+            rpcCall.letter() == 'V' || rpcCall.letter() == 'P' ? " " + rpcCall.answer() : "";
+        at(from, to, 0.45, rpcCall.letter() + arrow(from, to) + answer, rpcCall.ink());
+      }
+    }
+  }
+
+  /** The middle of the link, or the border of the sender's region. */
+  private double lostAt(NodeId from, NodeId to) {
+    Place region = regions.get(sideOf.getOrDefault(from, 0));
+    Place a = place(from);
+    Place b = place(to);
+    for (double way = 0; region != null && way < 0.5; way += 0.01) {
+      int x = between(a.middleX(), b.middleX(), way);
+      int y = between(a.middleY(), b.middleY(), way);
+      boolean inside =
+          x > region.x()
+              && y > region.y()
+              && x < region.x() + region.width() - 1
+              && y < region.y() + region.height() - 1;
+      if (!inside) {
+        return way;
+      }
+    }
+    return 0.5;
+  }
+
+  private void line(NodeId from, NodeId to, double begin, double end, int every, Ink ink) {
+    Place a = place(from);
+    Place b = place(to);
+    canvas.line(
+        between(a.middleX(), b.middleX(), begin),
+        between(a.middleY(), b.middleY(), begin),
+        between(a.middleX(), b.middleX(), end),
+        between(a.middleY(), b.middleY(), end),
+        every,
+        ink);
+  }
+
+  private static int between(int a, int b, double way) {
+    return (int) Math.round(a + (b - a) * way);
+  }
+
+  private void at(NodeId from, NodeId to, double way, String text, Ink ink) {
+    Place a = place(from);
+    Place b = place(to);
+    int x = between(a.middleX(), b.middleX(), way) - text.length() / 2;
+    canvas.text(x, between(a.middleY(), b.middleY(), way), text, ink);
+  }
+
+  /** The place of a node. All callers pass nodes of {@link #places}. */
+  private Place place(NodeId node) {
+    return places.getOrDefault(node, NOWHERE);
+  }
+
+  private String arrow(NodeId from, NodeId to) {
+    return place(from).arrowTo(place(to));
+  }
+
+  private void nodes() {
+    places.forEach((id, place) -> view.node(id).ifPresent(n -> node(n, place)));
+  }
+
+  private void node(NodeView node, Place place) {
+    NodeSymbol nodeSymbol = NodeSymbol.of(node);
+    Canvas box = canvas.part(place.x(), place.y(), place.width(), place.height());
+    box.fill(' ', Ink.PLAIN);
+    String name = nodeSymbol.glyph + " " + node.id();
+    if (place.height() == 1) {
+      box.text(0, 0, name + " t" + node.term(), nodeSymbol.ink);
+      return;
+    }
+    box.frame(nodeSymbol.frame, nodeSymbol.ink);
+    box.text(2, 0, " " + name + " ", nodeSymbol.ink);
+    Canvas inside = box.part(2, 1, place.width() - 4, place.height() - 2);
+    String term = "t" + node.term();
+    inside.fitted(0, 0, NodeSymbol.word(node), inside.width() - term.length() - 1, nodeSymbol.ink);
+    inside.textTo(inside.width(), 0, term, Ink.term(node.term()));
+    int y = 1;
+    if (inside.height() >= 3) {
+      inside.fitted(0, y++, log(node, inside.width()), inside.width(), Ink.DIM);
+    }
+    if (inside.height() > y) {
+      waitingTime(inside, y, node);
+    }
+  }
+
+  private static String log(NodeView node, int room) {
+    String log = "log " + node.lastIndex();
+    if (node.commitIndex() == node.lastIndex()) {
+      return log;
+    }
+    String words = log + " commit " + node.commitIndex();
+    return words.length() <= room ? words : log + " (" + node.commitIndex() + ")";
+  }
+
+  private void waitingTime(Canvas inside, int y, NodeView node) {
+    if (HeartbeatAges.waits(node)) {
+      OptionalLong age = heartbeatAges.ageMillis(moment, node);
+      long timeout = node.electionTimeoutMillis();
+      HeartbeatAges.bar(inside, 0, y, inside.width(), age.orElse(2 * timeout), timeout);
+    } else if (node.leads()) {
+      // In a cluster of one node there are no heartbeats.
+      String does = view.nodes().size() > 1 ? "sends heartbeats" : "";
+      inside.text(0, y, Glyphs.width(does) <= inside.width() ? does : "", Ink.DIM);
+    } else if (!node.exitCause().isEmpty()) {
+      inside.fitted(0, y, node.exitCause(), inside.width(), Ink.DIM);
+    } else if (!node.alive()) {
+      inside.fitted(0, y, "last known state", inside.width(), Ink.DIM);
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package sandstore.shell.view.screen;
+
+import java.util.ArrayList;
+import java.util.List;
+import sandstore.shell.view.LegendEntry;
+import sandstore.shell.view.View;
+import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Glyphs;
+import sandstore.shell.view.draw.Ink;
+
+/**
+ * Draws the help over a view. The first page explains the signs of the view, the second one the
+ * keys. Each page fits into 80 columns and 24 rows.
+ */
+public final class ViewHelp {
+  private static final int WIDEST = 100;
+  private static final int GAP = 2;
+
+  public static final List<LegendEntry> KEYS =
+      List.of(
+          new LegendEntry("Tab z", "the next view; the other pane where only one fits"),
+          new LegendEntry("z [ ]", "in a lesson: the lesson and the view; its text up, down"),
+          new LegendEntry(":", "the shell's own commands: :kill leader"),
+          new LegendEntry("space", "freezes the picture; the cluster goes on"),
+          new LegendEntry(", .", "an event back, an event on (frozen: arrows too); < > fifty"),
+          new LegendEntry("End", "live again"),
+          new LegendEntry("/ b T", "filter events; heartbeats too; another theme"),
+          new LegendEntry("q Esc", "leaves"));
+
+  private ViewHelp() {}
+
+  /**
+   * @param page 1 = signs, 2 = keys
+   */
+  static void draw(Canvas body, View view, int page) {
+    boolean signs = page == 1;
+    List<LegendEntry> symbols = signs ? view.legend() : keys(view);
+    String title = signs ? "What " + view.name() + " shows" : "Keys";
+    String foot = signs ? " ? keys \u00b7 any other key closes this " : " any key closes this ";
+    int column = symbols.stream().mapToInt(s -> Glyphs.width(s.sign())).max().orElse(0) + GAP;
+    int widest = symbols.stream().mapToInt(s -> Glyphs.width(s.meaning())).max().orElse(0);
+    int width = Math.min(Math.min(WIDEST, body.width()), column + widest + 4);
+    List<LegendEntry> rows = new ArrayList<>();
+    for (LegendEntry legendEntry : symbols) {
+      String sign = legendEntry.sign();
+      for (String line : Canvas.wrap(legendEntry.meaning(), width - 4 - column)) {
+        rows.add(new LegendEntry(sign, line));
+        sign = "";
+      }
+    }
+    int height = Math.min(rows.size() + 2, body.height());
+    Canvas over =
+        body.part((body.width() - width) / 2, (body.height() - height) / 2, width, height);
+    over.fill(' ', Ink.PLAIN);
+    Canvas inside = over.panel(title);
+    over.textTo(over.width() - 2, over.height() - 1, foot, Ink.DIM);
+    for (int y = 0; y < rows.size(); y++) {
+      inside.text(0, y, rows.get(y).sign(), Ink.ACCENT);
+      inside.fitted(column, y, rows.get(y).meaning(), inside.width() - column, Ink.PLAIN);
+    }
+  }
+
+  private static List<LegendEntry> keys(View view) {
+    List<LegendEntry> rows = new ArrayList<>();
+    for (View v : ViewCatalog.ALL) {
+      View.Info info = v.info();
+      rows.add(new LegendEntry(String.valueOf(info.number()), info.name() + ": " + info.about()));
+    }
+    rows.addAll(KEYS);
+    if (!view.info().keys().isEmpty()) {
+      rows.add(new LegendEntry("here", view.info().keys()));
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,243 @@
+package sandstore.shell.view.storage;
+
+import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.shell.reply.Amounts;
+import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.LegendEntry;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.NodeSymbol;
+import sandstore.shell.view.View;
+import sandstore.shell.view.ViewMemory;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.storage.ChunkMap.Chunk;
+import sandstore.shell.view.storage.ChunkMap.Copy;
+import sandstore.shell.view.storage.ChunkMap.Upload;
+import sandstore.wire.NodeId;
+
+/**
+ * Shows the copies of each chunk: a column for each node, a row for consecutive chunks with the
+ * same copies.
+ */
+@AutoService(View.class)
+public final class ChunksView implements View {
+  private static final int NODE = 9;
+
+  private final ViewMemory<ChunkMap> viewMemory = new ViewMemory<>(ChunkMap::new, ChunkMap::add);
+
+  /**
+   * Consecutive chunks with the same copies.
+   *
+   * @param live complete copies on running nodes
+   */
+  private record Row(Upload upload, int first, int last, Chunk chunk, long live) {}
+
+  @Override
+  public Info info() {
+    return new Info(
+        "chunks", 4, "which node has which copy; the least safe chunks first", "up down: scroll");
+  }
+
+  @Override
+  public ViewOptions press(ViewOptions viewOptions, KeyPress keyPress, Moment moment) {
+    int up = keyPress.rowsUp(1, 20);
+    return up == 0 ? viewOptions : viewOptions.at(0, viewOptions.down() - up);
+  }
+
+  @Override
+  public List<LegendEntry> legend() {
+    return List.of(
+        new LegendEntry("0..3", "chunks 0 to 3 of the file, which lie alike"),
+        new LegendEntry("\u25cf", "a complete copy"),
+        new LegendEntry("~", "a copy that is being written"),
+        new LegendEntry("!", "a damaged copy: its checksum is wrong"),
+        new LegendEntry("x", "a copy on a node that does not run"),
+        new LegendEntry("\u25cb", "deleted: in the node's trash for a while"),
+        new LegendEntry("\u00b7", "no copy"),
+        new LegendEntry("3 copies", "complete copies on nodes that run"),
+        new LegendEntry(
+            "\u2588\u2588\u2591\u2591", "the node's bytes beside those of the fullest"));
+  }
+
+  @Override
+  public void draw(Canvas canvas, Moment moment, ViewOptions viewOptions) {
+    ClusterView view = moment.view();
+    Canvas inside = canvas.panel("Chunks");
+    int nodes = view.nodes().size();
+    int label = Math.max(18, Math.min(44, inside.width() - nodes * NODE - 10));
+    List<NodeView> all = List.copyOf(view.nodes().values());
+    long most = Math.max(1, all.stream().mapToLong(NodeView::chunkBytes).max().orElse(1));
+    inside.text(0, 0, counts(view), Ink.DIM);
+    for (int i = 0; i < nodes; i++) {
+      NodeView n = all.get(i);
+      NodeSymbol nodeSymbol = NodeSymbol.of(n);
+      int x = label + i * NODE;
+      inside.fitted(x, 1, nodeSymbol.glyph + n.id().name(), NODE - 1, nodeSymbol.ink);
+      inside.fitted(
+          x,
+          2,
+          n.chunks() + (n.corruptChunks() > 0 ? " !" + n.corruptChunks() : ""),
+          NODE - 1,
+          Ink.PLAIN);
+      inside.fitted(x, 3, Amounts.of(n.chunkBytes(), 0, "bytes"), NODE - 1, Ink.PLAIN);
+      int full = (int) Math.round((NODE - 2.0) * n.chunkBytes() / most);
+      inside.text(x, 4, "\u2588".repeat(full) + "\u2591".repeat(NODE - 2 - full), Ink.ACCENT);
+    }
+    inside.text(0, 2, "chunks on disk", Ink.DIM);
+    inside.text(0, 3, "bytes", Ink.DIM);
+    inside.text(0, 4, "against the fullest", Ink.DIM);
+    for (int x = 0; x < inside.width(); x++) {
+      inside.put(x, 5, '\u2500', Ink.FRAME);
+    }
+    List<Row> rows = rows(moment);
+    int room = inside.height() - 6;
+    int skip = Math.max(0, Math.min(viewOptions.down(), rows.size() - room));
+    for (int i = 0; i < room && skip + i < rows.size(); i++) {
+      row(inside, 6 + i, rows.get(skip + i), view, label);
+    }
+    long listed =
+        rows.stream()
+            .filter(r -> !r.upload().removed)
+            .mapToLong(r -> r.last() - r.first() + 1)
+            .sum();
+    long unlisted = view.chunks().orElse(listed) - listed;
+    if (unlisted > 0 && !rows.isEmpty() && rows.size() < room) {
+      String more =
+          "and " + EventSentence.count(unlisted, "chunk") + " stored before the saved events";
+      inside.fitted(0, 6 + rows.size(), more, inside.width(), Ink.DIM);
+    }
+    if (rows.isEmpty()) {
+      String says =
+          all.stream().allMatch(n -> n.chunks() == 0)
+              ? "nothing is stored yet:   :put README.md"
+              : "all chunks were stored before the saved events:   :chunks FILE   shows them";
+      inside.fitted(0, 7, says, inside.width(), Ink.DIM);
+    }
+    String legend =
+        " \u25cf stored  ~ writing  ! corrupt  x on a dead node  \u25cb trash  \u00b7 none ";
+    canvas.textTo(canvas.width() - 2, canvas.height() - 1, legend, Ink.DIM);
+  }
+
+  private static String counts(ClusterView view) {
+    String files =
+        view.files().isPresent()
+            ? EventSentence.count(view.files().getAsLong(), "file")
+            : "files: not known now";
+    String chunks =
+        view.chunks().isPresent()
+            ? ", " + EventSentence.count(view.chunks().getAsLong(), "chunk")
+            : "";
+    String under =
+        view.underReplicated().isPresent()
+            ? ", " + view.underReplicated().getAsLong() + " with too few copies"
+            : "";
+    return files + chunks + under;
+  }
+
+  private List<Row> rows(Moment moment) {
+    ClusterView view = moment.view();
+    List<Row> rows = new ArrayList<>();
+    for (Upload upload : viewMemory.at(moment).uploads.values()) {
+      Row run = null;
+      for (Map.Entry<Integer, Chunk> c : upload.chunks.entrySet()) {
+        Chunk chunk = c.getValue();
+        boolean alike =
+            run != null
+                && run.last() + 1 == c.getKey()
+                && run.chunk().copies.equals(chunk.copies)
+                && run.chunk().repairing == chunk.repairing;
+        if (run != null && alike) {
+          run = new Row(upload, run.first(), c.getKey(), run.chunk(), run.live());
+          rows.set(rows.size() - 1, run);
+        } else {
+          run = new Row(upload, c.getKey(), c.getKey(), chunk, live(view, chunk));
+          rows.add(run);
+        }
+      }
+    }
+    rows.sort(
+        Comparator.comparing((Row r) -> r.upload().removed)
+            .thenComparingLong(Row::live)
+            .thenComparingLong(r -> -r.upload().newest)
+            .thenComparingInt(Row::first));
+    return rows;
+  }
+
+  /** Complete copies on running nodes. */
+  private static long live(ClusterView view, Chunk chunk) {
+    return chunk.copies.entrySet().stream()
+        .filter(e -> e.getValue() == Copy.STORED && runs(view, e.getKey()))
+        .count();
+  }
+
+  private static boolean runs(ClusterView view, String node) {
+    return view.node(new NodeId(node)).map(NodeView::alive).orElse(false);
+  }
+
+  private static void row(Canvas canvas, int y, Row row, ClusterView view, int label) {
+    String chunks = row.first() == row.last() ? "" + row.first() : row.first() + ".." + row.last();
+    Ink ink = row.upload().removed ? Ink.DIM : row.live() < 2 ? Ink.WARN : Ink.PLAIN;
+    canvas.fitted(0, y, file(row.upload()), label - chunks.length() - 2, ink);
+    canvas.textTo(label - 1, y, chunks, Ink.DIM);
+    int i = 0;
+    for (NodeId node : view.nodes().keySet()) {
+      Copy copy = row.chunk().copies.get(node.name());
+      int x = label + i++ * NODE + 1;
+      if (copy == null) {
+        canvas.put(x, y, '\u00b7', Ink.FRAME);
+      } else if (copy == Copy.STORED && !runs(view, node.name())) {
+        canvas.put(x, y, 'x', Ink.BAD);
+      } else {
+        canvas.put(x, y, copy.glyph, copy.ink);
+      }
+    }
+    String copies = row.live() + (row.live() == 1 ? " copy" : " copies");
+    String repair = row.chunk().repairing ? " repair queued" : "";
+    int x = label + view.nodes().size() * NODE;
+    canvas.fitted(x, y, copies + repair, canvas.width() - x, row.live() < 2 ? Ink.WARN : Ink.DIM);
+  }
+
+  private static String file(Upload upload) {
+    return upload.path.isEmpty()
+        ? "(in no file)"
+        : upload.path + (upload.removed ? " (an old version)" : "");
+  }
+
+  @Override
+  public List<String> describe(Moment moment) {
+    List<String> lines = new ArrayList<>();
+    ClusterView view = moment.view();
+    lines.add(counts(view) + ".");
+    for (NodeView n : view.nodes().values()) {
+      lines.add(
+          "%s has %s, %s%s."
+              .formatted(
+                  n.id(),
+                  EventSentence.count(n.chunks(), "chunk"),
+                  Amounts.of(n.chunkBytes(), 0, "bytes"),
+                  n.corruptChunks() > 0 ? ", " + n.corruptChunks() + " of them corrupt" : ""));
+    }
+    for (Row row : rows(moment).stream().limit(20).toList()) {
+      String chunks =
+          row.first() == row.last()
+              ? "chunk " + row.first()
+              : "chunks " + row.first() + " to " + row.last();
+      lines.add(
+          "%s, %s: %s complete copies on running nodes%s."
+              .formatted(
+                  file(row.upload()),
+                  chunks,
+                  row.live(),
+                  row.chunk().repairing ? ", repair is queued" : ""));
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,79 @@
+package sandstore.shell.view.storage;
+
+import java.util.Optional;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.proto.EntriesAppended;
+import sandstore.proto.Event;
+import sandstore.shell.view.Moment;
+
+/**
+ * What log entries hold, as far as events show it. A node reports an entry when it applies or
+ * removes it, and when it appends it, unless it appends many at once.
+ */
+final class EntryText {
+  private static final int REACH = 30_000;
+
+  private static final String REGISTRATION = "RegisterNode";
+  private static final String ABOUT_REGISTRATION =
+      ", with which the leader records the chunks of each node";
+
+  private EntryText() {}
+
+  /** What the entry holds; empty if no event shows it. */
+  static Optional<String> words(Moment moment, long index) {
+    return moment.newest(1, REACH, e -> index(e.event()) == index).stream()
+        .findFirst()
+        .map(e -> EventSentence.of(e.event()))
+        .map(s -> s.replaceFirst("^node\\d+ (applied entry \\d+: |has it in its log that )", ""))
+        .or(() -> written(moment, index));
+  }
+
+  /** The operation's name from the event of the append. */
+  private static Optional<String> written(Moment moment, long index) {
+    return moment.newest(1, REACH, e -> names(e.event().getEntriesAppended(), index)).stream()
+        .findFirst()
+        .map(e -> e.event().getEntriesAppended())
+        .map(a -> a.getOperations((int) (index - a.getFirst())))
+        .map(name -> name.equals(REGISTRATION) ? name + ABOUT_REGISTRATION : name);
+  }
+
+  private static boolean names(EntriesAppended added, long index) {
+    long place = index - added.getFirst();
+    return place >= 0 && place < added.getOperationsCount();
+  }
+
+  /**
+   * The client operation that the entry answers; empty if it is no operation of the lab's clients.
+   */
+  static Optional<String> client(Moment moment, long index) {
+    return moment
+        .newest(
+            1,
+            REACH,
+            e -> e.event().hasOperationOk() && e.event().getOperationOk().getIndex() == index)
+        .stream()
+        .findFirst()
+        .map(
+            e ->
+                e.event().getNode()
+                    + "'s "
+                    + e.event().getOperationOk().getKind()
+                    + " "
+                    + e.event().getOperationOk().getPath());
+  }
+
+  private static long index(Event e) {
+    return switch (e.getKindCase()) {
+      case FILE_COMMITTED -> e.getFileCommitted().getIndex();
+      case FILE_REMOVED -> e.getFileRemoved().getIndex();
+      case FILE_RENAMED -> e.getFileRenamed().getIndex();
+      case SESSION_OPENED -> e.getSessionOpened().getIndex();
+      case SESSION_EXPIRED -> e.getSessionExpired().getIndex();
+      case CONFIGURATION_CHANGED -> e.getConfigurationChanged().getIndex();
+      case MEMBER_REGISTERED -> e.getMemberRegistered().getIndex();
+      case MEMBER_ADMITTED -> e.getMemberAdmitted().getIndex();
+      case MEMBER_RETIRED -> e.getMemberRetired().getIndex();
+      default -> -1;
+    };
+  }
+}

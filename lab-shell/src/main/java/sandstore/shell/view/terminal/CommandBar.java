@@ -1,0 +1,443 @@
+package sandstore.shell.view.terminal;
+
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import java.io.IOError;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.jline.reader.EndOfFileException;
+import org.jline.reader.LineReader;
+import org.jline.reader.UserInterruptException;
+import org.jline.terminal.Attributes;
+import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.impl.LineDisciplineTerminal;
+import org.jline.utils.ScreenTerminal;
+import org.jline.utils.WCWidth;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sandstore.lab.LabSession;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.Style;
+import sandstore.shell.input.EnteredText;
+import sandstore.shell.reply.Amounts;
+import sandstore.shell.reply.ReplyPrinter;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+
+/**
+ * The command line inside a view. It is a JLine reader, with completion and history, on a terminal
+ * in memory; its cells are copied into the view. Its own thread reads and runs the lines. Replies
+ * are collected until they are drawn.
+ */
+final class CommandBar implements AutoCloseable, ReplyPrinter {
+  private static final Logger LOG = LoggerFactory.getLogger(CommandBar.class);
+  private static final int ROWS = 6;
+  private static final int ANSWER_ROWS = 9;
+  private static final int KEPT = 400;
+
+  /** Smallest width of the terminal in memory. */
+  private static final int LEAST_COLUMNS = 2;
+
+  private static final int MOST_FAILURES = 3;
+  private static final int MOST_TYPED_AHEAD = 1 << 20;
+  private static final int CONTROL_C = 3;
+
+  /** Ctrl-L: the reader clears its screen and draws the line again. */
+  private static final int REDRAW = 'L' - '@';
+
+  private static final String CLEAR = "\033[H\033[2J";
+
+  private final LabSession lab;
+  private final String type;
+  private final Function<Terminal, LineReader> readers;
+  private final Deque<String> answer = new ArrayDeque<>();
+  private final AtomicReference<@Nullable String> requestedView = new AtomicReference<>();
+  private final AtomicReference<@Nullable String> believer = new AtomicReference<>();
+  private ScreenTerminal.@Nullable VirtualTerminal virtual;
+  private @Nullable Thread thread;
+  private int columns = 80;
+  private String suggested = "";
+  private int cursorX;
+  private int cursorY;
+  private volatile String running = "";
+  private volatile String ran = "";
+
+  /** The reply is shown in the lesson's panel. */
+  private volatile boolean shownInLesson;
+
+  private volatile boolean lessonChanged;
+
+  /** Ctrl-C was pressed since a line was entered. */
+  private volatile boolean stopped;
+
+  private final ExecutorService keys =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(MOST_TYPED_AHEAD),
+          new ThreadFactoryBuilder().setNameFormat("keys of a view").setDaemon(true).build(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  private volatile String progress = "";
+  private volatile long frozenAt;
+  private volatile boolean closed;
+  private volatile boolean closing;
+
+  CommandBar(LabSession lab, String type, Function<Terminal, LineReader> readers) {
+    this.lab = lab;
+    this.type = type;
+    this.readers = readers;
+  }
+
+  /** Opens the line and forgets the last reply. */
+  void open() {
+    closed = false;
+    synchronized (answer) {
+      answer.clear();
+    }
+    if (virtual == null) {
+      try {
+        virtual = ScreenTerminal.withTerminal("command line", type, columns, ROWS);
+        virtual.terminal().setSize(Size.of(columns, ROWS));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      Terminal inner = virtual.terminal();
+      Thread reading = new Thread(() -> readAndRun(inner), "command line");
+      reading.setDaemon(true);
+      thread = reading;
+      reading.start();
+    }
+  }
+
+  void resize(int terminalWidth) {
+    int width = Math.max(LEAST_COLUMNS, terminalWidth);
+    if (width == columns) {
+      return;
+    }
+    columns = width;
+    if (virtual != null) {
+      virtual.screen().setSize(Size.of(width, ROWS));
+      virtual.terminal().setSize(Size.of(width, ROWS));
+      virtual.terminal().raise(Terminal.Signal.WINCH);
+      type(REDRAW); // the old lines were wrapped for another width
+    }
+  }
+
+  /** Ctrl-C: stops the running command, or clears the line. */
+  void interrupt() {
+    Thread reading = thread;
+    stopped = true;
+    if (!running.isEmpty() && reading != null) {
+      reading.interrupt();
+    } else if (virtual != null) {
+      virtual.terminal().raise(Terminal.Signal.INT); // clears the input
+    }
+  }
+
+  /** Esc: clears the line. A running command goes on. */
+  void abandon() {
+    if (running.isEmpty()) {
+      interrupt();
+    }
+  }
+
+  /**
+   * Types a character. Another thread passes it on, because the terminal in memory has a small
+   * buffer that fills while a command runs.
+   */
+  void type(int c) {
+    if (c == CONTROL_C) {
+      interrupt();
+    } else if (virtual != null) {
+      LineDisciplineTerminal inner = virtual.terminal();
+      keys.execute(() -> type(inner, c));
+    }
+  }
+
+  private static void type(LineDisciplineTerminal inner, int c) {
+    try {
+      inner.processInputBytes(Character.toString(c).getBytes(UTF_8));
+    } catch (IOException e) {
+      LOG.debug("the command line is closed", e);
+    }
+  }
+
+  private void readAndRun(Terminal inner) {
+    turnOffEcho(inner);
+    LineReader reader = readers.apply(inner);
+    EnteredText entered =
+        new EnteredText(
+            this::run,
+            () -> stopped,
+            line -> leaves(line, !lab.where().isEmpty()),
+            this,
+            reader.getHistory()::add);
+    int failures = 0;
+    while (!closing && failures < MOST_FAILURES) {
+      try {
+        clear(inner);
+        String line = withoutColon(reader.readLine(": "));
+        clear(inner);
+        begin();
+        closed = !entered.run(line);
+        failures = 0;
+      } catch (UserInterruptException cleared) {
+        var unused = Thread.interrupted();
+      } catch (EndOfFileException left) {
+        closed = true;
+      } catch (InterruptedException | RuntimeException | IOError e) {
+        failures++;
+        if (!closing) {
+          LOG.error("the command line of a view", e);
+          say("the command line failed; the line was not run (lab.log in the home says why)");
+        }
+      }
+    }
+  }
+
+  /** In a lesson, {@code quit} ends the lesson. */
+  static boolean leaves(String line, boolean inLesson) {
+    return line.equals("q") || line.equals("exit") || (line.equals("quit") && !inLesson);
+  }
+
+  /** Users often type the colon again when the line is already open. */
+  static String withoutColon(String typed) {
+    return typed.strip().replaceFirst("^:\\s*", "");
+  }
+
+  /** Keys that are typed while a command runs are not shown, and stay for the next line. */
+  private static void turnOffEcho(Terminal inner) {
+    Attributes attributes = inner.getAttributes();
+    attributes.setLocalFlag(Attributes.LocalFlag.ECHO, false);
+    attributes.setLocalFlag(Attributes.LocalFlag.ICANON, false);
+    inner.setAttributes(attributes);
+  }
+
+  /**
+   * Order of the event at which the view is frozen; 0 = live. {@code why} then asks about that
+   * event.
+   */
+  void frozenAt(long order) {
+    frozenAt = order;
+  }
+
+  static String asOf(String line, long order) {
+    boolean asks = line.matches("why\\s[^;&]*") && !line.contains(" --at");
+    return asks && order > 0 ? line + " --at e" + order : line;
+  }
+
+  private static void clear(Terminal inner) {
+    inner.writer().print(CLEAR);
+    inner.flush();
+  }
+
+  private void begin() {
+    synchronized (answer) {
+      answer.clear();
+    }
+    stopped = false;
+    shownInLesson = false;
+  }
+
+  private CommandResult run(String line) {
+    running = line;
+    ran = line;
+    try {
+      return lab.run(asOf(line, frozenAt), this);
+    } finally {
+      running = "";
+      progress = "";
+      var unused = Thread.interrupted(); // Ctrl-C was for the command
+    }
+  }
+
+  @Override
+  public void ended(CommandResult outcome) {
+    ReplyPrinter.failure(outcome).forEach(this::say);
+    if (outcome.status() == 0) {
+      synchronized (answer) {
+        if (answer.isEmpty() && !shownInLesson) {
+          say("done: " + ran);
+        }
+      }
+    }
+  }
+
+  @Override
+  public void accept(Reply reply) {
+    if (reply instanceof Reply.Result result) {
+      if (result.kind().equals("watch")) {
+        requestedView.set(String.valueOf(result.fields().get("view")));
+      } else if (result.kind().equals("lesson") && !lab.sidePanel().isEmpty()) {
+        shownInLesson = true; // it is in the lesson's pane
+        lessonChanged = true;
+      } else if (result.kind().equals("as")) {
+        believer.set(String.valueOf(result.fields().get("node")));
+      } else {
+        result.text().forEach(this::say);
+      }
+    } else if (reply instanceof Reply.Note note) {
+      say(note.text());
+    } else if (reply instanceof Reply.Progress p) {
+      progress = p.task() + " " + Amounts.of(p.done(), p.total(), p.unit()) + " " + p.detail();
+    }
+  }
+
+  /** Adds a line to the reply. */
+  void say(String text) {
+    synchronized (answer) {
+      answer.addLast(Style.strip(text));
+      if (answer.size() > KEPT) {
+        answer.removeFirst();
+      }
+    }
+  }
+
+  /** The view that a command asked for, once. */
+  Optional<String> requestedView() {
+    return Optional.ofNullable(requestedView.getAndSet(null));
+  }
+
+  /** The node of the command {@code as}, once; an empty text for none. */
+  Optional<String> believer() {
+    return Optional.ofNullable(believer.getAndSet(null));
+  }
+
+  /** Returns true once after the lesson has replied in its panel. */
+  boolean shownInLesson() {
+    boolean was = lessonChanged;
+    lessonChanged = false;
+    return was;
+  }
+
+  /** Returns true once after the user has left the line. */
+  boolean closed() {
+    boolean was = closed;
+    closed = false;
+    return was;
+  }
+
+  /** Draws the last reply, and the line below it. */
+  Canvas draw(int width, int mostRows) {
+    followSuggestion();
+    long[] cells = new long[columns * ROWS];
+    int[] cursor = new int[2];
+    int used = 1;
+    if (virtual != null) {
+      virtual.screen().dump(cells, cursor);
+      used = Math.max(rowsUsed(cells), cursor[1] + 1);
+    }
+    List<String> lines;
+    synchronized (answer) {
+      lines = new ArrayList<>(answer);
+    }
+    String now = running;
+    if (!now.isEmpty()) {
+      lines.add("\u2026 " + (progress.isEmpty() ? now : progress) + "  (Ctrl-C stops it)");
+    }
+    int room = Math.max(0, Math.min(ANSWER_ROWS, mostRows - used - 1));
+    int shown = Math.min(room, lines.size());
+    Canvas canvas = new Canvas(width, shown + used + 1);
+    canvas.row(0, '\u2500', Ink.FRAME);
+    String hint = lines.size() > shown ? "the last " + shown + " of " + lines.size() : "";
+    canvas.text(2, 0, " command \u00b7 Tab completes, Esc closes ", Ink.TITLE);
+    canvas.textTo(width - 2, 0, hint, Ink.DIM);
+    for (int i = 0; i < shown; i++) {
+      String line = lines.get(lines.size() - shown + i);
+      boolean bad = line.startsWith("refused") || line.startsWith("failed");
+      canvas.fitted(1, 1 + i, line, width - 2, bad ? Ink.BAD : Ink.PLAIN);
+    }
+    blit(canvas, cells, shown + 1, used);
+    cursorX = Math.min(cursor[0], width - 1);
+    cursorY = shown + 1 + Math.min(cursor[1], used - 1);
+    return canvas;
+  }
+
+  /** Draws the line again if the suggestion has changed. */
+  private void followSuggestion() {
+    String now = lab.sidePanel().suggests();
+    if (!now.equals(suggested)) {
+      suggested = now;
+      type(REDRAW);
+    }
+  }
+
+  private int rowsUsed(long[] cells) {
+    for (int i = cells.length - 1; i >= 0; i--) {
+      int c = ScreenTerminal.cellCodePoint(cells[i]);
+      if (c != 0 && c != ' ') {
+        return i / columns + 1;
+      }
+    }
+    return 1;
+  }
+
+  private static boolean wide(long cell) {
+    return WCWidth.wcwidth(ScreenTerminal.cellCodePoint(cell)) == 2;
+  }
+
+  private void blit(Canvas canvas, long[] cells, int top, int rows) {
+    for (int y = 0; y < rows; y++) {
+      for (int x = 0; x < columns; x++) {
+        long cell = cells[y * columns + x];
+        int c = ScreenTerminal.cellCodePoint(cell);
+        Ink ink =
+            ScreenTerminal.cellInverse(cell)
+                ? Ink.CURSOR
+                : ScreenTerminal.cellDim(cell)
+                    ? Ink.DIM
+                    : ScreenTerminal.cellBold(cell)
+                        ? Ink.STRONG
+                        : ScreenTerminal.cellHasForeground(cell) ? Ink.ACCENT : Ink.PLAIN;
+        boolean covered = c == 0 && x > 0 && wide(cells[y * columns + x - 1]);
+        if (!covered) {
+          canvas.text(x, top + y, c == 0 ? " " : Character.toString(c), ink);
+        }
+      }
+    }
+  }
+
+  int cursorX() {
+    return cursorX;
+  }
+
+  int cursorY() {
+    return cursorY;
+  }
+
+  @Override
+  public void close() {
+    Thread reading = thread;
+    closing = true;
+    try {
+      if (virtual != null) {
+        virtual.terminal().close();
+      }
+    } catch (IOException e) {
+      LOG.warn("failed to close the terminal in memory", e);
+    }
+    keys.shutdownNow();
+    if (reading != null) {
+      reading.interrupt();
+    }
+  }
+}

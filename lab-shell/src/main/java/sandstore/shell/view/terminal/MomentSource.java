@@ -1,0 +1,48 @@
+package sandstore.shell.view.terminal;
+
+import sandstore.lab.LabSession;
+import sandstore.lab.SidePanel;
+import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.Moment;
+
+/** Supplies moments: from a running lab, or from a recording. */
+interface MomentSource {
+  /** The newest moment. */
+  Moment newest();
+
+  /** The lesson's text beside the view. */
+  default SidePanel sidePanel() {
+    return SidePanel.NONE;
+  }
+
+  /** The view is frozen at this event; 0 = live. A recording stops there. */
+  default void frozenAt(long order) {}
+
+  /** Takes keys that the views do not use. */
+  default void press(KeyPress keyPress) {}
+
+  /** Why there are no more moments; empty while there are. */
+  default String ended() {
+    return "";
+  }
+
+  /** Moments of a running lab. */
+  static MomentSource of(LabSession lab) {
+    return new MomentSource() {
+      @Override
+      public Moment newest() {
+        return Moment.live(lab.timeline().orElse(Moment.NOTHING), System.nanoTime());
+      }
+
+      @Override
+      public SidePanel sidePanel() {
+        return lab.sidePanel();
+      }
+
+      @Override
+      public String ended() {
+        return lab.ended().orElse("");
+      }
+    };
+  }
+}

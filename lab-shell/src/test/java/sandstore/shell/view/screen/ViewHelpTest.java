@@ -1,0 +1,45 @@
+package sandstore.shell.view.screen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.shell.view.KeyPress;
+import sandstore.shell.view.Moment;
+import sandstore.shell.view.Stories;
+import sandstore.shell.view.View;
+import sandstore.shell.view.ViewCatalog;
+import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Theme;
+
+/** The help over a view, in the smallest usual terminal. */
+class ViewHelpTest {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void noLineIsCut(int page) {
+    for (View view : ViewCatalog.ALL) {
+      Canvas body = new Canvas(80, 22);
+      ViewHelp.draw(body, view, page);
+      String drawn = String.join("\n", body.lines());
+
+      assertThat(drawn).as(view.name()).contains("key closes this", "\u2570");
+      assertThat(drawn.replace("A\u2026", "")).as(view.name()).doesNotContain("\u2026");
+      view.legend().forEach(s -> assertThat(page == 2 || drawn.contains(s.sign())).isTrue());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"overview", "log"})
+  void theSameKeyGoesOnToTheKeys(String name) {
+    Moment moment = Stories.calm().now();
+    ViewOptions signs =
+        KeyActions.press(ViewOptions.of(name, Theme.DARK), KeyPress.of('?'), moment);
+    ViewOptions keys = KeyActions.press(signs, KeyPress.of('?'), moment);
+
+    assertThat(signs.helpPage()).isEqualTo(1);
+    assertThat(keys.helpPage()).isEqualTo(2);
+    assertThat(KeyActions.press(keys, KeyPress.of('?'), moment).help()).isFalse();
+    assertThat(KeyActions.press(signs, KeyPress.of('x'), moment).help()).isFalse();
+  }
+}
