@@ -22,9 +22,6 @@ final class DecodedText {
    */
   static void require(String[] arguments) throws StartException {
     for (String argument : arguments) {
-      if (isText(argument)) {
-        continue;
-      }
       for (String word : argument.split("\\s")) {
         if (!isText(word)) {
           throw new StartException(

@@ -31,13 +31,9 @@ final class HomeFolder {
       throw new StartException("--home names no folder; give one: --home DIR");
     }
     String fromEnvironment = environment.getOrDefault(VARIABLE, "");
-    Path chosen =
-        asked != null
-            ? asked
-            : fromEnvironment.isEmpty()
-                ? Path.of(userHome, ".sandstore-lab")
-                : Path.of(fromEnvironment);
-    Path home = withoutTilde(chosen, userHome).toAbsolutePath().normalize();
+    Path usual =
+        fromEnvironment.isEmpty() ? Path.of(userHome, ".sandstore-lab") : Path.of(fromEnvironment);
+    Path home = withoutTilde(asked == null ? usual : asked, userHome).toAbsolutePath().normalize();
     if (!DecodedText.isText(home.toString())) {
       throw new StartException("the name of " + home + " is not text in UTF-8" + ANOTHER);
     }
@@ -60,11 +56,9 @@ final class HomeFolder {
     try {
       LabHome.makeFolder(home);
     } catch (FileAlreadyExistsException e) {
-      throw new StartException(
-          (Files.isSymbolicLink(home) && !Files.exists(home)
-                  ? home + " is a link to a folder that does not exist"
-                  : home + " is not a folder")
-              + ANOTHER);
+      boolean dangling = Files.isSymbolicLink(home) && !Files.exists(home);
+      String what = dangling ? " is a link to a folder that does not exist" : " is not a folder";
+      throw new StartException(home + what + ANOTHER);
     } catch (AccessDeniedException e) {
       throw new StartException("no permission to make " + home + ANOTHER);
     } catch (IOException e) {

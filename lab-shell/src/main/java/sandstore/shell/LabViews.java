@@ -1,13 +1,17 @@
 package sandstore.shell;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jline.reader.LineReader;
 import org.jline.terminal.Terminal;
 import sandstore.lab.LabSession;
 import sandstore.lab.reply.Reply;
 import sandstore.shell.line.FullScreen;
+import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.command.WatchCommand;
+import sandstore.shell.view.terminal.CommandBar;
+import sandstore.shell.view.terminal.MomentSource;
 import sandstore.shell.view.terminal.Watch;
 
 /**
@@ -30,12 +34,13 @@ record LabViews(LabSession lab) implements FullScreen {
 
   @Override
   public void show(Reply.Result asked, Terminal terminal, Function<Terminal, LineReader> readers) {
-    Watch.lab(
-        lab,
-        terminal,
-        readers,
-        String.valueOf(asked.fields().get("view")),
-        String.valueOf(asked.fields().get("theme")),
-        Boolean.TRUE.equals(asked.fields().get("ascii")));
+    var fields = asked.fields();
+    var options =
+        ViewSettings.options(
+            String.valueOf(fields.get("view")), String.valueOf(fields.get("theme")));
+    boolean ascii = Boolean.TRUE.equals(fields.get("ascii"));
+    CommandBar bar = new CommandBar(lab, terminal.getType(), readers);
+    ViewSettings.themeError(System.getenv()).ifPresent(bar::say);
+    new Watch(terminal, MomentSource.of(lab), Optional.of(bar), options, ascii).run();
   }
 }

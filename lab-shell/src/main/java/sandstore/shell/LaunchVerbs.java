@@ -50,10 +50,8 @@ record LaunchVerbs(String verb, List<String> program, List<String> own) {
       List<String> to = ours == null ? own : programs;
       to.add(word);
       OptionSpec option = ours == null ? its : ours;
-      if (option != null
-          && option.arity().max() > 0
-          && !word.contains("=")
-          && i + 1 < args.length) {
+      boolean takesValue = option != null && option.arity().max() > 0 && !word.contains("=");
+      if (takesValue && i + 1 < args.length) {
         to.add(args[++i]);
       }
     }
@@ -101,11 +99,11 @@ record LaunchVerbs(String verb, List<String> program, List<String> own) {
     if (verb.equals("help") && args.length == 1) {
       return new String[] {"--help"};
     }
-    CommandCatalog commandCatalog = CommandCatalog.load();
-    if (commandCatalog.spec(verb).isEmpty()) {
+    CommandCatalog catalog = CommandCatalog.load();
+    if (catalog.spec(verb).isEmpty()) {
       return args;
     }
-    LaunchVerbs words = sort(args, commandCatalog::spec);
+    LaunchVerbs words = sort(args, catalog::spec);
     if (words.asksForHelp()) {
       return words.asCommands("help " + verb);
     }

@@ -1,11 +1,12 @@
 package sandstore.shell;
 
+import com.google.common.io.Resources;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ import sandstore.wire.ErrorText;
 public final class Main {
   private static final int FAILURE = 1;
   private static final int MISTAKE = 2;
+  private static final Duration USUAL_IDLE = Duration.ofMinutes(30);
 
   private static final int LARGEST_SCRIPT = 16 << 20; // bytes
 
@@ -73,8 +75,6 @@ public final class Main {
   private final StandardOutput output;
   private final PrintStream out;
   private final PrintStream err;
-  private static final Duration USUAL_IDLE = Duration.ofMinutes(30);
-
   private final Path workingFolder = Path.of("").toAbsolutePath();
 
   private Main(Arguments arguments, StandardOutput output, PrintStream err) {
@@ -106,10 +106,8 @@ public final class Main {
       }
       return new Main(arguments, out, err).run();
     } catch (CommandLine.ParameterException e) {
-      err.println(
-          "lab: "
-              + ErrorText.withoutClassNames(e.getMessage())
-              + " (lab --help lists the options)");
+      String message = ErrorText.withoutClassNames(e.getMessage());
+      err.println("lab: " + message + " (lab --help lists the options)");
       return MISTAKE;
     } catch (StartException e) {
       err.println("lab: " + e.getMessage());
@@ -125,7 +123,7 @@ public final class Main {
       return MISTAKE;
     } catch (InterruptedException e) {
       return MISTAKE;
-    } catch (StandardOutput.Lost e) {
+    } catch (StandardOutput.OutputLostException e) {
       return 0; // StandardOutput.status returns the exit status
     } catch (OutOfMemoryError | StackOverflowError e) {
       err.println("lab: not finished: " + ErrorText.of(e));
@@ -177,10 +175,10 @@ public final class Main {
       log(home); // not earlier: another lab may use this home and its log
       Thread hook = new Thread(lab::close, "take the cluster down");
       Runtime.getRuntime().addShutdownHook(hook);
-      AttachService attachService = new AttachService(lab);
-      try (IdleShutdown idleShutdown =
+      AttachService attach = new AttachService(lab);
+      try (IdleShutdown idle =
           new IdleShutdown(lab, idleLimit(System.getenv("SANDSTORE_LAB_IDLE")))) {
-        return run(lab, home, file, attachService::prompt, attachService::commandEnded);
+        return run(lab, home, file, attach::prompt, attach::commandEnded);
       }
     }
   }
@@ -204,20 +202,22 @@ public final class Main {
   /** Runs a prompt or a script with the lab of another process. */
   private int attach(Path home) throws StartException, IOException, InterruptedException {
     Optional<Path> file = script(arguments.attachedFile);
-    AttachedLab.holder(home);
-    log(Files.createDirectories(home.resolve("attached")));
-    try (AttachedLab lab = AttachedLab.to(home, workingFolder, arguments.readOnly)) {
+    try (AttachedLab lab = connect(home)) {
       int status = run(lab, home, file, () -> {}, () -> {});
       return status == 0 && lab.ended().isPresent() ? FAILURE : status;
     }
   }
 
+  private AttachedLab connect(Path home) throws IOException, InterruptedException {
+    AttachedLab.holder(home);
+    log(Files.createDirectories(home.resolve("attached")));
+    return AttachedLab.to(home, workingFolder, arguments.readOnly);
+  }
+
   /** Shows a view of another process's lab. Without a terminal it prints one frame. */
   private int watch(Path home) throws StartException, IOException, InterruptedException {
     String view = arguments.attachedFile == null ? "overview" : arguments.attachedFile;
-    AttachedLab.holder(home);
-    log(Files.createDirectories(home.resolve("attached")));
-    try (AttachedLab lab = AttachedLab.to(home, workingFolder, arguments.readOnly)) {
+    try (AttachedLab lab = connect(home)) {
       if (arguments.once || arguments.plain || !Streams.terminal()) {
         String line =
             "watch --once '" + view.replace("'", "") + "' --size '" + arguments.size + "'";
@@ -226,9 +226,9 @@ public final class Main {
       Map<String, Object> options =
           Map.of("view", view, "theme", arguments.theme, "ascii", arguments.ascii);
       try (Terminal terminal = terminal()) {
-        TerminalAbilities terminalAbilities =
+        TerminalAbilities abilities =
             TerminalAbilities.of(terminal, arguments.plain, System.getenv());
-        new Prompt(lab, terminal, terminalAbilities, home, workingFolder, new LabViews(lab))
+        new Prompt(lab, terminal, abilities, home, workingFolder, new LabViews(lab))
             .only(new Reply.Result("watch", options, List.of()));
       }
       lab.ended().ifPresent(err::println);
@@ -240,23 +240,20 @@ public final class Main {
     if (arguments.attachedFile == null) {
       throw new StartException("name a recording: lab replay FILE [VIEW]");
     }
-    ReplayCommand replayCommand =
-        new ReplayCommand(
-            workingFolder.resolve(arguments.attachedFile),
-            arguments.view == null ? "" : arguments.view,
-            arguments.at);
+    String view = arguments.view == null ? "" : arguments.view;
+    ReplayCommand replay =
+        new ReplayCommand(workingFolder.resolve(arguments.attachedFile), view, arguments.at);
     if (arguments.export != null) {
-      replayCommand.export(
-          workingFolder.resolve(arguments.export), arguments.size, arguments.theme);
+      replay.export(workingFolder.resolve(arguments.export), arguments.size, arguments.theme);
     } else if (arguments.why != null) {
-      replayCommand.why(out, arguments.why);
+      replay.why(out, arguments.why);
     } else if (arguments.plain) {
-      replayCommand.describe(out);
+      replay.describe(out);
     } else if (arguments.once || !Streams.terminal()) {
-      replayCommand.once(out, arguments.size, arguments.ascii);
+      replay.once(out, arguments.size, arguments.ascii);
     } else {
       try (Terminal terminal = terminal()) {
-        replayCommand.play(terminal, arguments.theme);
+        replay.play(terminal, arguments.theme);
       }
     }
     return 0;
@@ -293,14 +290,13 @@ public final class Main {
 
   private int prompt(LabSession lab, Path home) throws IOException, InterruptedException {
     try (Terminal terminal = terminal()) {
-      TerminalAbilities terminalAbilities =
+      TerminalAbilities abilities =
           TerminalAbilities.of(terminal, arguments.plain, System.getenv());
       Optional<ReplyPrinter> plainPrinter =
-          arguments.json || !terminalAbilities.redraws()
-              ? Optional.of(printer(terminalAbilities.colours()))
+          arguments.json || !abilities.redraws()
+              ? Optional.of(printer(abilities.colours()))
               : Optional.empty();
-      Prompt prompt =
-          new Prompt(lab, terminal, terminalAbilities, home, workingFolder, new LabViews(lab));
+      Prompt prompt = new Prompt(lab, terminal, abilities, home, workingFolder, new LabViews(lab));
       Optional<String> stored = stored(lab);
       stored.ifPresent(prompt::showStoredCluster);
       if (plainPrinter.isEmpty() && stored.isEmpty()) { // a lesson needs a home without a cluster
@@ -323,14 +319,9 @@ public final class Main {
 
   private static Optional<String> unfinishedLesson(Path home) {
     try {
-      LearnerProgress learnerProgress = LearnerProgress.in(home);
-      return learnerProgress
-          .unfinished()
-          .map(
-              id ->
-                  Style.STRONG.of("lesson start " + id)
-                      + " continues your lesson at screen "
-                      + (learnerProgress.screen(id) + 1));
+      LearnerProgress progress = LearnerProgress.in(home);
+      String line = Style.STRONG.of("lesson start %s") + " continues your lesson at screen %s";
+      return progress.unfinished().map(id -> line.formatted(id, progress.screen(id) + 1));
     } catch (UncheckedIOException unreadable) { // the command lesson reports it
       return Optional.empty();
     }
@@ -355,17 +346,17 @@ public final class Main {
   }
 
   private Script script(LabSession lab, Runnable afterCommand) {
-    ReplyPrinter replyPrinter = printer(false);
-    var unused = lab.hear(replyPrinter); // until the lab ends
+    ReplyPrinter printer = printer(false);
+    var unused = lab.hear(printer); // until the lab ends
     return new Script(
         (line, replies) -> {
-          output.begins(arguments.keepGoing);
+          output.beginCommand(arguments.keepGoing);
           CommandResult outcome = lab.run(line, replies);
-          output.ends();
+          output.endCommand();
           afterCommand.run();
           return outcome;
         },
-        replyPrinter,
+        printer,
         arguments.keepGoing);
   }
 
@@ -407,30 +398,25 @@ public final class Main {
 
   /** Checks a history from a file. This needs no lab. */
   private int check(Check check) throws InterruptedException, IOException {
-    ReplyPrinter replyPrinter = printer(false);
-    CommandResult outcome = check.examine(workingFolder::resolve, arguments.json, replyPrinter);
-    return outcome.status(); // the last line of the reply is the verdict
+    // The last line of the reply is the verdict.
+    return check.examine(workingFolder::resolve, arguments.json, printer(false)).status();
   }
 
   /** Checks the machine without a lab, because a problem may prevent a lab from starting. */
   private int doctor(Path home) throws InterruptedException {
-    ReplyPrinter replyPrinter = printer(false);
+    ReplyPrinter printer = printer(false);
     try {
-      Doctor.examine(home, arguments.json, replyPrinter);
+      Doctor.examine(home, arguments.json, printer);
       return 0;
     } catch (UsageException problem) {
-      replyPrinter.ended(
+      printer.ended(
           new CommandResult(MISTAKE, String.valueOf(problem.getMessage()), problem.hint()));
       return MISTAKE;
     }
   }
 
   private static String version() throws IOException {
-    try (InputStream in = Main.class.getResourceAsStream("version")) {
-      if (in == null) {
-        throw new IllegalStateException("the version is not on the class path");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-    }
+    URL file = Resources.getResource(Main.class, "version");
+    return Resources.toString(file, StandardCharsets.UTF_8).strip();
   }
 }

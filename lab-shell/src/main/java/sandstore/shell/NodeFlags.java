@@ -11,10 +11,9 @@ final class NodeFlags {
   private static final List<String> ALWAYS =
       List.of(
           // Only the first compiler. The second one makes code twice as fast, but with several
-          // nodes
-          // on few processors it compiles for minutes, and until then the code is slower. With the
-          // first compiler alone a start takes 7 % less time. After half a minute of load, creates,
-          // stats and puts are 2, 2 and 1.1 times as fast.
+          // nodes on few processors it compiles for minutes, and until then the code is slower.
+          // With the first compiler alone a start takes 7 % less time. After half a minute of
+          // load, creates, stats and puts are 2, 2 and 1.1 times as fast.
           "-XX:TieredStopAtLevel=1",
           // Compile less when many methods wait for the compiler, so that a start is not delayed.
           "-XX:Tier3LoadFeedback=1",

@@ -14,7 +14,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.Lab;
@@ -79,24 +78,25 @@ public final class ReplaySuite implements BenchmarkSuite {
     AtomicBoolean stop = new AtomicBoolean();
     ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
     long last = log.last();
-    try (RecordingWriter recordingWriter =
+    try (RecordingWriter writer =
         new RecordingWriter(file, log.viewAt(last), last, System.nanoTime())) {
       for (int c = 0; c < CLIENTS; c++) {
         String prefix = "/" + c + "-";
         var unused = clients.submit(() -> makeFolders(cluster.client(), prefix, stop));
       }
-      AtomicLong percentShown = new AtomicLong();
-      while (recordingWriter.events() < EVENTS) {
+      long percentShown = 0;
+      while (writer.events() < EVENTS) {
         for (LabEvent event : log.awaitAfter(last, PAGE)) {
-          recordingWriter.add(event);
+          writer.add(event);
           last = event.order();
         }
-        long percent = 100 * recordingWriter.events() / EVENTS;
-        if (percent / 10 > percentShown.getAndSet(percent) / 10) {
+        long percent = 100 * writer.events() / EVENTS;
+        if (percent / 10 > percentShown / 10) {
+          percentShown = percent;
           bed.progress().accept("recording a million events: " + percent + " %");
         }
       }
-      return recordingWriter.events();
+      return writer.events();
     } finally {
       stop.set(true);
       clients.shutdown();
@@ -119,15 +119,8 @@ public final class ReplaySuite implements BenchmarkSuite {
     List<String> command = new ArrayList<>(List.of(settings.java().toString()));
     // The same jar and flags as this lab, but less memory.
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(
-        List.of(
-            MOST_HEAP,
-            "-cp",
-            System.getProperty("java.class.path"),
-            Main.class.getName(),
-            "replay",
-            file.toString(),
-            "--once"));
+    command.addAll(List.of(MOST_HEAP, "-cp", System.getProperty("java.class.path")));
+    command.addAll(List.of(Main.class.getName(), "replay", file.toString(), "--once"));
     long started = System.nanoTime();
     Process process =
         new ProcessBuilder(command)

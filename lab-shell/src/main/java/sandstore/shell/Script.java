@@ -28,7 +28,7 @@ final class Script {
       Pattern.compile("job \\d+ (failed|refused|unknown|mistake of the lab): .*", Pattern.DOTALL);
 
   private final BiFunction<String, Consumer<Reply>, CommandResult> lab;
-  private final ReplyPrinter replyPrinter;
+  private final ReplyPrinter printer;
   private final boolean keepGoing;
   private int status;
   private int commands;
@@ -40,10 +40,10 @@ final class Script {
    */
   Script(
       BiFunction<String, Consumer<Reply>, CommandResult> lab,
-      ReplyPrinter replyPrinter,
+      ReplyPrinter printer,
       boolean keepGoing) {
     this.lab = lab;
-    this.replyPrinter = replyPrinter;
+    this.printer = printer;
     this.keepGoing = keepGoing;
   }
 
@@ -88,26 +88,25 @@ final class Script {
       return;
     }
     commands++;
-    ScriptPosition scriptPosition = new ScriptPosition(file, line, commands, statement.source());
-    Consumer<Reply> replies =
-        reply -> replyPrinter.accept(alone ? reply : located(reply, scriptPosition));
-    end(statement.explained(lab.apply(statement.source(), replies)), scriptPosition, alone);
+    ScriptPosition position = new ScriptPosition(file, line, commands, statement.source());
+    Consumer<Reply> replies = reply -> printer.accept(alone ? reply : located(reply, position));
+    end(statement.explained(lab.apply(statement.source(), replies)), position, alone);
   }
 
-  private static Reply located(Reply reply, ScriptPosition scriptPosition) {
+  private static Reply located(Reply reply, ScriptPosition position) {
     return reply instanceof Reply.Note note && FAILED_JOB.matcher(note.text()).matches()
-        ? new Reply.Note(note.text() + " (" + scriptPosition.words() + ")")
-        : scriptPosition.in(reply);
+        ? new Reply.Note(note.text() + " (" + position.words() + ")")
+        : position.in(reply);
   }
 
   /**
    * @param alone there is only one command, so its position is not printed
    */
-  private void end(CommandResult outcome, ScriptPosition scriptPosition, boolean alone) {
+  private void end(CommandResult outcome, ScriptPosition position, boolean alone) {
     if (alone) {
-      replyPrinter.ended(outcome);
+      printer.ended(outcome);
     } else {
-      replyPrinter.ended(outcome, scriptPosition);
+      printer.ended(outcome, position);
     }
     status = status == 0 ? outcome.status() : status;
     over |= outcome.status() != 0 && !keepGoing;

@@ -2,6 +2,7 @@ package sandstore.shell;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -28,7 +29,7 @@ final class StandardOutput {
   private static final int SOCKET = 0140000;
 
   /** Results are lost, so no more commands run. */
-  static final class Lost extends RuntimeException {
+  static final class OutputLostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
@@ -43,7 +44,7 @@ final class StandardOutput {
    */
   StandardOutput(OutputStream to, BooleanSupplier isPipe) {
     this.isPipe = isPipe;
-    stream = new PrintStream(new Watched(to), false, Streams.charset());
+    stream = new PrintStream(new CheckedStream(to), false, Streams.charset());
   }
 
   /** The output of this process. */
@@ -57,11 +58,11 @@ final class StandardOutput {
   }
 
   /**
-   * A command starts on this thread. It runs until {@link #ends}.
+   * A command starts on this thread. It runs until {@link #endCommand}.
    *
    * @param anyway go on with commands even if the disk is full
    */
-  synchronized void begins(boolean anyway) {
+  synchronized void beginCommand(boolean anyway) {
     running = Thread.currentThread();
     keepsGoing = anyway;
   }
@@ -69,14 +70,14 @@ final class StandardOutput {
   /**
    * The command has ended.
    *
-   * @throws Lost if no more commands may run
+   * @throws OutputLostException if no more commands may run
    */
-  synchronized void ends() {
+  synchronized void endCommand() {
     running = null;
     IOException failed = problem;
     if (failed != null && mustStop(failed)) {
       var unused = Thread.interrupted(); // the interrupt was for the command
-      throw new Lost();
+      throw new OutputLostException();
     }
   }
 
@@ -129,11 +130,9 @@ final class StandardOutput {
     }
   }
 
-  private final class Watched extends OutputStream {
-    private final OutputStream to;
-
-    Watched(OutputStream to) {
-      this.to = to;
+  private final class CheckedStream extends FilterOutputStream {
+    CheckedStream(OutputStream to) {
+      super(to);
     }
 
     @Override
@@ -144,7 +143,7 @@ final class StandardOutput {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       try {
-        to.write(bytes, offset, length);
+        out.write(bytes, offset, length);
       } catch (IOException e) {
         failed(e);
         throw e;

@@ -38,8 +38,7 @@ final class Streams {
       return false;
     }
     try {
-      // Since Java 22 there is a console without a terminal, too, and a method that tells them
-      // apart.
+      // Since Java 22 a console may have no terminal.
       return (boolean) java.io.Console.class.getMethod("isTerminal").invoke(console);
     } catch (NoSuchMethodException olderJava) {
       return true;

@@ -183,12 +183,12 @@ class EveryCommandTest {
     assertThat(replies.toString()).as(line).doesNotContainPattern(CLASS_NAME);
   }
 
-  private static List<String> lines(CommandCatalog commandCatalog) {
+  private static List<String> lines(CommandCatalog catalog) {
     List<String> lines = new ArrayList<>();
     Set<String> options = new HashSet<>();
-    for (String name : commandCatalog.names()) {
+    for (String name : catalog.names()) {
       if (!LONG.contains(name)) {
-        CommandSpec spec = commandCatalog.spec(name).orElseThrow();
+        CommandSpec spec = catalog.spec(name).orElseThrow();
         add(lines, options, name, spec);
         spec.subcommands()
             .forEach((sub, c) -> add(lines, options, name + " " + sub, c.getCommandSpec()));

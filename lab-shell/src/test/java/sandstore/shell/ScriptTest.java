@@ -30,7 +30,7 @@ class ScriptTest {
 
   private Script script(boolean keepGoing) {
     PrintStream err = new PrintStream(said, true, UTF_8);
-    ReplyPrinter replyPrinter = new PlainPrinter(err, err, false, false, () -> 0);
+    ReplyPrinter printer = new PlainPrinter(err, err, false, false, () -> 0);
     return new Script(
         (line, replies) -> {
           ran.add(line);
@@ -40,7 +40,7 @@ class ScriptTest {
           }
           return ENDINGS.getOrDefault(line, CommandResult.OK);
         },
-        replyPrinter,
+        printer,
         keepGoing);
   }
 

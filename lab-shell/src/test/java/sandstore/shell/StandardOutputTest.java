@@ -30,9 +30,9 @@ class StandardOutputTest {
   void whatIsWrittenChangesNothing() {
     ByteArrayOutputStream to = new ByteArrayOutputStream();
     StandardOutput out = new StandardOutput(to, () -> true);
-    out.begins(false);
+    out.beginCommand(false);
     out.stream().print("result");
-    out.ends();
+    out.endCommand();
 
     assertThat(out.status(3, err)).isEqualTo(3);
     assertThat(to.toString(UTF_8)).isEqualTo("result");
@@ -42,12 +42,12 @@ class StandardOutputTest {
   @Test
   void aFullDiskStopsTheScriptAndIsAFailure() {
     StandardOutput out = failing("No space left on device", false);
-    out.begins(false);
+    out.beginCommand(false);
     out.stream().println("result");
     out.stream().flush();
 
     assertThat(Thread.currentThread().isInterrupted()).isTrue();
-    assertThatThrownBy(out::ends).isInstanceOf(StandardOutput.Lost.class);
+    assertThatThrownBy(out::endCommand).isInstanceOf(StandardOutput.OutputLostException.class);
     assertThat(Thread.currentThread().isInterrupted()).isFalse();
     assertThat(out.status(0, err)).isEqualTo(1);
     assertThat(out.status(3, err)).isEqualTo(3);
@@ -57,10 +57,10 @@ class StandardOutputTest {
   @Test
   void withKeepGoingTheScriptGoesOnWithAFullDisk() {
     StandardOutput out = failing("No space left on device", false);
-    out.begins(true);
+    out.beginCommand(true);
     out.stream().println("result");
     out.stream().flush();
-    out.ends();
+    out.endCommand();
 
     assertThat(Thread.currentThread().isInterrupted()).isFalse();
     assertThat(out.status(0, err)).isEqualTo(1);
@@ -69,11 +69,11 @@ class StandardOutputTest {
   @Test
   void aClosedPipeEndsQuietly() {
     StandardOutput out = failing("in whatever language", true);
-    out.begins(true);
+    out.beginCommand(true);
     out.stream().println("result");
     out.stream().flush();
 
-    assertThatThrownBy(out::ends).isInstanceOf(StandardOutput.Lost.class);
+    assertThatThrownBy(out::endCommand).isInstanceOf(StandardOutput.OutputLostException.class);
     assertThat(out.status(0, err)).isEqualTo(141);
     assertThat(said.toString(UTF_8)).isEmpty();
   }

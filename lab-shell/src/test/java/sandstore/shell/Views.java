@@ -117,8 +117,8 @@ public final class Views {
   /** These are switched off there. */
   public Views unsafe(int number, SafetySetting... off) {
     NodeRule.Builder rule = NodeRule.newBuilder().setNode(name(number));
-    for (SafetySetting safetySetting : off) {
-      safetySetting.set(rule, true);
+    for (SafetySetting setting : off) {
+      setting.set(rule, true);
     }
     return lab(Event.newBuilder().setFaultSet(FaultSet.newBuilder().setNodeRule(rule)));
   }

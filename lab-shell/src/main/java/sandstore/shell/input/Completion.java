@@ -41,26 +41,19 @@ public record Completion(
   @Override
   public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
     for (CompletionOffer o : offers(line.line().substring(0, line.cursor()))) {
-      candidates.add(
-          new Candidate(
-              o.value(),
-              o.shown(),
-              null,
-              o.about().isEmpty() ? null : o.about(),
-              null,
-              null,
-              o.whole()));
+      String about = o.about().isEmpty() ? null : o.about();
+      candidates.add(new Candidate(o.value(), o.shown(), null, about, null, null, o.whole()));
     }
   }
 
   /** All completions of the last word of {@code typed}, in order. */
   public List<CompletionOffer> offers(String typed) {
-    TypedWords typedWords = TypedWords.before(typed, typed.length());
-    List<CompletionOffer> all = typedWords.atCommand() ? commandNames() : parameters(typedWords);
+    TypedWords words = TypedWords.before(typed, typed.length());
+    List<CompletionOffer> all = words.atCommand() ? commandNames() : parameters(words);
     Map<String, CompletionOffer> fitting = new LinkedHashMap<>();
-    for (CompletionOffer completionOffer : all) {
-      if (completionOffer.value().startsWith(typedWords.current())) {
-        fitting.putIfAbsent(completionOffer.value(), completionOffer);
+    for (CompletionOffer offer : all) {
+      if (offer.value().startsWith(words.current())) {
+        fitting.putIfAbsent(offer.value(), offer);
       }
     }
     return List.copyOf(fitting.values());
@@ -74,34 +67,32 @@ public record Completion(
     return specs.apply(command).map(s -> new CommandSignature(s).about()).orElse("");
   }
 
-  private List<CompletionOffer> parameters(TypedWords typedWords) {
-    Optional<CommandSpec> spec = specs.apply(typedWords.before().get(0));
+  private List<CompletionOffer> parameters(TypedWords words) {
+    Optional<CommandSpec> spec = specs.apply(words.before().get(0));
     if (spec.isEmpty()) {
       return List.of();
     }
-    CommandSignature commandSignature = new CommandSignature(spec.get());
-    List<String> given = typedWords.before().subList(1, typedWords.before().size());
+    CommandSignature signature = new CommandSignature(spec.get());
+    List<String> given = words.before().subList(1, words.before().size());
     while (!given.isEmpty()) {
-      Optional<CommandSignature> subcommand = commandSignature.subcommand(given.get(0));
+      Optional<CommandSignature> subcommand = signature.subcommand(given.get(0));
       if (subcommand.isEmpty()) {
         break;
       }
-      commandSignature = subcommand.get();
+      signature = subcommand.get();
       given = given.subList(1, given.size());
     }
-    if (typedWords.current().startsWith("-") && !typedWords.current().startsWith("->")) {
-      List<CompletionOffer> options = options(commandSignature, given);
+    if (words.current().startsWith("-") && !words.current().startsWith("->")) {
+      List<CompletionOffer> options = options(signature, given);
       if (!options.isEmpty()) {
         return options;
       }
     }
     List<CompletionOffer> offers = new ArrayList<>();
     if (given.isEmpty()) {
-      commandSignature.subcommands().forEach(n -> offers.add(CompletionOffer.of(n)));
+      signature.subcommands().forEach(n -> offers.add(CompletionOffer.of(n)));
     }
-    commandSignature
-        .after(given)
-        .ifPresent(parameter -> offers.addAll(values(parameter, typedWords)));
+    signature.after(given).ifPresent(parameter -> offers.addAll(values(parameter, words)));
     return offers;
   }
 
@@ -112,8 +103,8 @@ public record Completion(
   }
 
   /** Values for the parameter's kind, and those that the command itself lists. */
-  private List<CompletionOffer> values(ArgSpec parameter, TypedWords typedWords) {
-    List<CompletionOffer> offers = new ArrayList<>(ofKind(parameter, typedWords));
+  private List<CompletionOffer> values(ArgSpec parameter, TypedWords words) {
+    List<CompletionOffer> offers = new ArrayList<>(ofKind(parameter, words));
     Iterable<String> candidates = parameter.completionCandidates();
     if (candidates != null) {
       candidates.forEach(c -> offers.add(CompletionOffer.of(c)));
@@ -121,18 +112,18 @@ public record Completion(
     return offers;
   }
 
-  private List<CompletionOffer> ofKind(ArgSpec parameter, TypedWords typedWords) {
+  private List<CompletionOffer> ofKind(ArgSpec parameter, TypedWords words) {
     return switch (ParameterKind.ofLabel(parameter.paramLabel())) {
       case NODE -> NodeCompletion.nodes(view.get());
-      case NODES, TARGET -> NodeCompletion.next(view.get(), typedWords);
-      case LINK -> LinkCompletion.next(view.get(), typedWords);
-      case GROUP -> NodeCompletion.nextEnd(view.get(), typedWords);
-      case MESSAGES -> MessageCompletion.next(view.get(), typedWords);
-      case HELD -> MessageCompletion.held(view.get(), typedWords);
+      case NODES, TARGET -> NodeCompletion.next(view.get(), words);
+      case LINK -> LinkCompletion.next(view.get(), words);
+      case GROUP -> NodeCompletion.nextEnd(view.get(), words);
+      case MESSAGES -> MessageCompletion.next(view.get(), words);
+      case HELD -> MessageCompletion.held(view.get(), words);
       case TOPOLOGY -> plain(ClusterSpec.TOPOLOGIES);
       case PACE -> plain(List.copyOf(ClusterSpec.PACES));
-      case REMOTE -> PathCompletion.under(remote, typedWords.current(), "/");
-      case LOCAL -> PathCompletion.under(local, typedWords.current(), "");
+      case REMOTE -> PathCompletion.under(remote, words.current(), "/");
+      case LOCAL -> PathCompletion.under(local, words.current(), "");
       case COMMAND -> commandNames();
       case CONDITION -> plain(NAMES_IN_CONDITIONS);
       case SIZE -> plain(SIZES);

@@ -21,7 +21,7 @@ import sandstore.shell.reply.ReplyPrinter;
  * @param runner runs one line
  * @param stopped whether Ctrl-C was pressed since the text was entered
  * @param leaves whether a line leaves the prompt
- * @param replyPrinter gets the outcome of each line
+ * @param printer gets the outcome of each line
  * @param history gets each pasted line that succeeded; after a failure the other lines are one
  *     entry
  */
@@ -29,7 +29,7 @@ public record EnteredText(
     Runner runner,
     BooleanSupplier stopped,
     Predicate<String> leaves,
-    ReplyPrinter replyPrinter,
+    ReplyPrinter printer,
     Consumer<String> history) {
   private static final CommandResult STOPPED =
       new CommandResult(1, "not run: stopped by Ctrl-C", "");
@@ -48,7 +48,7 @@ public record EnteredText(
       return false;
     }
     if (!text.isEmpty()) {
-      replyPrinter.ended(runner.run(text));
+      printer.ended(runner.run(text));
     }
     return true;
   }
@@ -60,7 +60,7 @@ public record EnteredText(
     } catch (UsageException e) {
       history.accept(text);
       String message = "line " + e.line() + ": " + e.getMessage() + "; nothing was run";
-      replyPrinter.ended(new CommandResult(2, message, e.hint()));
+      printer.ended(new CommandResult(2, message, e.hint()));
       return true;
     }
     for (int i = 0; i < commands.size(); i++) {
@@ -71,15 +71,15 @@ public record EnteredText(
       }
       CommandResult outcome = STOPPED;
       if (!stopped.getAsBoolean()) {
-        replyPrinter.accept(new Reply.Note("> " + Style.harmless(line)));
+        printer.accept(new Reply.Note("> " + Style.harmless(line)));
         outcome = command.explained(runner.run(line));
       }
       if (outcome.status() != 0) {
         history.accept(text(commands.subList(i, commands.size())));
-        replyPrinter.ended(withLineNumber(outcome, command.line(), commands.size() - i - 1));
+        printer.ended(withLineNumber(outcome, command.line(), commands.size() - i - 1));
         return true;
       }
-      replyPrinter.ended(outcome);
+      printer.ended(outcome);
       history.accept(line);
     }
     return true;

@@ -1,5 +1,6 @@
 package sandstore.shell.input;
 
+import com.google.common.base.Strings;
 import java.util.List;
 
 /** Lists folders, to complete paths: in the store, or on this machine. */
@@ -28,15 +29,7 @@ public interface FolderListing {
 
     /** The longest common beginning of all names. */
     String common() {
-      return names.stream().reduce(Names::common).orElse("");
-    }
-
-    static String common(String a, String b) {
-      int same = 0;
-      while (same < Math.min(a.length(), b.length()) && a.charAt(same) == b.charAt(same)) {
-        same++;
-      }
-      return a.substring(0, same);
+      return names.stream().reduce(Strings::commonPrefix).orElse("");
     }
   }
 

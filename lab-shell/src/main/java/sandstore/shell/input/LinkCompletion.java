@@ -10,20 +10,20 @@ final class LinkCompletion {
 
   private LinkCompletion() {}
 
-  static List<CompletionOffer> next(ClusterView view, TypedWords typedWords) {
-    return next(view, typedWords, typedWords.before().subList(1, typedWords.before().size()));
+  static List<CompletionOffer> next(ClusterView view, TypedWords words) {
+    return next(view, words, words.before().subList(1, words.before().size()));
   }
 
   /**
    * @param typed the words of the link before the present word
    */
-  static List<CompletionOffer> next(ClusterView view, TypedWords typedWords, List<String> typed) {
+  static List<CompletionOffer> next(ClusterView view, TypedWords words, List<String> typed) {
     boolean arrow = typed.stream().anyMatch(w -> w.endsWith("->"));
     boolean fromIsThere = !typed.isEmpty() && !typed.get(typed.size() - 1).endsWith(",");
     if (!arrow && fromIsThere) {
       return ARROWS;
     }
     boolean toIsThere = arrow && !typed.get(typed.size() - 1).endsWith("->");
-    return toIsThere ? List.of() : NodeCompletion.nextEnd(view, typedWords);
+    return toIsThere ? List.of() : NodeCompletion.nextEnd(view, words);
   }
 }

@@ -13,8 +13,8 @@ import sandstore.wire.RpcKinds;
 final class MessageCompletion {
   private MessageCompletion() {}
 
-  static List<CompletionOffer> next(ClusterView view, TypedWords typedWords) {
-    List<String> typed = typedWords.before().subList(1, typedWords.before().size());
+  static List<CompletionOffer> next(ClusterView view, TypedWords words) {
+    List<String> typed = words.before().subList(1, words.before().size());
     boolean reply = !typed.isEmpty() && typed.get(0).equals("reply");
     List<String> after = typed.subList(reply ? 1 : 0, typed.size());
     if (after.isEmpty()) {
@@ -26,7 +26,7 @@ final class MessageCompletion {
           ? fields(after.get(0), reply).stream().map(CompletionOffer::of).toList()
           : List.of();
     }
-    List<CompletionOffer> offers = new ArrayList<>(LinkCompletion.next(view, typedWords, link));
+    List<CompletionOffer> offers = new ArrayList<>(LinkCompletion.next(view, words, link));
     boolean whole = link.isEmpty() || link.size() >= 3;
     if (whole && !fields(after.get(0), reply).isEmpty()) {
       offers.add(CompletionOffer.of("where", "only those for which this is true"));
@@ -57,9 +57,9 @@ final class MessageCompletion {
   }
 
   /** Held messages: {@code node1.3}, {@code AppendEntries}, or {@code [KIND] A -> B}. */
-  static List<CompletionOffer> held(ClusterView view, TypedWords typedWords) {
+  static List<CompletionOffer> held(ClusterView view, TypedWords words) {
     List<Held> all = view.heldMessagesView().held();
-    List<String> typed = typedWords.before().subList(1, typedWords.before().size());
+    List<String> typed = words.before().subList(1, words.before().size());
     if (!typed.isEmpty() && all.stream().anyMatch(h -> isOf(h, typed.get(0)))) {
       List<Held> those = all.stream().filter(h -> isOf(h, typed.get(0))).toList();
       return byLink(those, typed.subList(1, typed.size()));
@@ -69,11 +69,10 @@ final class MessageCompletion {
       return way;
     }
     List<CompletionOffer> offers = new ArrayList<>();
-    all.forEach(
-        h ->
-            offers.add(
-                CompletionOffer.of(
-                    h.id(), h.message().getKind() + " " + h.from() + " -> " + h.to())));
+    for (Held h : all) {
+      String link = h.from() + " -> " + h.to();
+      offers.add(CompletionOffer.of(h.id(), h.message().getKind() + " " + link));
+    }
     all.forEach(
         h -> offers.add(CompletionOffer.of(h.message().getKind(), "all held ones of this kind")));
     offers.addAll(way);

@@ -30,32 +30,29 @@ final class NodeCompletion {
    * Completes a list of nodes: after {@code node1,no} it offers {@code node1,node2}, but no node
    * that the command already has.
    */
-  static List<CompletionOffer> next(ClusterView view, TypedWords typedWords) {
-    return next(all(view), typedWords);
+  static List<CompletionOffer> next(ClusterView view, TypedWords words) {
+    return next(all(view), words);
   }
 
   /** The same for the ends of links, which include the client. */
-  static List<CompletionOffer> nextEnd(ClusterView view, TypedWords typedWords) {
+  static List<CompletionOffer> nextEnd(ClusterView view, TypedWords words) {
     List<CompletionOffer> ends = new ArrayList<>(all(view));
     if (!ends.isEmpty()) {
       ends.add(CompletionOffer.of(CLIENT));
     }
-    return next(ends, typedWords);
+    return next(ends, words);
   }
 
-  private static List<CompletionOffer> next(List<CompletionOffer> all, TypedWords typedWords) {
-    String current = typedWords.current();
+  private static List<CompletionOffer> next(List<CompletionOffer> all, TypedWords words) {
+    String current = words.current();
     String head = current.substring(0, current.lastIndexOf(',') + 1);
     Set<String> named = new HashSet<>();
-    typedWords.before().forEach(w -> named.addAll(List.of(w.split(","))));
+    words.before().forEach(w -> named.addAll(List.of(w.split(","))));
     named.addAll(List.of(head.split(",")));
-    List<CompletionOffer> offers = new ArrayList<>();
-    for (CompletionOffer o : all) {
-      if (!named.contains(o.value())) {
-        offers.add(new CompletionOffer(head + o.value(), o.value(), o.about(), true));
-      }
-    }
-    return offers;
+    return all.stream()
+        .filter(o -> !named.contains(o.value()))
+        .map(o -> new CompletionOffer(head + o.value(), o.value(), o.about(), true))
+        .toList();
   }
 
   private static List<CompletionOffer> all(ClusterView view) {

@@ -1,5 +1,6 @@
 package sandstore.shell.input;
 
+import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -28,7 +29,7 @@ record PagedNames(BiFunction<String, Integer, FolderListing.Names> pages) {
         break;
       }
       names.addAll(beyond);
-      common = FolderListing.Names.common(common, beyond.get(0));
+      common = Strings.commonPrefix(common, beyond.get(0));
     }
     return new FolderListing.Names(names, true);
   }

@@ -10,10 +10,10 @@ final class PathCompletion {
   /**
    * @param root the folder for an empty word: {@code /} in the store
    */
-  static List<CompletionOffer> under(FolderListing folderListing, String current, String root) {
+  static List<CompletionOffer> under(FolderListing listing, String current, String root) {
     int slash = current.lastIndexOf('/');
     String parent = slash >= 0 ? current.substring(0, slash + 1) : root;
-    FolderListing.Names found = folderListing.names(parent, current.substring(slash + 1));
+    FolderListing.Names found = listing.names(parent, current.substring(slash + 1));
     List<CompletionOffer> offers = new ArrayList<>();
     for (String name : found.names()) {
       offers.add(new CompletionOffer(before(parent, name) + name, name, "", !name.endsWith("/")));

@@ -1,8 +1,10 @@
 package sandstore.shell.input;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import sandstore.lab.LabSession;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.CommandLineParser;
@@ -21,23 +23,17 @@ public record RemoteFolder(LabSession lab) implements FolderListing {
   }
 
   private Names page(String folder, String after, int limit) {
+    String ls = "ls --stale --limit %s --timeout %sms".formatted(limit, BoundedLookup.MILLIS);
+    String from = CommandLineParser.quoted("--after=" + after);
+    List<Reply> replies = new CopyOnWriteArrayList<>();
+    var unused = lab.run(ls + " " + from + " " + CommandLineParser.quoted(folder), replies::add);
     List<String> names = new ArrayList<>();
-    boolean[] more = {false};
-    var unused =
-        lab.run(
-            "ls --stale --limit %s --timeout %sms %s %s"
-                .formatted(
-                    limit,
-                    BoundedLookup.MILLIS,
-                    CommandLineParser.quoted("--after=" + after),
-                    CommandLineParser.quoted(folder)),
-            reply -> {
-              if (reply instanceof Reply.Result result) {
-                names.addAll(names(result));
-                more[0] = Boolean.TRUE.equals(result.fields().get("more"));
-              }
-            });
-    return new Names(names, more[0]);
+    boolean more = false;
+    for (Reply.Result result : Iterables.filter(replies, Reply.Result.class)) {
+      names.addAll(names(result));
+      more = Boolean.TRUE.equals(result.fields().get("more"));
+    }
+    return new Names(names, more);
   }
 
   private static List<String> names(Reply.Result result) {

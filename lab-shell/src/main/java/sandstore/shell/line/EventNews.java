@@ -11,14 +11,14 @@ import sandstore.lab.view.ClusterView;
 /** Prints important events above the prompt. {@link EventNotifier} chooses and words them. */
 final class EventNews implements AutoCloseable {
   private final LabSession lab;
-  private final TerminalOutput terminalOutput;
+  private final TerminalOutput output;
   private final AutoCloseable subscription;
-  private EventNotifier eventNotifier;
+  private EventNotifier notifier;
 
-  EventNews(LabSession lab, TerminalOutput terminalOutput, FailureReporter failures) {
+  EventNews(LabSession lab, TerminalOutput output, FailureReporter failures) {
     this.lab = lab;
-    this.terminalOutput = terminalOutput;
-    this.eventNotifier = new EventNotifier(lab.view());
+    this.output = output;
+    this.notifier = new EventNotifier(lab.view());
     this.subscription =
         lab.listen(
             (event, after) ->
@@ -27,26 +27,25 @@ final class EventNews implements AutoCloseable {
 
   private synchronized void onEvent(LabEvent event, ClusterView after) {
     if (event.order() == 1) {
-      eventNotifier = new EventNotifier(ClusterView.EMPTY); // another cluster
+      notifier = new EventNotifier(ClusterView.EMPTY); // another cluster
     }
     // While up or down runs, the command itself reports what happens.
     (lab.view().topology().isEmpty()
-            ? eventNotifier.takeQuietly(event.event(), after, nowMillis())
-            : eventNotifier.take(event.event(), after, nowMillis()))
+            ? notifier.takeQuietly(event.event(), after, nowMillis())
+            : notifier.take(event.event(), after, nowMillis()))
         .ifPresent(this::print);
   }
 
   /** Prints lines that were delayed. */
   synchronized void tick() {
-    eventNotifier.due(nowMillis()).ifPresent(this::print);
+    notifier.due(nowMillis()).ifPresent(this::print);
   }
 
   private void print(EventNotifier.Line line) {
     Style style = line.eventImportance() == EventImportance.LOUD ? Style.BAD : Style.DIM;
-    if (terminalOutput.viewOpen()) {
-      return; // the view shows it
+    if (!output.viewOpen()) { // else the view shows it
+      output.say(style.of(line.text()));
     }
-    terminalOutput.say(style.of(line.text()));
   }
 
   private static long nowMillis() {

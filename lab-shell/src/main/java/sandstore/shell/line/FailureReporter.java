@@ -34,13 +34,11 @@ final class FailureReporter {
   }
 
   void attempt(String part, Runnable work) {
-    attempt(
-        part,
-        () -> {
-          work.run();
-          return true;
-        },
-        () -> false);
+    try {
+      work.run();
+    } catch (RuntimeException | StackOverflowError e) {
+      failed(part, e);
+    }
   }
 
   private void failed(String part, Throwable e) {

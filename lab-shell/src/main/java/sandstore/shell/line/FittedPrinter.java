@@ -5,20 +5,19 @@ import sandstore.lab.reply.Reply;
 import sandstore.shell.reply.ReplyPrinter;
 
 /** Passes replies to another printer, with results as wide as the terminal. */
-record FittedPrinter(ReplyPrinter replyPrinter, FullScreen views, TerminalOutput terminalOutput)
+record FittedPrinter(ReplyPrinter printer, FullScreen views, TerminalOutput output)
     implements ReplyPrinter {
   @Override
   public void accept(Reply reply) {
     if (reply instanceof Reply.Result r && !r.json()) {
-      replyPrinter.accept(
-          new Reply.Result(r.kind(), r.fields(), views.lines(r, terminalOutput.columns())));
+      printer.accept(new Reply.Result(r.kind(), r.fields(), views.lines(r, output.columns())));
     } else {
-      replyPrinter.accept(reply);
+      printer.accept(reply);
     }
   }
 
   @Override
   public void ended(CommandResult outcome) {
-    replyPrinter.ended(outcome);
+    printer.ended(outcome);
   }
 }

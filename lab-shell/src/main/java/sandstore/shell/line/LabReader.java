@@ -1,12 +1,12 @@
 package sandstore.shell.line;
 
-import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
-import org.jline.keymap.KeyMap;
 import org.jline.reader.Binding;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.Reference;
+import org.jline.reader.Widget;
 import org.jline.reader.impl.LineReaderImpl;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
@@ -31,7 +31,6 @@ import sandstore.shell.input.PastedLines;
  */
 final class LabReader extends LineReaderImpl {
   private static final Logger LOG = LoggerFactory.getLogger(LabReader.class);
-  private static final String TAKE_OR_COMPLETE = "take-or-complete";
   private static final String PASTE_END = "\033[201~";
   private static final String CLEAR_BELOW = "\r\033[J";
 
@@ -40,7 +39,6 @@ final class LabReader extends LineReaderImpl {
 
   private final boolean rewraps;
   private Supplier<String> suggestion = () -> "";
-  private Runnable onBegin = () -> {};
 
   /** The status line; empty for none. */
   private AttributedString status = AttributedString.EMPTY;
@@ -51,21 +49,19 @@ final class LabReader extends LineReaderImpl {
   /**
    * @param rewraps the terminal wraps its lines again when it is resized
    */
-  LabReader(Terminal terminal, boolean rewraps) throws IOException {
+  LabReader(Terminal terminal, boolean rewraps) {
     super(terminal, "lab", null);
     this.rewraps = rewraps;
-    getWidgets()
-        .put(
-            CALLBACK_INIT,
-            () -> {
-              onBegin.run();
-              return true;
-            });
   }
 
   /** Sets a callback that runs before each new line is first drawn, under the lock. */
   void onBegin(Runnable callback) {
-    onBegin = callback;
+    Widget widget =
+        () -> {
+          callback.run();
+          return true;
+        };
+    getWidgets().put(CALLBACK_INIT, widget);
   }
 
   /**
@@ -75,11 +71,25 @@ final class LabReader extends LineReaderImpl {
    */
   void suggests(Supplier<String> line) {
     suggestion = line;
-    getWidgets().put(TAKE_OR_COMPLETE, this::takeOrComplete);
-    KeyMap<Binding> keys = getKeyMaps().get(MAIN);
-    if (keys != null) {
-      keys.bind(new Reference(TAKE_OR_COMPLETE), "\t");
-    }
+    bind((Widget) this::takeOrComplete, "\t");
+  }
+
+  /**
+   * Binds the second code that terminals send for each arrow key.
+   *
+   * <p>While JLine reads a line, the terminal sends {@code ESC O A}. Keys that are pressed while a
+   * command runs arrive as {@code ESC [ A} (ECMA-48, section 8.3.22). Without this binding JLine
+   * would insert those as text.
+   */
+  void bindArrowKeys() {
+    bind(new Reference(UP_LINE_OR_HISTORY), "\033[A");
+    bind(new Reference(DOWN_LINE_OR_HISTORY), "\033[B");
+    bind(new Reference(FORWARD_CHAR), "\033[C");
+    bind(new Reference(BACKWARD_CHAR), "\033[D");
+  }
+
+  private void bind(Binding action, String key) {
+    Objects.requireNonNull(getKeyMaps().get(MAIN)).bind(action, key);
   }
 
   private boolean takeOrComplete() {
@@ -161,14 +171,14 @@ final class LabReader extends LineReaderImpl {
     } finally {
       lastDraw = false;
     }
-    marksPastes(true); // also for text that is pasted while a command runs
+    setBracketedPaste(true); // also for text that is pasted while a command runs
   }
 
   /**
    * Turns bracketed paste on or off, if the terminal supports it. JLine does that for each line
    * only.
    */
-  void marksPastes(boolean on) {
+  void setBracketedPaste(boolean on) {
     if (isSet(Option.BRACKETED_PASTE) && !terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
       terminal.writer().write(on ? "\033[?2004h" : "\033[?2004l");
       terminal.flush();

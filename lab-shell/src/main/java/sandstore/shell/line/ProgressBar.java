@@ -43,11 +43,8 @@ final class ProgressBar {
     if (progress.total() <= 0 || room < SHORTEST) {
       return cut(progress.task() + "  " + tail, columns - 1);
     }
-    return Style.strip(progress.task())
-        + "  "
-        + bar(progress.done(), progress.total(), Math.min(LONGEST, room))
-        + "  "
-        + Style.strip(tail);
+    String bar = bar(progress.done(), progress.total(), Math.min(LONGEST, room));
+    return Style.strip(progress.task()) + "  " + bar + "  " + Style.strip(tail);
   }
 
   /** For a command without progress: {@code wait leader 12 s Ctrl-C stops it}. */

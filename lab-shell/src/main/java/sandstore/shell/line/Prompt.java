@@ -1,7 +1,6 @@
 package sandstore.shell.line;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,10 +32,10 @@ public final class Prompt {
 
   private final LabSession lab;
   private final Terminal terminal;
-  private final TerminalAbilities terminalAbilities;
+  private final TerminalAbilities abilities;
   private final Path history;
   private final LabReader reader;
-  private final TerminalOutput terminalOutput;
+  private final TerminalOutput output;
   private final Path workingFolder;
   private final FullScreen views;
   private final FailureReporter failures = new FailureReporter();
@@ -52,40 +51,37 @@ public final class Prompt {
   public Prompt(
       LabSession lab,
       Terminal terminal,
-      TerminalAbilities terminalAbilities,
+      TerminalAbilities abilities,
       Path home,
       Path workingFolder,
-      FullScreen views)
-      throws IOException {
+      FullScreen views) {
     this.views = views;
     this.workingFolder = workingFolder;
     this.lab = lab;
     this.terminal = terminal;
-    this.terminalAbilities = terminalAbilities;
+    this.abilities = abilities;
     this.history = home.resolve("history");
     this.reader = readerOn(terminal);
-    this.terminalOutput =
-        new TerminalOutput(
-            terminal, reader, terminalAbilities.redraws(), terminalAbilities.colours());
+    this.output = new TerminalOutput(terminal, reader, abilities.redraws(), abilities.colours());
   }
 
   /** Makes a line reader. All readers share one history. */
-  private LabReader readerOn(Terminal terminal) throws IOException {
+  private LabReader readerOn(Terminal terminal) {
     boolean own = terminal.equals(this.terminal);
-    LabReader reader = new LabReader(terminal, own && terminalAbilities.rewraps());
+    LabReader reader = new LabReader(terminal, own && abilities.rewraps());
     Supplier<List<String>> commands = this::commands;
     Completion completion =
         new Completion(
             commands, lab::spec, lab::view, new RemoteFolder(lab), new LocalFolder(workingFolder));
     reader.setParser(GuardedEditor.parser(new LineParser(), failures));
     reader.setCompleter(GuardedEditor.completer(completion, failures));
-    if (terminalAbilities.colours()) {
+    if (abilities.colours()) {
       reader.setHighlighter(GuardedEditor.highlighter(new SyntaxColours(commands), failures));
     }
-    if (terminalAbilities.redraws()) {
+    if (abilities.redraws()) {
       reader.suggests(GuardedEditor.suggestion(() -> lab.sidePanel().suggests(), failures));
     }
-    ArrowKeys.bindBothForms(reader);
+    reader.bindArrowKeys();
     reader.setHistory(new LineHistory(failures));
     reader.setVariable(LineReader.HISTORY_FILE, history);
     reader.setVariable(LineReader.BELL_STYLE, "none");
@@ -93,7 +89,7 @@ public final class Prompt {
     reader.option(LineReader.Option.HISTORY_IGNORE_DUPS, true);
     reader.option(LineReader.Option.HISTORY_TIMESTAMPED, false);
     reader.option(LineReader.Option.DISABLE_EVENT_EXPANSION, true);
-    reader.option(LineReader.Option.AUTO_MENU, terminalAbilities.redraws());
+    reader.option(LineReader.Option.AUTO_MENU, abilities.redraws());
     return reader;
   }
 
@@ -150,7 +146,7 @@ public final class Prompt {
 
   private void restore(Attributes before) {
     try {
-      reader.marksPastes(false);
+      reader.setBracketedPaste(false);
       terminal.setAttributes(before);
     } catch (RuntimeException gone) {
       LOG.debug("the terminal is closed", gone);
@@ -174,39 +170,40 @@ public final class Prompt {
 
   private void readAndRun(Optional<ReplyPrinter> plainPrinter, boolean withNews)
       throws InterruptedException {
-    PromptPrinter promptPrinter = new PromptPrinter(terminalOutput, views, System::nanoTime);
-    ReplyPrinter replyPrinter =
+    PromptPrinter promptPrinter = new PromptPrinter(output, views, System::nanoTime);
+    ReplyPrinter printer =
         plainPrinter
-            .<ReplyPrinter>map(f -> new FittedPrinter(f, views, terminalOutput))
+            .<ReplyPrinter>map(f -> new FittedPrinter(f, views, output))
             .orElse(promptPrinter);
-    RunningCommand runningCommand = new RunningCommand(lab, terminal);
-    TypedLines lines = typedLines(runningCommand);
+    RunningCommand running = new RunningCommand(lab, terminal);
+    TypedLines lines = typedLines(running);
     welcome();
-    lab.columns(terminalOutput::columns);
-    AutoCloseable replySubscription = lab.hear(replyPrinter);
+    lab.columns(output::columns);
+    AutoCloseable replySubscription = lab.hear(printer);
     Optional<EventNews> news =
-        withNews ? Optional.of(new EventNews(lab, terminalOutput, failures)) : Optional.empty();
-    try (PromptRefresher promptRefresher =
-        new PromptRefresher(lab, terminalOutput, tick(promptPrinter, news), failures)) {
+        withNews ? Optional.of(new EventNews(lab, output, failures)) : Optional.empty();
+    try (PromptRefresher refresher =
+        new PromptRefresher(lab, output, tick(promptPrinter, news), failures)) {
       Optional<String> entered = firstLine(lines); // before other threads write to the terminal
-      promptRefresher.start();
+      refresher.start();
+      Runnable resumed =
+          () -> {
+            var unused = turnOffEcho();
+            refresher.forget();
+          };
       EnteredText.Runner runner =
           line -> {
             if (plainPrinter.isEmpty()) {
               promptPrinter.started(line);
             }
-            CommandResult outcome = run(runningCommand, line, replyPrinter, promptRefresher);
-            promptPrinter.takeFullScreenResult().ifPresent(result -> show(result, promptRefresher));
-            promptRefresher.refresh();
+            CommandResult outcome = running.run(line, printer, resumed);
+            promptPrinter.takeFullScreenResult().ifPresent(result -> show(result, refresher));
+            refresher.refresh();
             return outcome;
           };
       EnteredText text =
           new EnteredText(
-              runner,
-              runningCommand::stopped,
-              this::leaves,
-              replyPrinter,
-              reader.getHistory()::add);
+              runner, running::stopped, this::leaves, printer, reader.getHistory()::add);
       while (entered.isPresent() && runEntered(text, entered.get()) && lab.ended().isEmpty()) {
         entered = lines.next(this::prompt);
       }
@@ -218,19 +215,19 @@ public final class Prompt {
   }
 
   /** Reads lines from the keyboard. Ctrl-C between two lines stops the next command. */
-  private TypedLines typedLines(RunningCommand runningCommand) {
-    runningCommand.takesInterrupts();
+  private TypedLines typedLines(RunningCommand running) {
+    running.handleInterrupts();
     reader.onBegin(
         () -> {
-          runningCommand.forgetsInterrupts();
-          terminalOutput.begin();
+          running.clearInterrupts();
+          output.begin();
         });
     return new TypedLines(
         reader,
-        terminalOutput,
+        output,
         () -> {
           var unused = turnOffEcho();
-          runningCommand.takesInterrupts();
+          running.handleInterrupts();
         });
   }
 
@@ -239,7 +236,7 @@ public final class Prompt {
     return () -> {
       failures.attempt("the progress bar", promptPrinter::tick);
       failures.attempt("the news of the cluster", () -> news.ifPresent(EventNews::tick));
-      failures.next().ifPresent(line -> terminalOutput.say(Style.WARN.of(line)));
+      failures.next().ifPresent(line -> output.say(Style.WARN.of(line)));
       lab.ended().ifPresent(why -> stopReading(reading));
     };
   }
@@ -250,34 +247,15 @@ public final class Prompt {
       return text.run(entered);
     } catch (RuntimeException e) {
       LOG.error("running {}", entered, e);
-      terminalOutput.say(
-          Style.BAD.of("the answer could not be shown (lab.log in the home says why)"));
+      output.say(Style.BAD.of("the answer could not be shown (lab.log in the home says why)"));
       return true;
     }
   }
 
-  private CommandResult run(
-      RunningCommand runningCommand,
-      String line,
-      ReplyPrinter replyPrinter,
-      PromptRefresher promptRefresher)
-      throws InterruptedException {
-    return runningCommand.run(
-        line,
-        replyPrinter,
-        () -> {
-          var unused = turnOffEcho();
-          promptRefresher.forget();
-        });
-  }
-
   private String prompt() {
-    String prompt =
-        failures.attempt(
-            "the state before the prompt",
-            () -> PromptText.of(lab.where(), lab.view()),
-            () -> "lab > ");
-    return terminalAbilities.colours() ? prompt : Style.strip(prompt);
+    Supplier<String> state = () -> PromptText.of(lab.where(), lab.view());
+    String prompt = failures.attempt("the text of the prompt", state, () -> "lab > ");
+    return abilities.colours() ? prompt : Style.strip(prompt);
   }
 
   /** Shows one result on the whole terminal, without a prompt. */
@@ -285,31 +263,22 @@ public final class Prompt {
     Attributes before = turnOffEcho();
     Interrupts interrupts = Interrupts.passTo(terminal);
     try (interrupts) {
-      terminalOutput.showView(() -> views.show(result, terminal, this::newReader));
+      output.showView(() -> views.show(result, terminal, this::readerOn));
     } finally {
       restore(before);
     }
   }
 
   /** Shows a result on the whole terminal. If that fails, the prompt comes back. */
-  private void show(Reply.Result result, PromptRefresher promptRefresher) {
+  private void show(Reply.Result result, PromptRefresher refresher) {
     try {
-      terminalOutput.showView(() -> views.show(result, terminal, this::newReader));
+      output.showView(() -> views.show(result, terminal, this::readerOn));
       reader.getHistory().load(); // with the lines that were typed in the view
     } catch (IOException | RuntimeException e) {
       LOG.error("{}", result.kind(), e);
-      terminalOutput.say(
-          Style.BAD.of("the view failed and was closed (lab.log in the home says why)"));
+      output.say(Style.BAD.of("the view failed and was closed (lab.log in the home says why)"));
     }
-    promptRefresher.forget();
-  }
-
-  private LineReader newReader(Terminal on) {
-    try {
-      return readerOn(on);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    refresher.forget();
   }
 
   private static void close(AutoCloseable subscription) {
@@ -340,12 +309,9 @@ public final class Prompt {
     }
     String question = Style.STRONG.of(invitation.get().question()) + " ";
     return lines
-        .answer(terminalAbilities.colours() ? question : Style.strip(question), "n")
-        .map(
-            typed -> {
-              boolean no = typed.equalsIgnoreCase("n") || typed.equalsIgnoreCase("no");
-              return no ? "" : typed.isEmpty() ? invitation.get().line() : typed;
-            });
+        .answer(abilities.colours() ? question : Style.strip(question), "n")
+        .map(typed -> typed.isEmpty() ? invitation.get().line() : typed)
+        .map(typed -> typed.matches("(?i)no?") ? "" : typed);
   }
 
   /** In a lesson, {@code quit} ends the lesson. */
@@ -356,11 +322,11 @@ public final class Prompt {
   private void welcome() {
     Optional<String> host = lab.host();
     if (host.isPresent()) {
-      terminalOutput.say(Welcome.attached(host.get()));
+      output.say(Welcome.attached(host.get()));
     } else if (isNew()) {
-      Welcome.lines(stored).forEach(terminalOutput::say);
+      Welcome.lines(stored).forEach(output::say);
     } else {
-      reminder.ifPresent(terminalOutput::say);
+      reminder.ifPresent(output::say);
     }
   }
 
@@ -368,8 +334,8 @@ public final class Prompt {
     ClusterView view = lab.view();
     Optional<String> why = lab.ended().map(Style.WARN::of);
     Optional<String> attached = lab.host().map(host -> Farewell.attached(host, view));
-    why.or(() -> attached).or(() -> Farewell.of(view)).ifPresent(terminalOutput::say);
-    terminalOutput.close();
+    why.or(() -> attached).or(() -> Farewell.of(view)).ifPresent(output::say);
+    output.close();
     lab.close();
   }
 }

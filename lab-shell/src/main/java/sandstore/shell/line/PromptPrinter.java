@@ -17,7 +17,7 @@ final class PromptPrinter implements ReplyPrinter {
 
   private static final long FRAME_NANOS = 66_000_000L;
 
-  private final TerminalOutput terminalOutput;
+  private final TerminalOutput output;
   private final LongSupplier nanos;
   private final FullScreen views;
   private @Nullable Task task;
@@ -29,21 +29,21 @@ final class PromptPrinter implements ReplyPrinter {
   private long silentSinceNanos;
 
   private static final class Task {
-    final TransferRate transferRate;
+    final TransferRate rate;
     final long started;
     Reply.Progress last;
     long drawn;
 
     Task(Reply.Progress first, long now) {
-      transferRate = new TransferRate(now, first.done());
+      rate = new TransferRate(now, first.done());
       started = now;
       last = first;
       drawn = now;
     }
   }
 
-  PromptPrinter(TerminalOutput terminalOutput, FullScreen views, LongSupplier nanos) {
-    this.terminalOutput = terminalOutput;
+  PromptPrinter(TerminalOutput output, FullScreen views, LongSupplier nanos) {
+    this.output = output;
     this.views = views;
     this.nanos = nanos;
   }
@@ -56,20 +56,17 @@ final class PromptPrinter implements ReplyPrinter {
 
   @Override
   public synchronized void accept(Reply reply) {
-    if (!silentCommand.isEmpty()) {
-      silentCommand = "";
-      terminalOutput.noBar();
-    }
+    endSilence();
     if (reply instanceof Reply.Result result) {
       if (!result.json() && views.wants(result)) {
         fullScreenResult = result;
       } else if (result.json()) {
-        terminalOutput.sayWhole(JsonLines.line(result));
+        output.printUnwrapped(JsonLines.line(result));
       } else {
-        terminalOutput.say(views.lines(result, terminalOutput.columns()));
+        output.say(views.lines(result, output.columns()));
       }
     } else if (reply instanceof Reply.Note note) {
-      terminalOutput.say(Style.DIM.of(note.text()));
+      output.say(Style.DIM.of(note.text()));
     } else if (reply instanceof Reply.Progress progress) {
       progress(progress, nanos.getAsLong());
     }
@@ -106,33 +103,35 @@ final class PromptPrinter implements ReplyPrinter {
     if (current != null && now - current.started >= QUIET_NANOS) {
       draw(current, now);
     } else if (!silentCommand.isEmpty()) {
-      terminalOutput.bar(
-          ProgressBar.waiting(
-              silentCommand, (now - silentSinceNanos) / 1e9, terminalOutput.columns()));
+      double seconds = (now - silentSinceNanos) / 1e9;
+      output.bar(ProgressBar.waiting(silentCommand, seconds, output.columns()));
     }
   }
 
   private void draw(Task current, long now) {
-    current.transferRate.at(now, current.last.done());
+    current.rate.at(now, current.last.done());
     current.drawn = now;
-    terminalOutput.bar(
-        ProgressBar.draw(current.last, current.transferRate.perSecond(), terminalOutput.columns()));
+    output.bar(ProgressBar.draw(current.last, current.rate.perSecond(), output.columns()));
   }
 
   private void endTask() {
     if (task != null) {
       task = null;
-      terminalOutput.noBar();
+      output.noBar();
+    }
+  }
+
+  private void endSilence() {
+    if (!silentCommand.isEmpty()) {
+      silentCommand = "";
+      output.noBar();
     }
   }
 
   @Override
   public synchronized void ended(CommandResult outcome) {
-    if (!silentCommand.isEmpty()) {
-      silentCommand = "";
-      terminalOutput.noBar();
-    }
+    endSilence();
     endTask();
-    terminalOutput.say(ReplyPrinter.failure(outcome));
+    output.say(ReplyPrinter.failure(outcome));
   }
 }

@@ -16,7 +16,7 @@ final class PromptRefresher implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           new ThreadFactoryBuilder().setNameFormat("status line").setDaemon(true).build());
   private final LabSession lab;
-  private final TerminalOutput terminalOutput;
+  private final TerminalOutput output;
   private final Runnable onTick;
   private final FailureReporter failures;
   private String shown = "";
@@ -26,10 +26,10 @@ final class PromptRefresher implements AutoCloseable {
    * @param onTick also runs at each tick
    */
   PromptRefresher(
-      LabSession lab, TerminalOutput terminalOutput, Runnable onTick, FailureReporter failures) {
+      LabSession lab, TerminalOutput output, Runnable onTick, FailureReporter failures) {
     this.failures = failures;
     this.lab = lab;
-    this.terminalOutput = terminalOutput;
+    this.output = output;
     this.onTick = onTick;
   }
 
@@ -40,7 +40,7 @@ final class PromptRefresher implements AutoCloseable {
 
   /** It must not throw, or the timer would stop. */
   private void tick() {
-    failures.attempt("what is done as time passes", onTick);
+    failures.attempt("the timer of the prompt", onTick);
     if (++ticks % TICKS_A_REFRESH == 0) {
       refresh();
     }
@@ -52,15 +52,15 @@ final class PromptRefresher implements AutoCloseable {
   }
 
   private void draw() {
-    if (terminalOutput.resized()) {
+    if (output.resized()) {
       shown = "";
     }
     ClusterView now = lab.view();
     String prompt = PromptText.of(lab.where(), now);
-    var line = StatusText.of(now, terminalOutput.columns());
+    var line = StatusText.of(now, output.columns());
     String looks = prompt + line.toAnsi() + lab.sidePanel().suggests();
     if (!looks.equals(shown)) {
-      terminalOutput.state(prompt, line);
+      output.state(prompt, line);
       shown = looks;
     }
   }

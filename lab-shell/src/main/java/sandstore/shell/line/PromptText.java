@@ -1,7 +1,6 @@
 package sandstore.shell.line;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
@@ -58,11 +57,9 @@ final class PromptText {
   }
 
   static boolean alarm(ClusterView view) {
-    Map<Long, Long> leadersByTerm =
-        view.leaders().stream()
-            .collect(Collectors.groupingBy(NodeView::term, Collectors.counting()));
+    long terms = view.leaders().stream().mapToLong(NodeView::term).distinct().count();
     return InvariantSummary.of(view).broken()
-        || leadersByTerm.values().stream().anyMatch(n -> n > 1)
+        || terms < view.leaders().size()
         || view.nodes().values().stream()
             .anyMatch(n -> n.process() == NodeView.Process.QUARANTINED || n.corruptChunks() > 0);
   }

@@ -33,12 +33,17 @@ final class RunningCommand {
   }
 
   /** From now on Ctrl-C stops the next command. */
-  void takesInterrupts() {
-    terminal.handle(
+  void handleInterrupts() {
+    onInterrupt(() -> early.set(true));
+  }
+
+  /** Returns the handler that Ctrl-C had before. */
+  private SignalHandler onInterrupt(Runnable action) {
+    return terminal.handle(
         Signal.INT,
         signal -> {
           stopped = true;
-          early.set(true);
+          action.run();
         });
   }
 
@@ -48,7 +53,7 @@ final class RunningCommand {
   }
 
   /** A line is being typed: Ctrl-C now clears that line. */
-  void forgetsInterrupts() {
+  void clearInterrupts() {
     early.set(false);
     stopped = false;
   }
@@ -60,13 +65,7 @@ final class RunningCommand {
       throws InterruptedException {
     FutureTask<CommandResult> task = new FutureTask<>(() -> run(line, replies));
     Thread worker = new Thread(task, "command");
-    SignalHandler before =
-        terminal.handle(
-            Signal.INT,
-            signal -> {
-              stopped = true;
-              worker.interrupt();
-            });
+    SignalHandler before = onInterrupt(worker::interrupt);
     SignalHandler continueBefore =
         terminal.handle(
             Signal.CONT,

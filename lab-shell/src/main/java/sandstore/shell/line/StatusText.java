@@ -20,8 +20,8 @@ import sandstore.lab.view.NodeView;
 final class StatusText {
   private StatusText() {}
 
-  private static int colour(NodeStatus nodeStatus) {
-    return switch (nodeStatus) {
+  private static int colour(NodeStatus status) {
+    return switch (status) {
       case LEADS -> CYAN;
       case FOLLOWS, BACKS_UP, LEARNS -> GREEN;
       case CAMPAIGNS, STARTS, PAUSED -> YELLOW;
@@ -61,9 +61,9 @@ final class StatusText {
     }
     AttributedStringBuilder line = new AttributedStringBuilder();
     for (NodeView node : view.nodes().values()) {
-      NodeStatus nodeStatus = NodeStatus.of(node);
+      NodeStatus status = NodeStatus.of(node);
       line.append(node.id().name())
-          .styled(DEFAULT.foreground(colour(nodeStatus)), String.valueOf(nodeStatus.glyph()))
+          .styled(DEFAULT.foreground(colour(status)), String.valueOf(status.glyph()))
           .append(' ');
     }
     if (view.term() > 0) {
@@ -73,11 +73,9 @@ final class StatusText {
     if (commit > 0) {
       line.append("  commit ").append(Long.toString(commit));
     }
-    InvariantSummary invariantSummary = InvariantSummary.of(view);
-    if (!invariantSummary.text().isEmpty()) {
-      line.styled(
-          DEFAULT.foreground(invariantSummary.broken() ? RED : GREEN),
-          "  " + invariantSummary.text());
+    InvariantSummary invariants = InvariantSummary.of(view);
+    if (!invariants.text().isEmpty()) {
+      line.styled(DEFAULT.foreground(invariants.broken() ? RED : GREEN), "  " + invariants.text());
     }
     String wrong = wrong(view);
     if (!wrong.isEmpty()) {

@@ -2,7 +2,6 @@ package sandstore.shell.line;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
@@ -33,7 +32,7 @@ final class TerminalOutput {
 
   private static final int LEAST_ROWS = 8;
   private static final String TOO_SMALL =
-      "this terminal of %dx%d is too small for a status line, which takes %dx%d; the rest works";
+      "this terminal of %sx%s is too small for a status line, which takes %sx%s; the rest works";
 
   private final Terminal terminal;
   private final LabReader reader;
@@ -89,7 +88,7 @@ final class TerminalOutput {
   }
 
   /** Prints a line for programs: it is never wrapped. */
-  void sayWhole(String text) {
+  void printUnwrapped(String text) {
     reader.locked(() -> print(List.of(text)));
   }
 
@@ -234,14 +233,7 @@ final class TerminalOutput {
           size = now;
           if (redraws && !reportedTooSmall && !fits(now)) {
             reportedTooSmall = true;
-            say(
-                String.format(
-                    Locale.ROOT,
-                    TOO_SMALL,
-                    now.getColumns(),
-                    now.getRows(),
-                    LEAST_COLUMNS,
-                    LEAST_ROWS));
+            say(TOO_SMALL.formatted(now.getColumns(), now.getRows(), LEAST_COLUMNS, LEAST_ROWS));
           }
         });
     return true;

@@ -25,16 +25,16 @@ final class TypedLines {
   private static final long AT_ONCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final LabReader reader;
-  private final TerminalOutput terminalOutput;
+  private final TerminalOutput output;
   private final Runnable restore;
   private int failures;
 
   /**
    * @param restore sets up the terminal and its signals as they are between two lines
    */
-  TypedLines(LabReader reader, TerminalOutput terminalOutput, Runnable restore) {
+  TypedLines(LabReader reader, TerminalOutput output, Runnable restore) {
     this.reader = reader;
-    this.terminalOutput = terminalOutput;
+    this.output = output;
     this.restore = restore;
   }
 
@@ -69,7 +69,7 @@ final class TypedLines {
   private boolean reported() {
     try {
       restore.run();
-      terminalOutput.say(
+      output.say(
           Style.WARN.of(
               failures < MOST_FAILURES
                   ? "the line editor failed; the line was not run (lab.log in the home says why)"
@@ -104,7 +104,7 @@ final class TypedLines {
     echoing.setLocalFlag(Attributes.LocalFlag.ICANON, true);
     terminal.setAttributes(echoing);
     try {
-      terminalOutput.echoes(true);
+      output.echoes(true);
       terminal.writer().print(prompt);
       terminal.flush();
       StringBuilder line = new StringBuilder();
@@ -117,7 +117,7 @@ final class TypedLines {
     } catch (IOException gone) {
       return Optional.empty();
     } finally {
-      terminalOutput.echoes(false);
+      output.echoes(false);
       terminal.setAttributes(before);
     }
   }

@@ -50,9 +50,9 @@ public final class JsonPrinter implements ReplyPrinter {
   }
 
   @Override
-  public void ended(CommandResult outcome, ScriptPosition scriptPosition) {
+  public void ended(CommandResult outcome, ScriptPosition position) {
     if (outcome.status() != 0 && !printedFailure) {
-      accept(scriptPosition.in(outcome.result()));
+      accept(position.in(outcome.result()));
     }
     printedFailure = false;
   }

@@ -17,7 +17,7 @@ public final class PlainPrinter implements ReplyPrinter {
   private final boolean colours;
   private final boolean sentences;
   private final LongSupplier nanos;
-  private final QuarterProgress quarterProgress = new QuarterProgress();
+  private final QuarterProgress quarters = new QuarterProgress();
 
   /**
    * @param out gets results
@@ -46,9 +46,9 @@ public final class PlainPrinter implements ReplyPrinter {
       }
       out.flush();
     } else if (reply instanceof Reply.Note note) {
-      say(sentences ? PlainSentences.undrawn(note.text()) : note.text());
+      say(sentences ? PlainSentences.withoutDrawings(note.text()) : note.text());
     } else if (reply instanceof Reply.Progress progress) {
-      quarterProgress.at(nanos.getAsLong(), progress).ifPresent(this::say);
+      quarters.at(nanos.getAsLong(), progress).ifPresent(this::say);
     }
   }
 
@@ -58,10 +58,10 @@ public final class PlainPrinter implements ReplyPrinter {
   }
 
   @Override
-  public synchronized void ended(CommandResult outcome, ScriptPosition scriptPosition) {
+  public synchronized void ended(CommandResult outcome, ScriptPosition position) {
     ended(outcome);
     if (outcome.status() != 0) {
-      say("  " + scriptPosition.words());
+      say("  " + position.words());
     }
   }
 

@@ -13,11 +13,11 @@ final class QuarterProgress {
   private static final double QUIET_SECONDS = 1;
 
   private static final class Task {
-    final TransferRate transferRate;
+    final TransferRate rate;
     int quarterShown;
 
-    Task(TransferRate transferRate) {
-      this.transferRate = transferRate;
+    Task(TransferRate rate) {
+      this.rate = rate;
     }
   }
 
@@ -32,25 +32,22 @@ final class QuarterProgress {
     Task task =
         tasks.computeIfAbsent(
             progress.task(), t -> new Task(new TransferRate(nowNanos, progress.done())));
-    task.transferRate.at(nowNanos, progress.done());
+    task.rate.at(nowNanos, progress.done());
     int quarter = Amounts.percent(progress.done(), progress.total()) / 25;
-    boolean isDue =
-        quarter > task.quarterShown && task.transferRate.elapsedSeconds() >= QUIET_SECONDS;
+    boolean isDue = quarter > task.quarterShown && task.rate.elapsedSeconds() >= QUIET_SECONDS;
     task.quarterShown = Math.max(task.quarterShown, quarter);
     if (finished) {
       tasks.remove(progress.task());
     }
-    return isDue ? Optional.of(sentence(progress, task.transferRate)) : Optional.empty();
+    return isDue ? Optional.of(sentence(progress, task.rate)) : Optional.empty();
   }
 
-  private static String sentence(Progress progress, TransferRate transferRate) {
+  private static String sentence(Progress progress, TransferRate rate) {
     String head = Amounts.percent(progress.done(), progress.total()) + " % of " + progress.task();
-    return progress.unit().equals("bytes")
-        ? head
-            + ", "
-            + Amounts.bytes((double) progress.done())
-            + ", "
-            + Amounts.bytesPerSecond(transferRate.perSecond())
-        : head + ", " + progress.done() + " of " + progress.total() + " " + progress.unit();
+    if (!progress.unit().equals("bytes")) {
+      return head + ", " + progress.done() + " of " + progress.total() + " " + progress.unit();
+    }
+    String speed = ", " + Amounts.bytesPerSecond(rate.perSecond());
+    return head + ", " + Amounts.bytes((double) progress.done()) + speed;
   }
 }

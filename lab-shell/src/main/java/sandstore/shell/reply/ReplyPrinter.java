@@ -24,7 +24,7 @@ public interface ReplyPrinter extends Consumer<Reply> {
   void ended(CommandResult outcome);
 
   /** The same for a command of a script: prints also its position. */
-  default void ended(CommandResult outcome, ScriptPosition scriptPosition) {
+  default void ended(CommandResult outcome, ScriptPosition position) {
     ended(outcome);
   }
 }

@@ -99,7 +99,7 @@ public final class OneJar {
   }
 
   private void add(String name, byte[] bytes) throws IOException {
-    if (signs(name) || written.contains(name)) {
+    if (isSignature(name) || written.contains(name)) {
       return;
     }
     if (name.startsWith(SERVICES)) {
@@ -109,7 +109,7 @@ public final class OneJar {
       lines.write('\n');
     } else {
       if (name.endsWith(".class")) {
-        renew(bytes);
+        raiseClassVersion(bytes);
       }
       write(name, bytes);
     }
@@ -119,14 +119,14 @@ public final class OneJar {
    * Marks classes of Java 5, such as picocli's, as classes of Java 6, because an archive of loaded
    * classes cannot hold Java 5. Both formats differ only in optional hints for the verifier.
    */
-  private static void renew(byte[] bytes) {
+  private static void raiseClassVersion(byte[] bytes) {
     if (bytes[MAJOR_VERSION - 1] == 0 && bytes[MAJOR_VERSION] == JAVA_5) {
       bytes[MAJOR_VERSION] = JAVA_6;
     }
   }
 
   /** Signatures are only valid for the jar that they came in. */
-  private static boolean signs(String name) {
+  private static boolean isSignature(String name) {
     return name.startsWith("META-INF/")
         && (name.endsWith(".SF") || name.endsWith(".RSA") || name.endsWith(".DSA"));
   }

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
-import org.jspecify.annotations.Nullable;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.attach.AttachServer;
@@ -114,9 +113,9 @@ public final class WarmUp {
                 .graphemeCluster(false)
                 .build()) {
       terminal.setSize(Size.of(100, 30));
-      TerminalAbilities terminalAbilities = new TerminalAbilities(true, true);
+      TerminalAbilities abilities = new TerminalAbilities(true, true);
       Path home = settings.home();
-      new Prompt(lab, terminal, terminalAbilities, home, settings.workingFolder(), FullScreen.NONE)
+      new Prompt(lab, terminal, abilities, home, settings.workingFolder(), FullScreen.NONE)
           .run(Optional.empty(), true);
     }
   }
@@ -134,7 +133,7 @@ public final class WarmUp {
         }
       }
       if (nodes.isPresent()) {
-        endRegularly(lab.view().nodes().get(NodeId.of(1)));
+        endRegularly(lab.view().node(NodeId.of(1)).orElseThrow());
         Files.move(settings.home().resolve("node1").resolve(CLASSES), nodes.get());
       }
       new AttachServer(lab).open();
@@ -160,10 +159,7 @@ public final class WarmUp {
   /**
    * Ends the node as {@code stop} does, but waits longer, because the node writes its archive last.
    */
-  private static void endRegularly(@Nullable NodeView node) throws Exception {
-    if (node == null) {
-      throw new IllegalStateException("node1 is not there");
-    }
+  private static void endRegularly(NodeView node) throws Exception {
     ProcessHandle process = ProcessHandle.of(node.pid()).orElseThrow();
     process.destroy();
     process.onExit().get(1, TimeUnit.MINUTES);

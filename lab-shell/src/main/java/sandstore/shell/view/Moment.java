@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import sandstore.lab.LabSession;
+import sandstore.lab.event.EventLog;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
@@ -19,45 +21,29 @@ import sandstore.lab.view.ClusterView;
  * @param live it is the newest moment, and the clock goes on
  */
 public record Moment(
-    ClusterView view, EventTimeline eventTimeline, long order, long nowNanos, boolean live) {
+    ClusterView view, EventTimeline timeline, long order, long nowNanos, boolean live) {
   private static final long NANOS_A_MILLI = 1_000_000;
 
   /** The events of no cluster. */
-  public static final EventTimeline NOTHING =
-      new EventTimeline() {
-        @Override
-        public long first() {
-          return 1;
-        }
+  private static final EventTimeline NOTHING = new EventLog(1, ClusterView.EMPTY);
 
-        @Override
-        public long last() {
-          return 0;
-        }
-
-        @Override
-        public Optional<LabEvent> event(long order) {
-          return Optional.empty();
-        }
-
-        @Override
-        public ClusterView viewAt(long order) {
-          return ClusterView.EMPTY;
-        }
-      };
+  /** The newest moment of a running lab. */
+  public static Moment live(LabSession lab) {
+    return live(lab.timeline().orElse(NOTHING), System.nanoTime());
+  }
 
   /** The newest moment. */
-  public static Moment live(EventTimeline eventTimeline, long nowNanos) {
-    long order = eventTimeline.last();
-    return new Moment(eventTimeline.viewAt(order), eventTimeline, order, nowNanos, true);
+  public static Moment live(EventTimeline timeline, long nowNanos) {
+    long order = timeline.last();
+    return new Moment(timeline.viewAt(order), timeline, order, nowNanos, true);
   }
 
   /** The moment right after an event. */
-  public static Moment at(EventTimeline eventTimeline, long order) {
-    long there = Math.max(Math.min(eventTimeline.first(), eventTimeline.last()), order);
-    long at = Math.min(there, eventTimeline.last());
-    long nanos = eventTimeline.event(at).map(LabEvent::receivedNanos).orElse(0L);
-    return new Moment(eventTimeline.viewAt(at), eventTimeline, at, nanos, false);
+  public static Moment at(EventTimeline timeline, long order) {
+    long there = Math.max(Math.min(timeline.first(), timeline.last()), order);
+    long at = Math.min(there, timeline.last());
+    long nanos = timeline.event(at).map(LabEvent::receivedNanos).orElse(0L);
+    return new Moment(timeline.viewAt(at), timeline, at, nanos, false);
   }
 
   /** Milliseconds since that time. */
@@ -66,12 +52,13 @@ public record Moment(
   }
 
   /**
-   * Visits events from the newest to older ones, up to this age, while {@code more} returns true.
+   * Visits at most {@code limit} events from the newest to older ones, up to this age, while {@code
+   * more} returns true.
    */
-  public void back(long millis, Predicate<LabEvent> more) {
+  public void back(long millis, int limit, Predicate<LabEvent> more) {
     long oldest = nowNanos - millis * NANOS_A_MILLI;
-    for (long i = order; i >= eventTimeline.first(); i--) {
-      Optional<LabEvent> event = eventTimeline.event(i);
+    for (long i = order; i >= timeline.first() && i > order - limit; i--) {
+      Optional<LabEvent> event = timeline.event(i);
       if (event.isEmpty() || event.get().receivedNanos() < oldest || !more.test(event.get())) {
         return;
       }
@@ -81,12 +68,7 @@ public record Moment(
   /** Events of the last milliseconds, oldest first; only the newest {@code limit} of them. */
   public List<LabEvent> recent(long millis, int limit) {
     List<LabEvent> events = new ArrayList<>();
-    back(
-        millis,
-        e -> {
-          events.add(e);
-          return events.size() < limit;
-        });
+    back(millis, limit, events::add);
     Collections.reverse(events);
     return events;
   }
@@ -94,9 +76,9 @@ public record Moment(
   /** The newest events that match, newest first, among the last {@code reach} events. */
   public List<LabEvent> newest(int limit, int reach, Predicate<LabEvent> wanted) {
     List<LabEvent> found = new ArrayList<>();
-    long end = Math.max(eventTimeline.first(), order - reach + 1);
+    long end = Math.max(timeline.first(), order - reach + 1);
     for (long i = order; i >= end && found.size() < limit; i--) {
-      eventTimeline.event(i).filter(wanted).ifPresent(found::add);
+      timeline.event(i).filter(wanted).ifPresent(found::add);
     }
     return found;
   }
@@ -112,7 +94,7 @@ public record Moment(
 
   /** Seconds from the first saved event to this one. */
   public double seconds(LabEvent event) {
-    long zero = eventTimeline.event(eventTimeline.first()).map(LabEvent::receivedNanos).orElse(0L);
+    long zero = timeline.event(timeline.first()).map(LabEvent::receivedNanos).orElse(0L);
     return (event.receivedNanos() - zero) / 1e9;
   }
 }

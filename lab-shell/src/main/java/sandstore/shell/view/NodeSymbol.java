@@ -35,13 +35,13 @@ public enum NodeSymbol {
 
   /** The word for the node's state. A leader without Raft is {@code primary} or {@code alone}. */
   public static String word(NodeView node) {
-    NodeSymbol nodeSymbol = of(node);
-    return nodeSymbol != LEADS
-        ? nodeSymbol.word
+    NodeSymbol symbol = of(node);
+    return symbol != LEADS
+        ? symbol.word
         : switch (node.role()) {
           case PRIMARY -> "primary";
           case SINGLE -> "alone";
-          default -> nodeSymbol.word;
+          default -> symbol.word;
         };
   }
 }

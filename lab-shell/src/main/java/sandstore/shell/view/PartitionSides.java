@@ -1,8 +1,8 @@
 package sandstore.shell.view;
 
-import java.util.ArrayDeque;
+import com.google.common.graph.SuccessorsFunction;
+import com.google.common.graph.Traverser;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,28 +23,17 @@ public final class PartitionSides {
     List<List<NodeId>> sides = new ArrayList<>();
     Set<NodeId> left = new TreeSet<>(view.nodes().keySet());
     while (!left.isEmpty()) {
-      NodeId first = left.iterator().next();
-      TreeSet<NodeId> side = new TreeSet<>();
-      Deque<NodeId> next = new ArrayDeque<>(List.of(first));
-      while (!next.isEmpty()) {
-        NodeId node = next.remove();
-        if (side.add(node)) {
-          view.nodes().keySet().stream()
-              .filter(o -> !side.contains(o) && whole(view, node, o))
-              .forEach(next::add);
-        }
-      }
+      SuccessorsFunction<NodeId> peers =
+          a -> left.stream().filter(b -> !cut(view, a, b) && !cut(view, b, a)).toList();
+      Set<NodeId> side = new TreeSet<>();
+      Traverser.forGraph(peers).breadthFirst(left.iterator().next()).forEach(side::add);
       left.removeAll(side);
       sides.add(List.copyOf(side));
     }
     return sides;
   }
 
-  private static boolean whole(ClusterView view, NodeId a, NodeId b) {
-    return !cut(view, a, b) && !cut(view, b, a);
-  }
-
-  static boolean cut(ClusterView view, NodeId from, NodeId to) {
+  private static boolean cut(ClusterView view, NodeId from, NodeId to) {
     return view.rule(from, to).map(r -> r.getCut() || r.getLoss() >= 1).orElse(false);
   }
 
@@ -54,7 +43,7 @@ public final class PartitionSides {
     if (voters.isEmpty()) {
       return EventSentence.count(side.size(), "node");
     }
-    long alive = side.stream().filter(voters::contains).filter(n -> alive(view, n)).count();
+    long alive = runningVoters(view, side);
     String quorum = alive >= majority(voters) ? "quorum" : "no quorum";
     return alive + " of " + voters.size() + ", " + quorum;
   }
@@ -63,16 +52,14 @@ public final class PartitionSides {
     return voters.size() / 2 + 1;
   }
 
-  private static boolean alive(ClusterView view, NodeId node) {
-    return view.node(node).map(NodeView::alive).orElse(false);
+  private static long runningVoters(ClusterView view, List<NodeId> side) {
+    return view.voters().stream()
+        .filter(n -> side.contains(n) && view.node(n).map(NodeView::alive).orElse(false))
+        .count();
   }
 
   /** Number of running voters on the largest side. */
   public static long together(ClusterView view) {
-    List<NodeId> voters = view.voters();
-    return of(view).stream()
-        .mapToLong(s -> s.stream().filter(voters::contains).filter(n -> alive(view, n)).count())
-        .max()
-        .orElse(0);
+    return of(view).stream().mapToLong(side -> runningVoters(view, side)).max().orElse(0);
   }
 }

@@ -27,11 +27,11 @@ public interface View {
   /** The meaning of its signs, the most visible ones first. */
   List<LegendEntry> legend();
 
-  void draw(Canvas canvas, Moment moment, ViewOptions viewOptions);
+  void draw(Canvas canvas, Moment moment, ViewOptions options);
 
   /** Handles a key that is not the same in all views. */
-  default ViewOptions press(ViewOptions viewOptions, KeyPress keyPress, Moment moment) {
-    return viewOptions;
+  default ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
+    return options;
   }
 
   /** The view in sentences, for screen readers. */

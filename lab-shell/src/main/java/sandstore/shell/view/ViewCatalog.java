@@ -21,17 +21,13 @@ public final class ViewCatalog {
    * @throws UsageException if there is no view of this name
    */
   public static View named(String name) {
-    return ALL.stream()
-        .filter(v -> v.name().equals(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "there is no view " + Style.harmless(name), "views: " + names()));
-  }
-
-  static String names() {
-    return ALL.stream().map(View::name).collect(Collectors.joining(", "));
+    for (View view : ALL) {
+      if (view.name().equals(name)) {
+        return view;
+      }
+    }
+    String names = ALL.stream().map(View::name).collect(Collectors.joining(", "));
+    throw new UsageException("there is no view " + Style.harmless(name), "views: " + names);
   }
 
   /** The view this many places further. */

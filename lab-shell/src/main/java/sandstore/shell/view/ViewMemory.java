@@ -15,7 +15,7 @@ public final class ViewMemory<S> {
 
   private final Supplier<S> start;
   private final BiConsumer<S, LabEvent> fold;
-  private @Nullable EventTimeline eventTimeline;
+  private @Nullable EventTimeline timeline;
   private @Nullable S state;
   private long order;
 
@@ -26,18 +26,14 @@ public final class ViewMemory<S> {
 
   public synchronized S at(Moment moment) {
     S now = state;
-    boolean goesOn =
-        now != null
-            && eventTimeline == moment.eventTimeline()
-            && moment.order() >= order
-            && order + 1 >= moment.eventTimeline().first();
-    if (!goesOn || now == null) {
+    EventTimeline events = moment.timeline();
+    if (now == null || timeline != events || moment.order() < order || order + 1 < events.first()) {
       now = start.get();
-      eventTimeline = moment.eventTimeline();
-      order = Math.max(moment.eventTimeline().first() - 1, moment.order() - REACH);
+      timeline = events;
+      order = Math.max(events.first() - 1, moment.order() - REACH);
     }
     for (long i = order + 1; i <= moment.order(); i++) {
-      var event = moment.eventTimeline().event(i);
+      var event = moment.timeline().event(i);
       if (event.isPresent()) {
         fold.accept(now, event.get());
       }

@@ -1,5 +1,7 @@
 package sandstore.shell.view;
 
+import com.google.common.collect.Sets;
+import java.util.Set;
 import sandstore.shell.view.draw.Theme;
 
 /**
@@ -11,10 +13,7 @@ import sandstore.shell.view.draw.Theme;
  * @param across columns from the cursor to the end of the view (log: entries)
  * @param down rows from the cursor to the newest row
  * @param filter shows only events with this word; empty = all
- * @param helpPage page of the help over the view: 1 = signs, 2 = keys; 0 = none
- * @param swapped shows the other pane if only one fits
- * @param detail shows all fields of the event at the cursor
- * @param chatter also shows heartbeats and timers
+ * @param flags those that are on
  * @param paneUp rows that a lesson's text is scrolled up from its end
  * @param as shows what this node believes; empty = what the lab knows
  */
@@ -25,38 +24,67 @@ public record ViewOptions(
     int across,
     int down,
     String filter,
-    int helpPage,
-    boolean swapped,
-    boolean detail,
-    boolean chatter,
+    Set<Flag> flags,
     int paneUp,
     String as,
     Theme theme) {
 
+  /** What the keys do. */
   public enum Mode {
     LOOKING,
+    /** The help explains the signs. */
+    LEGEND,
+    /** The help explains the keys. */
+    KEYS,
     FILTERING,
     COMMANDING,
     LEAVING
   }
 
+  /** What the user can turn on and off. */
+  public enum Flag {
+    /** Shows the other pane if only one fits. */
+    SWAPPED,
+    /** Shows all fields of the event at the cursor. */
+    DETAIL,
+    /** Also shows heartbeats and timers. */
+    ROUTINE
+  }
+
   public static ViewOptions of(String view, Theme theme) {
-    return new ViewOptions(view, Mode.LOOKING, 0, 0, 0, "", 0, false, false, false, 0, "", theme);
+    return new ViewOptions(view, Mode.LOOKING, 0, 0, 0, "", Set.of(), 0, "", theme);
   }
 
   public boolean frozen() {
     return frozenAt > 0;
   }
 
-  public ViewOptions showing(String name) {
-    return new ViewOptions(
-        name, mode, frozenAt, 0, 0, filter, 0, false, false, chatter, paneUp, as, theme);
+  public boolean help() {
+    return mode == Mode.LEGEND || mode == Mode.KEYS;
   }
 
-  public ViewOptions with(Mode other) {
-    return new ViewOptions(
-        view, other, frozenAt, across, down, filter, helpPage, swapped, detail, chatter, paneUp, as,
-        theme);
+  public boolean has(Flag flag) {
+    return flags.contains(flag);
+  }
+
+  /** Changes to another view, at its newest row and its first pane. */
+  public ViewOptions showing(String view) {
+    Set<Flag> kept = has(Flag.ROUTINE) ? Set.of(Flag.ROUTINE) : Set.of();
+    return new ViewOptions(view, mode, frozenAt, 0, 0, filter, kept, paneUp, as, theme);
+  }
+
+  public ViewOptions with(Mode mode) {
+    return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, paneUp, as, theme);
+  }
+
+  public ViewOptions with(Theme theme) {
+    return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, paneUp, as, theme);
+  }
+
+  public ViewOptions with(Flag flag, boolean on) {
+    Set<Flag> one = Set.of(flag);
+    Set<Flag> now = Set.copyOf(on ? Sets.union(flags, one) : Sets.difference(flags, one));
+    return new ViewOptions(view, mode, frozenAt, across, down, filter, now, paneUp, as, theme);
   }
 
   /** Freezes a live view at this moment. */
@@ -65,73 +93,26 @@ public record ViewOptions(
   }
 
   public ViewOptions frozenAt(long order) {
-    return new ViewOptions(
-        view, mode, order, across, down, filter, helpPage, swapped, detail, chatter, paneUp, as,
-        theme);
+    return new ViewOptions(view, mode, order, across, down, filter, flags, paneUp, as, theme);
   }
 
-  public ViewOptions at(int newAcross, int newDown) {
-    int a = Math.max(0, newAcross);
-    int d = Math.max(0, newDown);
-    return new ViewOptions(
-        view, mode, frozenAt, a, d, filter, helpPage, swapped, detail, chatter, paneUp, as, theme);
+  /** Moves the cursor. Negative numbers count as 0. */
+  public ViewOptions at(int across, int down) {
+    int x = Math.max(0, across);
+    int y = Math.max(0, down);
+    return new ViewOptions(view, mode, frozenAt, x, y, filter, flags, paneUp, as, theme);
   }
 
   public ViewOptions filtering(String word) {
-    return new ViewOptions(
-        view, mode, frozenAt, across, 0, word, helpPage, swapped, detail, chatter, paneUp, as,
-        theme);
-  }
-
-  public boolean help() {
-    return helpPage > 0;
-  }
-
-  /** Opens the help at its first page, or closes it. */
-  public ViewOptions helping(boolean on) {
-    return helpPage(on ? 1 : 0);
-  }
-
-  public ViewOptions helpPage(int page) {
-    return new ViewOptions(
-        view, mode, frozenAt, across, down, filter, page, swapped, detail, chatter, paneUp, as,
-        theme);
-  }
-
-  public ViewOptions swapped(boolean on) {
-    return new ViewOptions(
-        view, mode, frozenAt, across, down, filter, helpPage, on, detail, chatter, paneUp, as,
-        theme);
-  }
-
-  public ViewOptions detailed(boolean on) {
-    return new ViewOptions(
-        view, mode, frozenAt, across, down, filter, helpPage, swapped, on, chatter, paneUp, as,
-        theme);
-  }
-
-  public ViewOptions chattering(boolean on) {
-    return new ViewOptions(
-        view, mode, frozenAt, across, down, filter, helpPage, swapped, detail, on, paneUp, as,
-        theme);
+    return new ViewOptions(view, mode, frozenAt, across, 0, word, flags, paneUp, as, theme);
   }
 
   public ViewOptions as(String node) {
-    return new ViewOptions(
-        view, mode, frozenAt, across, down, filter, helpPage, swapped, detail, chatter, paneUp,
-        node, theme);
+    return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, paneUp, node, theme);
   }
 
   public ViewOptions paneUp(int rows) {
     int up = Math.max(0, rows);
-    return new ViewOptions(
-        view, mode, frozenAt, across, down, filter, helpPage, swapped, detail, chatter, up, as,
-        theme);
-  }
-
-  public ViewOptions looking(Theme other) {
-    return new ViewOptions(
-        view, mode, frozenAt, across, down, filter, helpPage, swapped, detail, chatter, paneUp, as,
-        other);
+    return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, up, as, theme);
   }
 }

@@ -1,9 +1,7 @@
 package sandstore.shell.view;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
-import org.jline.terminal.Terminal;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.draw.Theme;
@@ -15,11 +13,13 @@ public final class ViewSettings {
   private ViewSettings() {}
 
   /**
-   * @param asked a theme's name; empty for the one in the environment, or the dark one
-   * @throws UsageException if there is no theme of this name
+   * The options with which a view opens.
+   *
+   * @param theme a theme's name; empty for the one in the environment, or the dark one
+   * @throws UsageException if there is no view or no theme of this name
    */
-  public static Theme theme(String asked) {
-    return theme(asked, System.getenv());
+  public static ViewOptions options(String view, String theme) {
+    return ViewOptions.of(ViewCatalog.named(view).name(), theme(theme, System.getenv()));
   }
 
   public static Theme theme(String asked, Map<String, String> environment) {
@@ -29,24 +29,18 @@ public final class ViewSettings {
     if (asked.isEmpty()) {
       return Theme.named(environment.getOrDefault(THEME, "")).orElse(Theme.DARK);
     }
+    String unknown = "there is no theme " + Style.harmless(asked);
     return Theme.named(asked)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "there is no theme " + Style.harmless(asked), "themes: " + Theme.labels()));
+        .orElseThrow(() -> new UsageException(unknown, "themes: " + Theme.labels()));
   }
 
   /** An error message if the environment names an unknown theme. The dark one is used then. */
-  public static Optional<String> complaint(Map<String, String> environment) {
+  public static Optional<String> themeError(Map<String, String> environment) {
     String name = environment.getOrDefault(THEME, "");
     return name.isEmpty() || Theme.named(name).isPresent()
         ? Optional.empty()
         : Optional.of(
             "$%s: there is no theme %s; themes: %s"
                 .formatted(THEME, Style.harmless(name), Theme.labels()));
-  }
-
-  public static boolean unicode(Terminal terminal) {
-    return terminal.encoding() == null || terminal.encoding().equals(StandardCharsets.UTF_8);
   }
 }

@@ -20,7 +20,7 @@ class EnteredTextTest {
 
   @BeforeEach
   void enter() {
-    ReplyPrinter replyPrinter =
+    ReplyPrinter printer =
         new ReplyPrinter() {
           @Override
           public void accept(Reply reply) {
@@ -36,7 +36,7 @@ class EnteredTextTest {
         };
     text =
         new EnteredText(
-            this::run, () -> stopped, line -> line.equals("exit"), replyPrinter, remembered::add);
+            this::run, () -> stopped, line -> line.equals("exit"), printer, remembered::add);
   }
 
   private CommandResult run(String line) {

@@ -139,8 +139,8 @@ class FailuresTest {
                 throw new IllegalStateException("a widget");
               });
       reader.getKeyMaps().get(LineReader.MAIN).bind(new Reference("broken"), "x");
-      TerminalOutput terminalOutput = new TerminalOutput(terminal, reader, true, true);
-      TypedLines lines = new TypedLines(reader, terminalOutput, () -> {});
+      TerminalOutput output = new TerminalOutput(terminal, reader, true, true);
+      TypedLines lines = new TypedLines(reader, output, () -> {});
       virtual.terminal().processInputBytes("xxxhelp\n".getBytes(ISO_8859_1));
 
       for (int i = 0; i < 3; i++) {

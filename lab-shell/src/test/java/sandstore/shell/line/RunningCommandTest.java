@@ -19,14 +19,14 @@ class RunningCommandTest {
   @TempDir private Path home;
   private Lab lab;
   private Terminal terminal;
-  private RunningCommand runningCommand;
+  private RunningCommand running;
 
   @BeforeEach
   void pressControlCWhileNoLineIsReadAndNoneRuns() throws IOException {
     lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     terminal = ScreenTerminal.withTerminal("test", "xterm-256color", 80, 24).terminal();
-    runningCommand = new RunningCommand(lab, terminal);
-    runningCommand.takesInterrupts();
+    running = new RunningCommand(lab, terminal);
+    running.handleInterrupts();
     terminal.raise(Terminal.Signal.INT);
   }
 
@@ -37,7 +37,7 @@ class RunningCommandTest {
   }
 
   private CommandResult run(String line) throws InterruptedException {
-    return runningCommand.run(line, reply -> {}, () -> {});
+    return running.run(line, reply -> {}, () -> {});
   }
 
   @Test
@@ -49,7 +49,7 @@ class RunningCommandTest {
 
   @Test
   void itIsForgottenOnceALineIsTyped() throws Exception {
-    runningCommand.forgetsInterrupts();
+    running.clearInterrupts();
 
     assertThat(run("sample 1KiB")).isEqualTo(CommandResult.OK);
   }

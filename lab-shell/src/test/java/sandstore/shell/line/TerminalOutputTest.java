@@ -34,12 +34,9 @@ class TerminalOutputTest {
     terminal.close();
   }
 
-  private TerminalOutput screen(TerminalAbilities terminalAbilities) throws IOException {
+  private TerminalOutput screen(TerminalAbilities abilities) throws IOException {
     return new TerminalOutput(
-        terminal,
-        new LabReader(terminal, false),
-        terminalAbilities.redraws(),
-        terminalAbilities.colours());
+        terminal, new LabReader(terminal, false), abilities.redraws(), abilities.colours());
   }
 
   /** The attributes of the cells in which something stands. */
@@ -78,15 +75,15 @@ class TerminalOutputTest {
   @Test
   void aTerminalThatBecomesTooSmallIsToldSoAndOneThatGrowsHasItsStatusLineBack()
       throws IOException {
-    TerminalOutput terminalOutput = screen(new TerminalAbilities(true, true));
-    terminalOutput.state("lab > ", STATUS);
+    TerminalOutput output = screen(new TerminalAbilities(true, true));
+    output.state("lab > ", STATUS);
     terminal.setSize(Size.of(30, 6));
 
-    assertThat(terminalOutput.resized()).isTrue();
-    assertThat(terminalOutput.resized()).isFalse();
+    assertThat(output.resized()).isTrue();
+    assertThat(output.resized()).isFalse();
     terminal.setSize(Size.of(60, 10));
-    assertThat(terminalOutput.resized()).isTrue();
-    terminalOutput.state("lab > ", STATUS);
+    assertThat(output.resized()).isTrue();
+    output.state("lab > ", STATUS);
     looks("the rest");
     looks("node1 is gone");
   }
@@ -114,17 +111,17 @@ class TerminalOutputTest {
 
   @Test
   void whatIsDrawnAgainIsClearedWhateverAResizeDidToIt() throws IOException {
-    TerminalOutput terminalOutput = screen(new TerminalAbilities(true, true));
-    terminalOutput.say("a line that stays");
-    terminalOutput.state("lab > ", STATUS);
-    terminalOutput.bar("put /big  52 %");
+    TerminalOutput output = screen(new TerminalAbilities(true, true));
+    output.say("a line that stays");
+    output.state("lab > ", STATUS);
+    output.bar("put /big  52 %");
     for (int columns : new int[] {45, 60, 20, 60}) {
       virtual.screen().setSize(Size.of(columns, 10));
       terminal.setSize(Size.of(columns, 10));
-      terminalOutput.bar("put /big  53 %");
-      terminalOutput.say("more");
+      output.bar("put /big  53 %");
+      output.say("more");
     }
-    terminalOutput.close();
+    output.close();
 
     assertThat(rows()).startsWith("a line that stays", "more", "more", "more", "more", "");
     assertThat(String.join("", rows())).doesNotContain("%").doesNotContain("node1 is gone");

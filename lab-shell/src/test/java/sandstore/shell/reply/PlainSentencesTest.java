@@ -10,11 +10,12 @@ import sandstore.lab.reply.Reply;
 class PlainSentencesTest {
   @Test
   void framesAndRulesAreLeftOut() {
-    assertThat(PlainSentences.undrawn("── 2 Votes")).isEqualTo("2 Votes");
-    assertThat(PlainSentences.undrawn("┃ What will happen?")).isEqualTo("What will happen?");
-    assertThat(PlainSentences.undrawn("→ elections  Elections"))
+    assertThat(PlainSentences.withoutDrawings("── 2 Votes")).isEqualTo("2 Votes");
+    assertThat(PlainSentences.withoutDrawings("┃ What will happen?"))
+        .isEqualTo("What will happen?");
+    assertThat(PlainSentences.withoutDrawings("→ elections  Elections"))
         .isEqualTo("> elections  Elections");
-    assertThat(PlainSentences.undrawn("  indented")).isEqualTo("  indented");
+    assertThat(PlainSentences.withoutDrawings("  indented")).isEqualTo("  indented");
   }
 
   @Test

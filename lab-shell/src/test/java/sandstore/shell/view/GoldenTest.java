@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import sandstore.lab.SidePanel;
 import sandstore.lab.view.SafetySetting;
+import sandstore.shell.view.ViewOptions.Flag;
+import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
@@ -75,21 +77,20 @@ class GoldenTest {
 
   private static List<String> draw(String story, String view, String size, String look) {
     FrameSize frameSize = FrameSize.of(size);
-    ViewOptions viewOptions = ViewOptions.of(view, Theme.named(look).orElse(Theme.DARK));
-    viewOptions =
+    ViewOptions options = ViewOptions.of(view, Theme.named(look).orElse(Theme.DARK));
+    options =
         look.equals("swapped")
-            ? viewOptions.swapped(true)
-            : look.equals("up") ? viewOptions.paneUp(5) : viewOptions;
-    viewOptions = viewOptions.helpPage(look.equals("signs") ? 1 : look.equals("keys") ? 2 : 0);
-    SidePanel sidePanel = story.equals("lesson") ? Stories.lesson() : SidePanel.NONE;
-    Canvas frame =
-        Frame.draw(
-            frameSize.columns(), frameSize.rows(), scene(story).now(), viewOptions, 0, sidePanel);
+            ? options.with(Flag.SWAPPED, true)
+            : look.equals("up") ? options.paneUp(5) : options;
+    options =
+        options.with(
+            look.equals("signs") ? Mode.LEGEND : look.equals("keys") ? Mode.KEYS : Mode.LOOKING);
+    SidePanel panel = story.equals("lesson") ? Stories.lesson() : SidePanel.NONE;
+    Canvas frame = Frame.draw(frameSize, scene(story).now(), options, 0, panel);
     return switch (look) {
       case "unicode", "swapped", "up", "signs", "keys" -> frame.lines();
       case "ascii" -> frame.inAscii().lines();
-      default ->
-          frame.ansi(viewOptions.theme()).stream().map(l -> l.replace("\u001b", "ESC")).toList();
+      default -> frame.ansi(options.theme()).stream().map(l -> l.replace("\u001b", "ESC")).toList();
     };
   }
 

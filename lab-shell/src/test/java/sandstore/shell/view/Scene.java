@@ -195,8 +195,8 @@ public final class Scene {
   Scene unsafe(SafetySetting... off) {
     for (String node : FIVE) {
       NodeRule.Builder rule = NodeRule.newBuilder().setNode(node);
-      for (SafetySetting safetySetting : off) {
-        safetySetting.set(rule, true);
+      for (SafetySetting setting : off) {
+        setting.set(rule, true);
       }
       lab(Event.newBuilder().setFaultSet(FaultSet.newBuilder().setNodeRule(rule)));
     }

@@ -56,34 +56,34 @@ public final class WatchSuite implements BenchmarkSuite {
           List<Double> first = new ArrayList<>();
           for (int i = 0; i < bed.times(); i++) {
             bed.progress().accept("opening the view, " + (i + 1) + " of " + bed.times());
-            try (ViewTester viewTester = new ViewTester(lab, "overview")) {
-              first.add(viewTester.firstFrameMillis());
+            try (ViewTester tester = new ViewTester(lab, "overview")) {
+              first.add(tester.firstFrameMillis());
             }
           }
           figures.add(new MeasuredFigure("watch -> first frame", first, "ms", 200));
-          try (ViewTester viewTester = new ViewTester(lab, "overview")) {
-            figures.addAll(idle(bed, viewTester));
-            figures.add(keys(bed, viewTester));
-            figures.add(freshness(bed, lab, cluster, viewTester));
+          try (ViewTester tester = new ViewTester(lab, "overview")) {
+            figures.addAll(idle(bed, tester));
+            figures.add(keys(bed, tester));
+            figures.add(freshness(bed, lab, cluster, tester));
           }
           figures.addAll(load(bed, lab, cluster));
           return figures;
         });
   }
 
-  private static List<MeasuredFigure> idle(TestBed bed, ViewTester viewTester)
+  private static List<MeasuredFigure> idle(TestBed bed, ViewTester tester)
       throws InterruptedException {
     List<Double> busy = new ArrayList<>();
     List<Double> rate = new ArrayList<>();
     List<Double> bytes = new ArrayList<>();
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("watching heartbeats, " + (i + 1) + " of " + bed.times());
-      Period period = new Period(viewTester);
+      ViewTester.Usage before = tester.usage();
       Thread.sleep(PERIOD.toMillis()); // measures this period
-      period.end();
-      busy.add(100 * period.busy());
-      rate.add(period.framesASecond());
-      bytes.add(period.bytesASecond() / 1024);
+      ViewTester.Usage used = tester.perSecondSince(before);
+      busy.add(100 * used.cpu());
+      rate.add(used.frames());
+      bytes.add(used.bytes() / 1024);
     }
     return List.of(
         new MeasuredFigure("view of idle nodes: of one core", busy, "%", 10),
@@ -91,18 +91,17 @@ public final class WatchSuite implements BenchmarkSuite {
         new MeasuredFigure("view of idle nodes: written", bytes, "KiB/s", Double.NaN));
   }
 
-  private static MeasuredFigure keys(TestBed bed, ViewTester viewTester)
+  private static MeasuredFigure keys(TestBed bed, ViewTester tester)
       throws IOException, InterruptedException {
     bed.progress().accept("pressing keys");
     List<Double> took = new ArrayList<>();
     for (int i = 0; i < KEYS; i++) {
-      took.add(viewTester.toggleHelp(i % 2 == 0));
+      took.add(tester.toggleHelp(i % 2 == 0));
     }
     return new MeasuredFigure("key -> drawn", took, "ms", 50);
   }
 
-  private static MeasuredFigure freshness(
-      TestBed bed, Lab lab, Cluster cluster, ViewTester viewTester)
+  private static MeasuredFigure freshness(TestBed bed, Lab lab, Cluster cluster, ViewTester tester)
       throws IOException, InterruptedException {
     bed.progress().accept(CHANGES_A_SECOND + " changes a second");
     StoreClient client = cluster.client();
@@ -110,7 +109,7 @@ public final class WatchSuite implements BenchmarkSuite {
         lab,
         (event, view) -> {
           if (event.event().hasApplied()) {
-            viewTester.expect(event.order(), event.event().getNanos());
+            tester.expect(event.order(), event.event().getNanos());
           }
         },
         () -> {
@@ -122,7 +121,7 @@ public final class WatchSuite implements BenchmarkSuite {
             next += gap;
             Thread.sleep(Math.max(0, (next - System.nanoTime()) / 1_000_000)); // the pace
           }
-          return new MeasuredFigure("event on a node -> drawn", viewTester.ages(), "ms", 100);
+          return new MeasuredFigure("event on a node -> drawn", tester.ages(), "ms", 100);
         });
   }
 
@@ -133,16 +132,15 @@ public final class WatchSuite implements BenchmarkSuite {
     List<Double> frames = new ArrayList<>();
     List<Double> rates = new ArrayList<>();
     bed.progress().accept("warming up");
-    createdBy(cluster, "warm", WARM_UP); // a slow start is no cost of the view
+    createFolders(cluster, "warm", WARM_UP); // a slow start is no cost of the view
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("under load, " + (i + 1) + " of " + bed.times());
-      double without = createdBy(cluster, "without-" + i, LOAD);
-      try (ViewTester viewTester = new ViewTester(lab, "overview")) {
-        Period period = new Period(viewTester);
-        double with = createdBy(cluster, "with-" + i, LOAD);
-        period.end();
+      double without = createFolders(cluster, "without-" + i, LOAD);
+      try (ViewTester tester = new ViewTester(lab, "overview")) {
+        ViewTester.Usage before = tester.usage();
+        double with = createFolders(cluster, "with-" + i, LOAD);
         kept.add(with / without);
-        frames.add(period.framesASecond());
+        frames.add(tester.perSecondSince(before).frames());
         rates.add(with);
       }
     }
@@ -153,7 +151,7 @@ public final class WatchSuite implements BenchmarkSuite {
   }
 
   /** Folders per second that several clients make. Together they try {@link #CREATES_A_SECOND}. */
-  private static double createdBy(Cluster cluster, String name, Duration lasts)
+  private static double createFolders(Cluster cluster, String name, Duration duration)
       throws IOException, InterruptedException {
     StoreClient client = cluster.client();
     client.makeFolder("/" + name, false, CALL);
@@ -168,7 +166,7 @@ public final class WatchSuite implements BenchmarkSuite {
           clients.submit(
               () -> {
                 int n = 0;
-                while (System.nanoTime() - started < lasts.toNanos()) {
+                while (System.nanoTime() - started < duration.toNanos()) {
                   LockSupport.parkNanos(first + n * gap - System.nanoTime()); // the pace
                   client.makeFolder(prefix + n, false, CALL);
                   n++;
@@ -187,40 +185,5 @@ public final class WatchSuite implements BenchmarkSuite {
       clients.shutdownNow();
     }
     return sum / ((System.nanoTime() - started) / 1e9);
-  }
-
-  /** What the view did in a period. */
-  private static final class Period {
-    private final ViewTester viewTester;
-    private long nanos = System.nanoTime();
-    private double cpu;
-    private long frames;
-    private long bytes;
-
-    Period(ViewTester viewTester) {
-      this.viewTester = viewTester;
-      cpu = -viewTester.cpuSeconds();
-      frames = -viewTester.frames();
-      bytes = -viewTester.bytes();
-    }
-
-    void end() {
-      nanos = System.nanoTime() - nanos;
-      cpu += viewTester.cpuSeconds();
-      frames += viewTester.frames();
-      bytes += viewTester.bytes();
-    }
-
-    double busy() {
-      return cpu * 1e9 / nanos;
-    }
-
-    double framesASecond() {
-      return frames * 1e9 / nanos;
-    }
-
-    double bytesASecond() {
-      return bytes * 1e9 / nanos;
-    }
   }
 }

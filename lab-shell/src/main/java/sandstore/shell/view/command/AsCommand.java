@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
-import sandstore.shell.view.network.Overview;
+import sandstore.shell.view.network.NodeBelief;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -26,14 +26,14 @@ public final class AsCommand implements LabCommand {
   private String target = "";
 
   @Override
-  public void run(CommandContext commandContext) {
+  public void run(CommandContext context) {
     if (target.equals(LAB)) {
-      commandContext.result("as", Map.of("node", ""), List.of());
+      context.result("as", Map.of("node", ""), List.of());
       return;
     }
-    String node = commandContext.nodes(List.of(target)).get(0).name();
+    String node = context.nodes(List.of(target)).get(0).name();
     List<String> lines =
-        Overview.Belief.lines(commandContext.view(), node).stream().map(l -> l[0]).toList();
-    commandContext.result("as", Map.of("node", node, "believes", lines), lines);
+        NodeBelief.of(context.view(), node).stream().map(NodeBelief::text).toList();
+    context.result("as", Map.of("node", node, "believes", lines), lines);
   }
 }

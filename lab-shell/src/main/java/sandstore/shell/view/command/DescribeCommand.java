@@ -8,17 +8,15 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.View;
 import sandstore.shell.view.ViewCatalog;
 
-/** Any view in sentences. */
+/** Describes a view in sentences. */
 @AutoService(LabCommand.class)
 @Command(
     name = "describe",
     headerHeading = "Looking",
     description = "Describes a view in sentences.",
     footer = {"  describe", "  describe log"})
-/** Describes a view in sentences. */
 public final class DescribeCommand implements LabCommand {
   @Parameters(
       paramLabel = "VIEW",
@@ -28,12 +26,9 @@ public final class DescribeCommand implements LabCommand {
   private String view = "overview";
 
   @Override
-  public void run(CommandContext commandContext) {
-    commandContext.cluster();
-    View shown = ViewCatalog.named(view);
-    Moment moment =
-        Moment.live(commandContext.lab().timeline().orElse(Moment.NOTHING), System.nanoTime());
-    List<String> lines = shown.describe(moment);
-    commandContext.result("description", Map.of("view", view, "sentences", lines), lines);
+  public void run(CommandContext context) {
+    context.cluster();
+    List<String> lines = ViewCatalog.named(view).describe(Moment.live(context.lab()));
+    context.result("description", Map.of("view", view, "sentences", lines), lines);
   }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import javax.imageio.ImageIO;
+import sandstore.lab.SidePanel;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.syntax.UsageException;
@@ -32,10 +33,20 @@ import sandstore.shell.view.screen.Frame;
  * Writes a view to a file: a picture ({@code .png .svg .txt}) of one moment, or a film ({@code
  * .cast}).
  */
-record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions viewOptions) {
+record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
   private static final int FRAMES_A_SECOND = 5;
   private static final int FONT_SIZE = 16;
   private static final char DOTS = '\u2800';
+  private static final String SVG =
+      """
+    <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %s %s" font-family="monospace" \
+    font-size="13" xml:space="preserve">
+    <rect width="100%%" height="100%%" fill="%s"/>
+    """;
+  private static final String SVG_RECTANGLE =
+      "<rect x=\"%s\" y=\"%s\" width=\"%s\" height=\"%s\" fill=\"%s\"/>\n";
+  private static final String SVG_TEXT =
+      "<text x=\"%s\" y=\"%s\" textLength=\"%s\" fill=\"%s\"%s>%s</text>\n";
 
   /**
    * @param at the moment of a picture; a film shows the whole timeline
@@ -48,7 +59,7 @@ record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions view
     } else if (name.endsWith(".png")) {
       png(file, frame(at));
     } else if (name.endsWith(".svg")) {
-      Files.writeString(file, svg(frame(at), viewOptions.theme()), UTF_8);
+      Files.writeString(file, svg(frame(at), options.theme()), UTF_8);
     } else if (name.endsWith(".txt")) {
       Files.write(file, frame(at).lines(), UTF_8);
     } else {
@@ -58,21 +69,21 @@ record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions view
   }
 
   private Canvas frame(long at) {
-    return Frame.draw(frameSize.columns(), frameSize.rows(), moment(at), viewOptions, 0);
+    return Frame.draw(size, moment(at), options, 0, SidePanel.NONE);
   }
 
   private Moment moment(long nanos) {
-    long low = eventTimeline.first() - 1;
-    long high = eventTimeline.last();
+    long low = timeline.first() - 1;
+    long high = timeline.last();
     while (low < high) {
       long middle = (low + high + 1) >>> 1;
-      if (eventTimeline.event(middle).map(LabEvent::receivedNanos).orElse(0L) <= nanos) {
+      if (timeline.event(middle).map(LabEvent::receivedNanos).orElse(0L) <= nanos) {
         low = middle;
       } else {
         high = middle - 1;
       }
     }
-    return new Moment(eventTimeline.viewAt(low), eventTimeline, low, nanos, false);
+    return new Moment(timeline.viewAt(low), timeline, low, nanos, false);
   }
 
   /**
@@ -82,14 +93,12 @@ record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions view
     try (BufferedWriter out = Files.newBufferedWriter(file, UTF_8)) {
       out.write(
           "{\"version\": 2, \"width\": %s, \"height\": %s, \"title\": \"Sandstore Lab: %s\"}\n"
-              .formatted(frameSize.columns(), frameSize.rows(), viewOptions.view()));
-      long begin =
-          eventTimeline.event(eventTimeline.first()).map(LabEvent::receivedNanos).orElse(0L);
-      long end =
-          eventTimeline.event(eventTimeline.last()).map(LabEvent::receivedNanos).orElse(begin);
+              .formatted(size.columns(), size.rows(), options.view()));
+      long begin = timeline.event(timeline.first()).map(LabEvent::receivedNanos).orElse(0L);
+      long end = timeline.event(timeline.last()).map(LabEvent::receivedNanos).orElse(begin);
       List<String> before = List.of();
       for (long t = begin; t <= end; t += 1_000_000_000 / FRAMES_A_SECOND) {
-        List<String> rows = frame(t).ansi(viewOptions.theme());
+        List<String> rows = frame(t).ansi(options.theme());
         StringBuilder data = new StringBuilder(before.isEmpty() ? "\u001b[2J\u001b[?25l" : "");
         for (int y = 0; y < rows.size(); y++) {
           if (before.isEmpty() || !rows.get(y).equals(before.get(y))) {
@@ -121,8 +130,8 @@ record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions view
     g.setFont(font);
     for (int y = 0; y < canvas.height(); y++) {
       for (int x = 0; x < canvas.width(); x++) {
-        Theme.Look look = viewOptions.theme().look(canvas.inkAt(x, y));
-        g.setColor(new Color(Palette.background(look, viewOptions.theme())));
+        Theme.Look look = options.theme().look(canvas.inkAt(x, y));
+        g.setColor(new Color(Palette.background(look, options.theme())));
         g.fillRect(x * w, y * h, w, h);
       }
     }
@@ -130,9 +139,9 @@ record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions view
       for (int x = 0; x < canvas.width(); x++) {
         String cell = canvas.cellAt(x, y);
         if (!cell.isBlank()) {
-          Theme.Look look = viewOptions.theme().look(canvas.inkAt(x, y));
+          Theme.Look look = options.theme().look(canvas.inkAt(x, y));
           g.setFont(look.bold() ? font.deriveFont(Font.BOLD) : font);
-          g.setColor(new Color(Palette.foreground(look, viewOptions.theme())));
+          g.setColor(new Color(Palette.foreground(look, options.theme())));
           int dots = cell.charAt(0) - DOTS;
           if (dots >= 0 && dots <= 0xff) {
             dots(g, dots, x * w, y * h, w, h);
@@ -150,8 +159,7 @@ record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions view
   private static void dots(Graphics2D g, int bits, int x, int y, int w, int h) {
     for (int dy = 0; dy < 4; dy++) {
       for (int dx = 0; dx < 2; dx++) {
-        int bit = dy < 3 ? 1 << (dx * 3 + dy) : dx == 0 ? 0x40 : 0x80;
-        if ((bits & bit) != 0) {
+        if ((bits & Canvas.brailleBit(dx, dy)) != 0) {
           g.fillRect(x + (2 * dx + 1) * w / 4 - 1, y + (2 * dy + 1) * h / 8 - 1, 2, 2);
         }
       }
@@ -163,18 +171,7 @@ record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions view
     int w = 8;
     int h = 17;
     StringBuilder out = new StringBuilder();
-    out.append(
-        String.format(
-            Locale.ROOT,
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\""
-                + " font-family=\"monospace\" font-size=\"13\" xml:space=\"preserve\">%n",
-            canvas.width() * w,
-            canvas.height() * h));
-    out.append(
-        String.format(
-            Locale.ROOT,
-            "<rect width=\"100%%\" height=\"100%%\" fill=\"#%06x\"/>%n",
-            Palette.paper(theme)));
+    out.append(SVG.formatted(canvas.width() * w, canvas.height() * h, hex(Palette.paper(theme))));
     for (int y = 0; y < canvas.height(); y++) {
       int x = 0;
       while (x < canvas.width()) {
@@ -195,28 +192,17 @@ record Export(EventTimeline eventTimeline, FrameSize frameSize, ViewOptions view
     Theme.Look look = theme.look(ink);
     int back = Palette.background(look, theme);
     if (back != Palette.paper(theme)) {
-      out.append(
-          String.format(
-              Locale.ROOT,
-              "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#%06x\"/>%n",
-              x,
-              y,
-              w,
-              h,
-              back));
+      out.append(SVG_RECTANGLE.formatted(x, y, w, h, hex(back)));
     }
     if (!text.isBlank()) {
       String safe = text.replace("&", "&amp;").replace("<", "&lt;");
-      out.append(
-          String.format(
-              Locale.ROOT,
-              "<text x=\"%d\" y=\"%d\" textLength=\"%d\" fill=\"#%06x\"%s>%s</text>%n",
-              x,
-              y + 13,
-              w,
-              Palette.foreground(look, theme),
-              look.bold() ? " font-weight=\"bold\"" : "",
-              safe));
+      String weight = look.bold() ? " font-weight=\"bold\"" : "";
+      String colour = hex(Palette.foreground(look, theme));
+      out.append(SVG_TEXT.formatted(x, y + 13, w, colour, weight, safe));
     }
+  }
+
+  private static String hex(int rgb) {
+    return String.format(Locale.ROOT, "#%06x", rgb);
   }
 }

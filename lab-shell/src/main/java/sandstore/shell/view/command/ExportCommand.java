@@ -11,7 +11,6 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.syntax.UsageException;
-import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.draw.FrameSize;
@@ -51,16 +50,15 @@ public final class ExportCommand implements LabCommand {
   private String theme = "";
 
   @Override
-  public void run(CommandContext commandContext) throws IOException {
-    Path path = commandContext.local(file);
-    ViewOptions viewOptions =
-        ViewOptions.of(ViewCatalog.named(view).name(), ViewSettings.theme(theme));
+  public void run(CommandContext context) throws IOException {
+    Path path = context.local(file);
+    ViewOptions options = ViewSettings.options(view, theme);
     try {
-      new Export(commandContext.lab().events(), FrameSize.of(size), viewOptions)
+      new Export(context.lab().events(), FrameSize.of(size), options)
           .write(path, System.nanoTime());
     } catch (NoSuchFileException e) {
       throw new UsageException("cannot write " + path + ": there is no such folder", "");
     }
-    commandContext.result("export", Map.of("file", path.toString(), "view", view), "wrote " + path);
+    context.result("export", Map.of("file", path.toString(), "view", view), "wrote " + path);
   }
 }

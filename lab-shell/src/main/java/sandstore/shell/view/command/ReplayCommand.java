@@ -5,9 +5,11 @@ import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jline.terminal.Terminal;
+import sandstore.lab.SidePanel;
 import sandstore.lab.explain.Explanation;
 import sandstore.lab.explain.Questions;
 import sandstore.lab.record.Recording;
@@ -17,7 +19,6 @@ import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
-import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.screen.Frame;
 import sandstore.shell.view.terminal.RecordingPlayer;
@@ -66,16 +67,11 @@ public final class ReplayCommand {
 
   /** Prints one frame. */
   public void once(PrintStream out, String size, boolean ascii) {
-    FrameSize frameSize = FrameSize.of(size);
-    ViewOptions viewOptions = ViewOptions.of(view, ViewSettings.theme(""));
-    Canvas frame =
-        Frame.draw(
-            frameSize.columns(),
-            frameSize.rows(),
-            RecordingPlayer.moment(recording, place()),
-            viewOptions,
-            0);
-    (ascii ? frame.inAscii() : frame).lines().forEach(out::println);
+    Moment moment = RecordingPlayer.moment(recording, place());
+    ViewOptions options = ViewSettings.options(view, "");
+    Frame.draw(FrameSize.of(size), moment, options, 0, SidePanel.NONE)
+        .lines(ascii)
+        .forEach(out::println);
   }
 
   /**
@@ -84,29 +80,22 @@ public final class ReplayCommand {
    * @param question the words after {@code why}
    */
   public void why(PrintStream out, String question) {
-    Moment moment = RecordingPlayer.moment(recording, place());
+    List<String> words = List.of(question.strip().split("\\s+"));
     Explanation explanation =
-        Questions.ask(
-            List.of(question.strip().split("\\s+")),
-            Questions.upTo(moment.eventTimeline(), moment.order()));
+        Questions.ask(words, Questions.upTo(recording, recording.orderAt(place())));
     out.println(explanation.says());
     explanation.chain().forEach(b -> out.println(String.format("%8s", b.id()) + "  " + b.says()));
   }
 
   /** Writes a picture or a film. */
   public void export(Path to, String size, String theme) throws IOException {
-    FrameSize frameSize = FrameSize.of(size);
-    Export export =
-        new Export(recording, frameSize, ViewOptions.of(view, ViewSettings.theme(theme)));
-    export.write(to, place());
+    new Export(recording, FrameSize.of(size), ViewSettings.options(view, theme)).write(to, place());
   }
 
   /** Plays it on the terminal until the user leaves. */
   public void play(Terminal terminal, String theme) {
     long begin = at < 0 ? recording.nanos(recording.first()) : at;
-    Watch.recording(
-        terminal,
-        new RecordingPlayer(recording, begin, System::nanoTime),
-        ViewOptions.of(view, ViewSettings.theme(theme)));
+    RecordingPlayer player = new RecordingPlayer(recording, begin, System::nanoTime);
+    new Watch(terminal, player, Optional.empty(), ViewSettings.options(view, theme), false).run();
   }
 }

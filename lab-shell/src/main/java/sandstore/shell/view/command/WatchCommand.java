@@ -12,14 +12,12 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabSession;
 import sandstore.lab.SidePanel;
-import sandstore.lab.event.EventTimeline;
 import sandstore.lab.reply.Reply;
 import sandstore.shell.reply.PlainSentences;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
-import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.screen.Frame;
 
@@ -71,36 +69,24 @@ public final class WatchCommand implements LabCommand {
   private @Nullable String theme;
 
   @Override
-  public void run(CommandContext commandContext) {
-    SidePanel sidePanel = commandContext.lab().sidePanel();
-    String shown = view.isEmpty() ? sidePanel.view() : view;
+  public void run(CommandContext context) {
+    SidePanel panel = context.lab().sidePanel();
+    String shown = view.isEmpty() ? panel.view() : view;
     view = ViewCatalog.named(shown.isEmpty() ? "overview" : shown).name();
     FrameSize frameSize = FrameSize.of(size == null ? USUAL_SIZE : size);
     String look = theme == null ? "" : theme;
-    ViewOptions viewOptions = ViewOptions.of(view, ViewSettings.theme(look));
-    EventTimeline eventTimeline = commandContext.lab().timeline().orElse(Moment.NOTHING);
-    Moment moment = Moment.live(eventTimeline, System.nanoTime());
+    ViewOptions options = ViewSettings.options(view, look);
+    Moment moment = Moment.live(context.lab());
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("view", view);
     fields.put("once", once);
     fields.put("ascii", ascii);
     fields.put("theme", look);
     fields.put("sized", size != null);
-    List<String> lines = lines(moment, viewOptions, sidePanel, frameSize, ascii);
+    List<String> lines = Frame.draw(frameSize, moment, options, 0, panel).lines(ascii);
     fields.put("lines", lines);
     fields.put(PlainSentences.FIELD, sentences(moment, view));
-    commandContext.result("watch", fields, lines);
-  }
-
-  private static List<String> lines(
-      Moment moment,
-      ViewOptions viewOptions,
-      SidePanel sidePanel,
-      FrameSize frameSize,
-      boolean ascii) {
-    Canvas frame =
-        Frame.draw(frameSize.columns(), frameSize.rows(), moment, viewOptions, 0, sidePanel);
-    return (ascii ? frame.inAscii() : frame).lines();
+    context.result("watch", fields, lines);
   }
 
   static List<String> sentences(Moment moment, String view) {
@@ -119,14 +105,12 @@ public final class WatchCommand implements LabCommand {
       return result.text();
     }
     String view = String.valueOf(fields.get("view"));
-    Moment moment = Moment.live(lab.timeline().orElse(Moment.NOTHING), System.nanoTime());
+    Moment moment = Moment.live(lab);
     if (columns <= Frame.LEAST_WIDTH) {
       return sentences(moment, view);
     }
-    ViewOptions viewOptions =
-        ViewOptions.of(view, ViewSettings.theme(String.valueOf(fields.get("theme"))));
-    FrameSize frameSize = new FrameSize(columns - 1, USUAL_ROWS);
-    return lines(
-        moment, viewOptions, lab.sidePanel(), frameSize, Boolean.TRUE.equals(fields.get("ascii")));
+    ViewOptions options = ViewSettings.options(view, String.valueOf(fields.get("theme")));
+    return Frame.draw(new FrameSize(columns - 1, USUAL_ROWS), moment, options, 0, lab.sidePanel())
+        .lines(Boolean.TRUE.equals(fields.get("ascii")));
   }
 }

@@ -54,6 +54,11 @@ public final class Canvas {
     return new Canvas(cells, inks, stride, left + fromX, top + fromY, toX - fromX, toY - fromY);
   }
 
+  /** A part with the whole width. */
+  public Canvas rows(int y, int count) {
+    return part(0, y, width, count);
+  }
+
   public void put(int x, int y, char c, Ink ink) {
     put(x, y, String.valueOf(c), ink);
   }
@@ -124,7 +129,7 @@ public final class Canvas {
     if (Glyphs.width(text) <= room) {
       return text;
     }
-    return room <= 0 ? "" : Glyphs.cut(text, room - 1) + "\u2026";
+    return room <= 0 ? "" : Glyphs.cut(text, room - 1) + "…";
   }
 
   /**
@@ -169,44 +174,30 @@ public final class Canvas {
 
   /** Draws a frame around the canvas. */
   public void frame(Line line, Ink ink) {
-    for (int x = 1; x < width - 1; x++) {
-      put(x, 0, line.across(), ink);
-      put(x, height - 1, line.across(), ink);
-    }
+    String parts = line.parts;
+    row(0, parts.charAt(0), ink);
+    row(height - 1, parts.charAt(0), ink);
     for (int y = 1; y < height - 1; y++) {
-      put(0, y, line.down(), ink);
-      put(width - 1, y, line.down(), ink);
+      put(0, y, parts.charAt(1), ink);
+      put(width - 1, y, parts.charAt(1), ink);
     }
-    put(0, 0, line.corner(0), ink);
-    put(width - 1, 0, line.corner(1), ink);
-    put(0, height - 1, line.corner(2), ink);
-    put(width - 1, height - 1, line.corner(3), ink);
+    put(0, 0, parts.charAt(2), ink);
+    put(width - 1, 0, parts.charAt(3), ink);
+    put(0, height - 1, parts.charAt(4), ink);
+    put(width - 1, height - 1, parts.charAt(5), ink);
   }
 
-  /** The lines that frames are made of. */
+  /** The characters of a frame: across, down, and the four corners. */
   public enum Line {
-    SOFT("\u2500\u2502\u256d\u256e\u2570\u256f"),
-    HEAVY("\u2501\u2503\u250f\u2513\u2517\u251b"),
-    DASHED("\u2504\u2506\u256d\u256e\u2570\u256f"),
-    DOTTED("\u00b7\u00b7\u00b7\u00b7\u00b7\u00b7");
+    SOFT("─│╭╮╰╯"),
+    HEAVY("━┃┏┓┗┛"),
+    DASHED("┄┆╭╮╰╯"),
+    DOTTED("······");
 
     private final String parts;
 
     Line(String parts) {
       this.parts = parts;
-    }
-
-    char across() {
-      return parts.charAt(0);
-    }
-
-    char down() {
-      return parts.charAt(1);
-    }
-
-    /** 0 top left, 1 top right, 2 bottom left, 3 bottom right. */
-    char corner(int which) {
-      return parts.charAt(2 + which);
     }
   }
 
@@ -221,6 +212,16 @@ public final class Canvas {
     return part(2, 1, width - 4, height - 2);
   }
 
+  /** Writes a note at the right end of the bottom line of a {@link #panel}. */
+  public void footer(String note) {
+    textTo(width - 2, height - 1, fit(" " + note + " ", width - 4), Ink.DIM);
+  }
+
+  /** The bit of a braille character for the dot in column 0..1 and row 0..3. */
+  public static int brailleBit(int dx, int dy) {
+    return dy < 3 ? 1 << (dx * 3 + dy) : dx == 0 ? 0x40 : 0x80;
+  }
+
   /** Adds one dot of 2 x 4 to a cell. Cells with other characters are not changed. */
   void dot(int px, int py, Ink ink) {
     int x = Math.floorDiv(px, 2);
@@ -231,9 +232,7 @@ public final class Canvas {
     String there = cellAt(x, y);
     int before = there.isBlank() ? 0 : there.charAt(0) - BRAILLE;
     if (!there.equals(Glyphs.COVERED) && before >= 0 && before <= 0xff) {
-      int dx = Math.floorMod(px, 2);
-      int dy = Math.floorMod(py, 4);
-      int bit = dy < 3 ? 1 << (dx * 3 + dy) : dx == 0 ? 0x40 : 0x80;
+      int bit = brailleBit(Math.floorMod(px, 2), Math.floorMod(py, 4));
       put(x, y, (char) (BRAILLE | before | bit), ink);
     }
   }
@@ -275,6 +274,11 @@ public final class Canvas {
       lines.add(line.stripTrailing());
     }
     return lines;
+  }
+
+  /** The same, in ASCII if that is asked for. */
+  public List<String> lines(boolean ascii) {
+    return (ascii ? inAscii() : this).lines();
   }
 
   /** The rows with escape sequences for colours. */

@@ -16,7 +16,7 @@ public final class Glyphs {
   static final String COVERED = "";
 
   /** For characters that cannot be shown. */
-  private static final String DOT = "\u00b7";
+  private static final String DOT = "·";
 
   /** Characters below it never combine and are never wide. */
   private static final char FIRST_ODD = '\u0300';

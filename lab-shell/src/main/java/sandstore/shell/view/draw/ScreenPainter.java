@@ -30,10 +30,10 @@ public final class ScreenPainter {
   /**
    * Draws a canvas.
    *
-   * @param cursor column and row; null hides it
+   * @param cursor null hides it
    * @param whole write every cell, also those that did not change
    */
-  public void paint(Canvas canvas, Theme looks, int @Nullable [] cursor, boolean whole)
+  public void paint(Canvas canvas, Theme looks, @Nullable TerminalPosition cursor, boolean whole)
       throws IOException {
     TerminalSize size = screen.getTerminalSize();
     int width = Math.min(size.getColumns(), canvas.width());
@@ -61,7 +61,7 @@ public final class ScreenPainter {
     if (!changed && cursor == null && screen.getCursorPosition() == null) {
       return;
     }
-    screen.setCursorPosition(cursor == null ? null : new TerminalPosition(cursor[0], cursor[1]));
+    screen.setCursorPosition(cursor);
     screen.refresh(whole ? RefreshType.COMPLETE : RefreshType.DELTA);
   }
 
@@ -80,12 +80,7 @@ public final class ScreenPainter {
     if (look.reverse()) {
       modes.add(SGR.REVERSE);
     }
-    return new Cell(
-        text,
-        Glyphs.width(text) == 2,
-        colour(look.foreground()),
-        colour(look.background()),
-        modes.toArray(SGR[]::new));
+    return new Cell(text, look, modes.toArray(SGR[]::new));
   }
 
   /**
@@ -98,10 +93,10 @@ public final class ScreenPainter {
     private final boolean wide;
 
     @SuppressWarnings("deprecation") // no other constructor can be called from a subclass
-    Cell(String text, boolean wide, TextColor foreground, TextColor background, SGR... modes) {
-      super(text.charAt(0), foreground, background, modes);
+    Cell(String text, Look look, SGR... modes) {
+      super(text.charAt(0), colour(look.foreground()), colour(look.background()), modes);
       this.text = text;
-      this.wide = wide;
+      this.wide = Glyphs.width(text) == 2;
     }
 
     @Override

@@ -46,7 +46,12 @@ public enum Theme {
     }
   }
 
+  /**
+   * A look for each ink before those of the terms, with semicolons between them: foreground,
+   * background ({@code -} = the terminal's), and b for bold, d for dim, r for reverse.
+   */
   private final String base;
+
   private final Map<Ink, Look> looks = new EnumMap<>(Ink.class);
 
   Theme(String base) {
@@ -76,13 +81,10 @@ public enum Theme {
   private static Look parse(String words) {
     int space = words.indexOf(' ');
     String back = words.substring(space + 1);
-    String number = back.replaceAll("[bdr]", "");
+    int foreground = number(words.substring(0, space));
+    int background = number(back.replaceAll("[bdr]", ""));
     return new Look(
-        number(words.substring(0, space)),
-        number(number),
-        back.contains("b"),
-        back.contains("d"),
-        back.contains("r"));
+        foreground, background, back.contains("b"), back.contains("d"), back.contains("r"));
   }
 
   private static int number(String word) {

@@ -12,7 +12,7 @@ public final class EventList {
   private EventList() {}
 
   /** Timers, calls and counts are so many that they hide other events. */
-  static boolean chatter(Event e) {
+  static boolean routine(Event e) {
     return switch (e.getKindCase()) {
       case RPC_SENT,
           RPC_RECEIVED,
@@ -34,8 +34,8 @@ public final class EventList {
     };
   }
 
-  /** The user's actions and their direct results. */
-  public static boolean userAction(Event e) {
+  /** Important events, the user's actions, and their direct results. */
+  public static boolean notable(Event e) {
     return switch (e.getKindCase()) {
       case NODE_SPAWNED,
           NODE_EXITED,
@@ -50,7 +50,7 @@ public final class EventList {
           OPERATION_FAILED,
           RPC_RELEASED ->
           true;
-      default -> false;
+      default -> EventImportance.of(e) != EventImportance.ROUTINE;
     };
   }
 

@@ -13,6 +13,7 @@ import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
@@ -35,39 +36,38 @@ public final class EventsView implements View {
   }
 
   @Override
-  public ViewOptions press(ViewOptions viewOptions, KeyPress keyPress, Moment moment) {
-    int up = keyPress.rowsUp(1, 20);
+  public ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
+    int up = key.rowsUp(1, 20);
     if (up != 0) {
-      return viewOptions.freeze(moment).at(0, viewOptions.down() + up);
+      return options.freeze(moment).at(0, options.down() + up);
     }
-    if (keyPress.is(Key.ENTER)) {
-      return chosen(moment, viewOptions)
-          .map(e -> viewOptions.frozenAt(e.order()).at(0, 0).detailed(true))
-          .orElse(viewOptions);
+    if (key.is(Key.ENTER)) {
+      return chosen(moment, options)
+          .map(e -> options.frozenAt(e.order()).at(0, 0).with(Flag.DETAIL, true))
+          .orElse(options);
     }
-    return viewOptions;
+    return options;
   }
 
-  private static boolean isListed(LabEvent e, ViewOptions viewOptions) {
-    return (viewOptions.chatter() || !EventList.chatter(e.event()))
-        && (viewOptions.filter().isEmpty()
+  private static boolean isListed(LabEvent e, ViewOptions options) {
+    return (options.has(Flag.ROUTINE) || !EventList.routine(e.event()))
+        && (options.filter().isEmpty()
             || EventSentence.of(e.event())
                 .toLowerCase(Locale.ROOT)
-                .contains(viewOptions.filter().toLowerCase(Locale.ROOT)));
+                .contains(options.filter().toLowerCase(Locale.ROOT)));
   }
 
-  private static List<LabEvent> newest(Moment moment, ViewOptions viewOptions, int limit) {
-    return moment.newest(
-        limit, REACH, e -> isListed(e, viewOptions) || isOpen(e, moment, viewOptions));
+  private static List<LabEvent> newest(Moment moment, ViewOptions options, int limit) {
+    return moment.newest(limit, REACH, e -> isListed(e, options) || isOpen(e, moment, options));
   }
 
   /** The opened event is shown even if the filter excludes it. */
-  private static boolean isOpen(LabEvent e, Moment moment, ViewOptions viewOptions) {
-    return viewOptions.detail() && e.order() == moment.order();
+  private static boolean isOpen(LabEvent e, Moment moment, ViewOptions options) {
+    return options.has(Flag.DETAIL) && e.order() == moment.order();
   }
 
-  private static Optional<LabEvent> chosen(Moment moment, ViewOptions viewOptions) {
-    List<LabEvent> events = newest(moment, viewOptions, viewOptions.down() + 1);
+  private static Optional<LabEvent> chosen(Moment moment, ViewOptions options) {
+    List<LabEvent> events = newest(moment, options, options.down() + 1);
     return events.isEmpty() ? Optional.empty() : Optional.of(events.get(events.size() - 1));
   }
 
@@ -76,49 +76,37 @@ public final class EventsView implements View {
     return List.of(
         new LegendEntry("3.250", "seconds since the first event"),
         new LegendEntry("e12", "the event's number: why and events take it"),
-        new LegendEntry("\u25b8", "the chosen event; Enter opens it and takes all views to it"));
+        new LegendEntry("▸", "the chosen event; Enter opens it and takes all views to it"));
   }
 
   @Override
-  public void draw(Canvas canvas, Moment moment, ViewOptions viewOptions) {
-    int below = viewOptions.detail() ? Math.min(DETAIL, canvas.height() / 2) : 0;
-    Canvas list = canvas.part(0, 0, canvas.width(), canvas.height() - below);
-    String title =
-        "Events"
-            + (viewOptions.filter().isEmpty()
-                ? ""
-                : " with \u201c" + viewOptions.filter() + "\u201d");
-    Canvas inside = list.panel(title + (viewOptions.chatter() ? ", all" : ""));
-    int skip = Math.max(0, viewOptions.down() - inside.height() / 2);
-    List<LabEvent> events = newest(moment, viewOptions, inside.height() + skip);
+  public void draw(Canvas canvas, Moment moment, ViewOptions options) {
+    int below = options.has(Flag.DETAIL) ? Math.min(DETAIL, canvas.height() / 2) : 0;
+    Canvas list = canvas.rows(0, canvas.height() - below);
+    String filter = options.filter().isEmpty() ? "" : " with “" + options.filter() + "”";
+    Canvas inside = list.panel("Events" + filter + (options.has(Flag.ROUTINE) ? ", all" : ""));
+    int skip = Math.max(0, options.down() - inside.height() / 2);
+    List<LabEvent> events = newest(moment, options, inside.height() + skip);
     if (events.isEmpty()) {
-      inside.text(
-          0, 0, viewOptions.filter().isEmpty() ? "no events yet" : "no such event", Ink.DIM);
+      inside.text(0, 0, options.filter().isEmpty() ? "no events yet" : "no such event", Ink.DIM);
     }
-    boolean choosing = viewOptions.frozen() || viewOptions.down() > 0;
-    Optional<LabEvent> cursor =
-        choosing && viewOptions.down() < events.size()
-            ? Optional.of(events.get(viewOptions.down()))
-            : Optional.empty();
+    boolean choosing = options.frozen() || options.down() > 0;
+    LabEvent cursor =
+        choosing && options.down() < events.size() ? events.get(options.down()) : null;
+    List<LabEvent> shown = events.subList(Math.min(skip, events.size()), events.size());
+    int room = inside.width() - SENTENCE;
     // Only the chosen event is wrapped, so that the others keep their rows.
     List<EventRows> rows =
-        EventRows.of(
-            events.subList(Math.min(skip, events.size()), events.size()),
-            inside.width() - SENTENCE,
-            inside.height(),
-            e -> !choosing || cursor.filter(e::equals).isPresent());
+        EventRows.of(shown, room, inside.height(), e -> !choosing || e.equals(cursor));
     int y = EventRows.height(rows);
     for (EventRows row : rows) {
       y -= row.lines().size();
-      row(inside, y, moment, row, cursor.filter(row.event()::equals).isPresent());
+      row(inside, y, moment, row, row.event().equals(cursor));
     }
-    String hint =
-        viewOptions.chatter() ? " b hides calls and timers " : " b shows calls and timers too ";
-    list.textTo(list.width() - 2, list.height() - 1, hint, Ink.DIM);
+    list.footer(
+        options.has(Flag.ROUTINE) ? "b hides calls and timers" : "b shows calls and timers too");
     if (below > 0) {
-      chosen(moment, viewOptions)
-          .ifPresent(
-              e -> detail(canvas.part(0, canvas.height() - below, canvas.width(), below), e));
+      chosen(moment, options).ifPresent(e -> detail(canvas.rows(list.height(), below), e));
     }
   }
 
@@ -132,7 +120,7 @@ public final class EventsView implements View {
       }
       canvas.fitted(SENTENCE, y + i, row.lines().get(i), canvas.width() - SENTENCE, ink);
     }
-    canvas.text(0, y, here ? "\u25b8" : " ", quiet);
+    canvas.text(0, y, here ? "▸" : " ", quiet);
     canvas.text(1, y, EventList.clock(moment, e), quiet);
     canvas.fitted(EventList.CLOCK + 2, y, "e" + e.order(), ID, quiet);
   }
@@ -148,6 +136,6 @@ public final class EventsView implements View {
 
   @Override
   public List<String> describe(Moment moment) {
-    return moment.sentences(20, REACH, e -> !EventList.chatter(e.event()));
+    return moment.sentences(20, REACH, e -> !EventList.routine(e.event()));
   }
 }

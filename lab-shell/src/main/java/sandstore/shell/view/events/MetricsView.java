@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.LongStream;
 import sandstore.lab.view.NodeView;
 import sandstore.shell.reply.Amounts;
 import sandstore.shell.view.LegendEntry;
@@ -21,11 +23,11 @@ import sandstore.shell.view.events.PerSecondCounts.Second;
 /** Rates and times for each second. */
 @AutoService(View.class)
 public final class MetricsView implements View {
-  private static final String STEPS = "\u2581\u2582\u2583\u2584\u2585\u2586\u2587\u2588";
+  private static final String STEPS = "▁▂▃▄▅▆▇█";
   private static final int LABEL = 25;
   private static final int VALUE = 22;
 
-  private final ViewMemory<PerSecondCounts> viewMemory =
+  private final ViewMemory<PerSecondCounts> memory =
       new ViewMemory<>(PerSecondCounts::new, PerSecondCounts::add);
 
   /** One line: its label, and how to compute it. */
@@ -46,15 +48,11 @@ public final class MetricsView implements View {
           new Measure("operations failed", "/s", Ink.WARN, s -> s.failed),
           new Measure("outcome unknown", "/s", Ink.BAD, s -> s.unknown),
           new Measure("operations open", "", Ink.ACCENT, s -> s.open),
-          new Measure(
-              "operation time p50", "ms", Ink.ACCENT, s -> percentile(s.operationMicros, 50)),
-          new Measure(
-              "operation time p99", "ms", Ink.ACCENT, s -> percentile(s.operationMicros, 99)),
+          time("operation time", 50, s -> s.operationMicros),
+          time("operation time", 99, s -> s.operationMicros),
           new Measure("entries committed", "/s", Ink.GOOD, s -> s.committed),
-          new Measure(
-              "append round trip p50", "ms", Ink.ACCENT, s -> percentile(s.appendMicros, 50)),
-          new Measure(
-              "append round trip p99", "ms", Ink.ACCENT, s -> percentile(s.appendMicros, 99)),
+          time("append round trip", 50, s -> s.appendMicros),
+          time("append round trip", 99, s -> s.appendMicros),
           new Measure("calls between nodes", "/s", Ink.ACCENT, s -> s.calls),
           new Measure("calls lost to faults", "/s", Ink.BAD, s -> s.lost),
           new Measure("chunk bytes stored", "bytes/s", Ink.GOOD, s -> s.bytes));
@@ -62,6 +60,10 @@ public final class MetricsView implements View {
   @Override
   public Info info() {
     return new Info("metrics", 6, "rates and times, second by second", "");
+  }
+
+  private static Measure time(String label, int p, Function<Second, List<Long>> micros) {
+    return new Measure(label + " p" + p, "ms", Ink.ACCENT, s -> percentile(micros.apply(s), p));
   }
 
   private static double percentile(List<Long> micros, int percent) {
@@ -76,46 +78,38 @@ public final class MetricsView implements View {
   @Override
   public List<LegendEntry> legend() {
     return List.of(
-        new LegendEntry("\u2581\u2584\u2588", "one column a second; the newest is at the right"),
-        new LegendEntry("\u00b7", "nothing in that second"),
+        new LegendEntry("▁▄█", "one column a second; the newest is at the right"),
+        new LegendEntry("·", "nothing in that second"),
         new LegendEntry("top", "the highest value in the picture, as high as a column gets"),
         new LegendEntry("p50 p99", "half of all, and 99 of 100, took no longer"),
         new LegendEntry("not applied", "entries in the log whose change is not made yet"));
   }
 
   @Override
-  public void draw(Canvas canvas, Moment moment, ViewOptions viewOptions) {
+  public void draw(Canvas canvas, Moment moment, ViewOptions options) {
     int nodes = moment.view().nodes().size();
     int below = nodes + 3 + MEASURES.size() + 2 <= canvas.height() ? nodes + 3 : 0;
-    Canvas inside = canvas.part(0, 0, canvas.width(), canvas.height() - below).panel("Metrics");
+    Canvas charts = canvas.rows(0, canvas.height() - below);
+    Canvas inside = charts.panel("Metrics");
     int width = Math.max(10, inside.width() - LABEL - VALUE);
     List<Second> seconds = seconds(moment, width);
     int pitch = inside.height() >= 2 * MEASURES.size() + 1 ? 2 : 1;
-    int y = 0;
-    for (Measure m : MEASURES) {
-      if (y < inside.height()) {
-        line(inside, y, m, seconds, width, pitch);
-      }
-      y += pitch;
+    for (int i = 0; i < MEASURES.size(); i++) {
+      line(inside, i * pitch, MEASURES.get(i), seconds, width, pitch);
     }
-    String legend = " a column a second, now at the right; height against the line's own highest ";
-    canvas
-        .part(0, 0, canvas.width(), canvas.height() - below)
-        .textTo(canvas.width() - 2, canvas.height() - below - 1, legend, Ink.DIM);
+    charts.footer("a column a second, now at the right; height against the line's own highest");
     if (below > 0) {
-      Canvas table = canvas.part(0, canvas.height() - below, canvas.width(), below).panel("Nodes");
-      nodes(table, moment);
+      nodes(canvas.rows(charts.height(), below).panel("Nodes"), moment);
     }
   }
 
   private List<Second> seconds(Moment moment, int width) {
-    TreeMap<Long, Second> all = viewMemory.at(moment).all;
+    TreeMap<Long, Second> all = memory.at(moment).all;
     long now = moment.nowNanos() / 1_000_000_000;
-    List<Second> shown = new ArrayList<>();
-    for (long s = now - width; s < now; s++) { // the present second is not over
-      shown.add(all.getOrDefault(s, new Second()));
-    }
-    return shown;
+    // The present second is not over.
+    return LongStream.range(now - width, now)
+        .mapToObj(s -> all.getOrDefault(s, new Second()))
+        .toList();
   }
 
   private static void line(
@@ -126,7 +120,7 @@ public final class MetricsView implements View {
     for (int i = 0; i < seconds.size(); i++) {
       double v = m.value().applyAsDouble(seconds.get(i));
       if (v <= 0) {
-        canvas.put(LABEL + i, y, '\u00b7', Ink.FRAME);
+        canvas.put(LABEL + i, y, '·', Ink.FRAME);
       } else {
         int step = (int) Math.min(STEPS.length() - 1, Math.floor(v / most * STEPS.length()));
         canvas.put(LABEL + i, y, STEPS.charAt(step), m.ink());
@@ -147,8 +141,8 @@ public final class MetricsView implements View {
         moment.view().nodes().values().stream().mapToLong(NodeView::lastIndex).max().orElse(0);
     int y = 1;
     for (NodeView n : moment.view().nodes().values()) {
-      NodeSymbol nodeSymbol = NodeSymbol.of(n);
-      canvas.text(0, y, nodeSymbol.glyph + " " + n.id(), nodeSymbol.ink);
+      NodeSymbol symbol = NodeSymbol.of(n);
+      canvas.text(0, y, symbol.glyph + " " + n.id(), symbol.ink);
       canvas.textTo(21, y, String.valueOf(n.lastIndex() - n.appliedIndex()), Ink.PLAIN);
       canvas.textTo(45, y, String.valueOf(longest - n.lastIndex()), Ink.PLAIN);
       canvas.textTo(61, y, String.valueOf(n.corruptChunks()), Ink.PLAIN);

@@ -15,6 +15,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
@@ -29,13 +30,13 @@ final class Diagram {
   private static final int NARROWEST = 6;
 
   private final Moment moment;
-  private final ViewOptions viewOptions;
+  private final ViewOptions options;
   private final TreeMap<Long, LabEvent> points = new TreeMap<>();
   private final List<RpcCall> calls = new ArrayList<>();
 
-  Diagram(Moment moment, ViewOptions viewOptions) {
+  Diagram(Moment moment, ViewOptions options) {
     this.moment = moment;
-    this.viewOptions = viewOptions;
+    this.options = options;
   }
 
   /**
@@ -44,9 +45,9 @@ final class Diagram {
    * @param laneX column of each lane, by name, from left to right
    * @param rowOf row of each event, by its order
    * @param gap columns between two lanes
-   * @param clock columns at the left for the time
    */
-  record Grid(Map<String, Integer> laneX, Map<Long, Integer> rowOf, int gap, int clock) {
+  record Grid(Map<String, Integer> laneX, Map<Long, Integer> rowOf, int gap) {
+    /** Columns at the left for the time. */
     static final int CLOCK = 10;
 
     @Nullable Integer row(@Nullable LabEvent e) {
@@ -60,33 +61,33 @@ final class Diagram {
     if (grid.rowOf().isEmpty()) {
       canvas.text(Grid.CLOCK, 2, "only heartbeats lately; b shows them", Ink.DIM);
     }
-    Canvas body = canvas.part(0, 1, canvas.width(), canvas.height() - 1);
+    Canvas body = canvas.rows(1, canvas.height() - 1);
     new LaneLines(moment, grid, points).draw(body);
-    CallArrows arrows = new CallArrows(grid);
-    calls.forEach(c -> arrows.draw(body, c));
+    calls.forEach(new CallArrows(body, grid)::draw);
     DiagramEvents.draw(body, grid, points.values());
   }
 
   private void collect() {
     List<LabEvent> events = moment.recent(REACH_MILLIS, REACH);
-    for (RpcCall rpcCall : RpcCall.in(events)) {
+    for (RpcCall call : RpcCall.in(events)) {
       boolean single =
-          rpcCall.sent != null
-              || rpcCall.received != null
-              || rpcCall.requestWait != null
-              || rpcCall.replyWait != null;
+          call.sent != null
+              || call.received != null
+              || call.requestWait != null
+              || call.replyWait != null;
       boolean hidden =
-          rpcCall.kind.equals("MemberHeartbeat") || rpcCall.chatter() && !viewOptions.chatter();
+          call.kind.equals("MemberHeartbeat")
+              || RpcCall.isHeartbeat(call.kind) && !options.has(Flag.ROUTINE);
       if (single && !hidden) {
-        calls.add(rpcCall);
-        point(rpcCall.requestWait);
-        point(rpcCall.replyWait);
-        point(rpcCall.sent);
-        point(rpcCall.received);
-        point(rpcCall.ended);
+        calls.add(call);
+        point(call.requestWait);
+        point(call.replyWait);
+        point(call.sent);
+        point(call.received);
+        point(call.ended);
       }
     }
-    events.stream().filter(e -> DiagramEvents.is(e.event())).forEach(this::point);
+    events.stream().filter(e -> DiagramEvents.label(e.event()) != null).forEach(this::point);
   }
 
   private void point(RpcCall.@Nullable Wait wait) {
@@ -105,22 +106,20 @@ final class Diagram {
     Map<String, Integer> laneX = new LinkedHashMap<>();
     Set<String> names = new TreeSet<>(Comparator.comparingInt(Diagram::rank));
     moment.view().nodes().keySet().forEach(n -> names.add(n.name()));
-    calls.forEach(
-        c -> {
-          names.add(c.from);
-          names.add(c.to);
-        });
+    for (RpcCall call : calls) {
+      names.addAll(List.of(call.from, call.to));
+    }
     int gap = Math.max(NARROWEST, (canvas.width() - Grid.CLOCK) / Math.max(1, names.size()));
     int x = Grid.CLOCK + gap / 2;
     for (String name : names) {
       laneX.put(name, x);
       NodeView n = moment.view().nodes().get(new NodeId(name));
-      NodeSymbol nodeSymbol = n == null ? NodeSymbol.FOLLOWS : NodeSymbol.of(n);
-      String head = n == null ? name : nodeSymbol.glyph + " " + name;
-      canvas.text(x - head.length() / 2, 0, head, n == null ? Ink.PLAIN : nodeSymbol.ink);
+      NodeSymbol symbol = n == null ? NodeSymbol.FOLLOWS : NodeSymbol.of(n);
+      String head = n == null ? name : symbol.glyph + " " + name;
+      canvas.text(x - head.length() / 2, 0, head, n == null ? Ink.PLAIN : symbol.ink);
       x += gap;
     }
-    return new Grid(laneX, rowOf, gap, Grid.CLOCK);
+    return new Grid(laneX, rowOf, gap);
   }
 
   private static int rank(String name) {
@@ -130,11 +129,11 @@ final class Diagram {
 
   private Map<Long, Integer> rows(int height) {
     Map<Long, Integer> rowOf = new HashMap<>();
-    List<Long> orders = List.copyOf(points.keySet());
-    int end = Math.max(Math.min(height, orders.size()), orders.size() - viewOptions.down());
+    List<Long> events = List.copyOf(points.keySet());
+    int end = Math.max(Math.min(height, events.size()), events.size() - options.down());
     int begin = Math.max(0, end - height);
     for (int i = begin; i < end; i++) {
-      rowOf.put(orders.get(i), i - begin);
+      rowOf.put(events.get(i), i - begin);
     }
     return rowOf;
   }

@@ -1,6 +1,7 @@
 package sandstore.shell.view.network;
 
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.Event;
 import sandstore.proto.Role;
@@ -11,66 +12,46 @@ import sandstore.shell.view.events.EventList;
 final class DiagramEvents {
   private DiagramEvents() {}
 
-  static boolean is(Event e) {
+  /** A few words on the lane of a node. */
+  record Label(String node, String words) {}
+
+  /** The label of an event; null if the diagram does not show the event. */
+  static @Nullable Label label(Event e) {
+    String node = e.getNode();
     return switch (e.getKindCase()) {
-      case NODE_SPAWNED,
-          NODE_EXITED,
-          NODE_PAUSED,
-          NODE_RESUMED,
-          VOTE_CAST,
-          ELECTION_STARTED,
-          ENTRIES_TRUNCATED,
-          LEADER_STEPPED ->
-          true;
-      case ROLE_CHANGED -> e.getRoleChanged().getRole() == Role.LEADER;
-      default -> false;
+      case NODE_SPAWNED -> new Label(e.getNodeSpawned().getNode(), "started");
+      case NODE_EXITED ->
+          new Label(e.getNodeExited().getNode(), "✖ " + e.getNodeExited().getCause());
+      case NODE_PAUSED -> new Label(e.getNodePaused().getNode(), "‖ paused");
+      case NODE_RESUMED -> new Label(e.getNodeResumed().getNode(), "resumed");
+      case VOTE_CAST -> {
+        String candidate = e.getVoteCast().getCandidate();
+        yield new Label(node, "vote: " + (candidate.equals(node) ? "itself" : candidate));
+      }
+      case ELECTION_STARTED -> new Label(node, "◇ term " + e.getElectionStarted().getTerm());
+      case LEADER_STEPPED -> new Label(node, "stepped down");
+      case ENTRIES_TRUNCATED -> {
+        var entries = e.getEntriesTruncated();
+        yield new Label(node, "╳ " + entries.getFirst() + ".." + entries.getLast());
+      }
+      case ROLE_CHANGED ->
+          e.getRoleChanged().getRole() == Role.LEADER
+              ? new Label(node, "★ leads t" + e.getRoleChanged().getTerm())
+              : null;
+      default -> null;
     };
   }
 
   static void draw(Canvas body, Diagram.Grid grid, Collection<LabEvent> points) {
     for (LabEvent e : points) {
+      Label label = label(e.event());
+      Integer x = label == null ? null : grid.laneX().get(label.node());
       Integer y = grid.row(e);
-      if (y != null && is(e.event())) {
-        draw(body, grid, y, e.event());
+      if (label != null && x != null && y != null) {
+        String shown = Canvas.fit(label.words(), grid.gap() - 2);
+        int at = Math.min(x - shown.length() / 2, body.width() - shown.length());
+        body.text(Math.max(Diagram.Grid.CLOCK, at), y, shown, EventList.ink(e.event()));
       }
-    }
-  }
-
-  private static void draw(Canvas body, Diagram.Grid grid, int y, Event e) {
-    String node =
-        switch (e.getKindCase()) {
-          case NODE_SPAWNED -> e.getNodeSpawned().getNode();
-          case NODE_EXITED -> e.getNodeExited().getNode();
-          case NODE_PAUSED -> e.getNodePaused().getNode();
-          case NODE_RESUMED -> e.getNodeResumed().getNode();
-          default -> e.getNode();
-        };
-    String words =
-        switch (e.getKindCase()) {
-          case NODE_SPAWNED -> "started";
-          case NODE_EXITED -> "\u2716 " + e.getNodeExited().getCause();
-          case NODE_PAUSED -> "\u2016 paused";
-          case NODE_RESUMED -> "resumed";
-          case VOTE_CAST ->
-              "vote: "
-                  + (e.getVoteCast().getCandidate().equals(node)
-                      ? "itself"
-                      : e.getVoteCast().getCandidate());
-          case ELECTION_STARTED -> "\u25c7 term " + e.getElectionStarted().getTerm();
-          case LEADER_STEPPED -> "stepped down";
-          case ENTRIES_TRUNCATED ->
-              "\u2573 "
-                  + e.getEntriesTruncated().getFirst()
-                  + ".."
-                  + e.getEntriesTruncated().getLast();
-          default -> "\u2605 leads t" + e.getRoleChanged().getTerm();
-        };
-    Integer x = grid.laneX().get(node);
-    if (x != null) {
-      String shown = Canvas.fit(words, grid.gap() - 2);
-      int at =
-          Math.max(grid.clock(), Math.min(x - shown.length() / 2, body.width() - shown.length()));
-      body.text(at, y, shown, EventList.ink(e));
     }
   }
 }

@@ -21,10 +21,10 @@ final class HeartbeatAges {
   private static final int REACH = 30_000;
   private static final int TIMEOUTS = 3;
 
-  private final Map<String, Long> nanos = new HashMap<>();
+  private final Map<String, Long> millis = new HashMap<>();
 
   static HeartbeatAges in(Moment moment) {
-    HeartbeatAges heartbeatAges = new HeartbeatAges();
+    HeartbeatAges ages = new HeartbeatAges();
     Set<String> waiting = new HashSet<>();
     Map<String, String> primaryOf = new HashMap<>();
     long timeout = 1000;
@@ -37,16 +37,16 @@ final class HeartbeatAges {
       }
       timeout = Math.max(timeout, n.electionTimeoutMillis());
     }
-    int[] seen = {0};
     moment.back(
         TIMEOUTS * timeout,
+        REACH,
         e -> {
           if (fromLeader(e.event(), primaryOf) && waiting.remove(e.event().getNode())) {
-            heartbeatAges.nanos.put(e.event().getNode(), e.receivedNanos());
+            ages.millis.put(e.event().getNode(), Math.max(0, moment.ageMillis(e.receivedNanos())));
           }
-          return !waiting.isEmpty() && ++seen[0] < REACH;
+          return !waiting.isEmpty();
         });
-    return heartbeatAges;
+    return ages;
   }
 
   /**
@@ -67,9 +67,9 @@ final class HeartbeatAges {
   }
 
   /** Milliseconds since the last heartbeat; empty if that is too long ago. */
-  OptionalLong ageMillis(Moment moment, NodeView node) {
-    Long at = nanos.get(node.id().name());
-    return at == null ? OptionalLong.empty() : OptionalLong.of(Math.max(0, moment.ageMillis(at)));
+  OptionalLong ageMillis(NodeView node) {
+    Long age = millis.get(node.id().name());
+    return age == null ? OptionalLong.empty() : OptionalLong.of(age);
   }
 
   /** Whether the node waits for heartbeats. */
@@ -81,12 +81,14 @@ final class HeartbeatAges {
    * Draws the time since the last heartbeat on a scale of two timeouts. In the second half the node
    * starts an election.
    */
-  static void bar(Canvas canvas, int x, int y, int width, long age, long timeout) {
+  void bar(Canvas canvas, int x, int y, int width, NodeView node) {
+    long timeout = node.electionTimeoutMillis();
+    long age = ageMillis(node).orElse(2 * timeout);
     int half = width / 2;
     int filled = (int) Math.min(width, Math.round((double) age * width / (2.0 * timeout)));
     for (int i = 0; i < width; i++) {
       boolean band = i >= half;
-      char c = i < filled ? (band ? '\u2593' : '\u2501') : band ? '\u2591' : '\u2500';
+      char c = i < filled ? (band ? '▓' : '━') : band ? '░' : '─';
       Ink ink = i < filled ? (band ? Ink.BAD : Ink.GOOD) : Ink.FRAME;
       canvas.put(x + i, y, c, ink);
     }

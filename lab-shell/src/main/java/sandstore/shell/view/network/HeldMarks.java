@@ -30,11 +30,11 @@ final class HeldMarks {
     this.canvas = canvas;
   }
 
-  static void draw(Canvas canvas, HeldMessagesView heldMessagesView, Map<NodeId, Place> places) {
+  static void draw(Canvas canvas, HeldMessagesView messages, Map<NodeId, Place> places) {
     HeldMarks marks = new HeldMarks(canvas);
     Map<Link, List<Held>> byLink = new LinkedHashMap<>();
     List<Held> elsewhere = new ArrayList<>();
-    for (Held held : heldMessagesView.held()) {
+    for (Held held : messages.held()) {
       if (places.containsKey(held.from()) && places.containsKey(held.to())) {
         byLink.computeIfAbsent(new Link(held.from(), held.to()), l -> new ArrayList<>()).add(held);
       } else {
@@ -72,9 +72,8 @@ final class HeldMarks {
   }
 
   private static Place room(Place from, Place to, String words, double way) {
-    int x = (int) Math.round(from.middleX() + (to.middleX() - from.middleX()) * way);
-    int y = (int) Math.round(from.middleY() + (to.middleY() - from.middleY()) * way);
-    return new Place(x - words.length() / 2, y, words.length(), 1);
+    return new Place(
+        from.xToward(to, way) - words.length() / 2, from.yToward(to, way), words.length(), 1);
   }
 
   private void below(List<Held> elsewhere) {

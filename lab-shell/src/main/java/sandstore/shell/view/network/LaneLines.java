@@ -25,18 +25,17 @@ record LaneLines(Moment moment, Diagram.Grid grid, Map<Long, LabEvent> points) {
       return;
     }
     Map<String, NodeSymbol> signs = new HashMap<>();
-    moment
-        .eventTimeline()
-        .viewAt(shown.get(0) - 1)
-        .nodes()
-        .values()
-        .forEach(n -> signs.put(n.id().name(), NodeSymbol.of(n)));
     long done = shown.get(0) - 1;
+    moment
+        .timeline()
+        .viewAt(done)
+        .nodes()
+        .forEach((id, n) -> signs.put(id.name(), NodeSymbol.of(n)));
     for (int y = 0; y < body.height(); y++) {
       if (y < shown.size()) {
         long upTo = shown.get(y);
         for (long i = done + 1; i <= upTo; i++) {
-          moment.eventTimeline().event(i).ifPresent(e -> change(signs, e.event()));
+          moment.timeline().event(i).ifPresent(e -> change(signs, e.event()));
         }
         done = upTo;
         LabEvent e = points.get(upTo);
@@ -49,17 +48,13 @@ record LaneLines(Moment moment, Diagram.Grid grid, Map<Long, LabEvent> points) {
     }
   }
 
-  private static void lane(Canvas body, int x, int y, @Nullable NodeSymbol nodeSymbol) {
-    if (nodeSymbol == null) {
-      body.put(x, y, '\u2502', Ink.FRAME);
-      return;
-    }
-    switch (nodeSymbol) {
-      case LEADS -> body.put(x, y, '\u2503', Ink.LEADER);
-      case CAMPAIGNS -> body.put(x, y, '\u2506', Ink.WARN);
-      case PAUSED -> body.put(x, y, '\u250a', Ink.WARN);
+  private static void lane(Canvas body, int x, int y, @Nullable NodeSymbol symbol) {
+    switch (symbol == null ? NodeSymbol.FOLLOWS : symbol) {
+      case LEADS -> body.put(x, y, '┃', Ink.LEADER);
+      case CAMPAIGNS -> body.put(x, y, '┆', Ink.WARN);
+      case PAUSED -> body.put(x, y, '┊', Ink.WARN);
       case GONE -> body.put(x, y, ' ', Ink.PLAIN);
-      default -> body.put(x, y, '\u2502', Ink.FRAME);
+      default -> body.put(x, y, '│', Ink.FRAME);
     }
   }
 

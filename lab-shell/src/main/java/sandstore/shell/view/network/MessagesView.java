@@ -7,8 +7,8 @@ import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
-import sandstore.shell.view.draw.Ink;
 
 /**
  * A space-time diagram: a lane for each node, a row for each event, time flows down. An arrow goes
@@ -29,40 +29,37 @@ public final class MessagesView implements View {
   }
 
   @Override
-  public ViewOptions press(ViewOptions viewOptions, KeyPress keyPress, Moment moment) {
-    int up = keyPress.rowsUp(3, 30);
-    return up == 0 ? viewOptions : viewOptions.freeze(moment).at(0, viewOptions.down() + up);
+  public ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
+    int up = key.rowsUp(3, 30);
+    return up == 0 ? options : options.freeze(moment).at(0, options.down() + up);
   }
 
   @Override
   public List<LegendEntry> legend() {
     return List.of(
-        new LegendEntry("\u2500\u2500\u25b8", "a call, from where it was sent to where it came"),
-        new LegendEntry("\u00b7\u00b7\u25b8", "its answer"),
-        new LegendEntry("\u2573", "lost on the way"),
-        new LegendEntry("\u2016", "held: it waits until deliver or drop names it"),
+        new LegendEntry("──▸", "a call, from where it was sent to where it came"),
+        new LegendEntry("··▸", "its answer"),
+        new LegendEntry("╳", "lost on the way"),
+        new LegendEntry("‖", "held: it waits until deliver or drop names it"),
         new LegendEntry(
             "[A node1.3]", "its name, after a letter for AppendEntries; A' is the answer"),
         new LegendEntry("t3 5..7", "term 3, entries 5 to 7"),
-        new LegendEntry("\u2503 \u2506 \u250a", "the node leads, campaigns, is paused"),
+        new LegendEntry("┃ ┆ ┊", "the node leads, campaigns, is paused"),
         new LegendEntry("yes no", "a vote that was given, refused"),
         new LegendEntry("ok refused", "entries fit the follower's log, do not fit"));
   }
 
   @Override
-  public void draw(Canvas canvas, Moment moment, ViewOptions viewOptions) {
-    String title = "Messages" + (viewOptions.chatter() ? "" : ", without heartbeats");
+  public void draw(Canvas canvas, Moment moment, ViewOptions options) {
+    String title = "Messages" + (options.has(Flag.ROUTINE) ? "" : ", without heartbeats");
     Canvas inside = canvas.panel(title);
-    String legend =
-        " \u2500\u25b8 call  \u00b7\u00b7\u25b8 answer  \u2573 lost  \u2016 held  \u2503 leads  \u250a paused  ";
-    canvas.textTo(canvas.width() - 2, canvas.height() - 1, legend, Ink.DIM);
-    new Diagram(moment, viewOptions).draw(inside);
+    canvas.footer("─▸ call  ··▸ answer  ╳ lost  ‖ held  ┃ leads  ┊ paused ");
+    new Diagram(moment, options).draw(inside);
   }
 
   @Override
   public List<String> describe(Moment moment) {
-    List<String> lines =
-        moment.sentences(20, REACH, e -> RpcCall.of(e) && !RpcCall.heartbeat(e.event()));
+    List<String> lines = moment.sentences(20, REACH, e -> RpcCall.notable(e.event()));
     return lines.isEmpty() ? List.of("Only heartbeats lately.") : lines;
   }
 }

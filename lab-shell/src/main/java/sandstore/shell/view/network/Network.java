@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Objects;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -32,23 +32,24 @@ final class Network {
   private final Canvas canvas;
   private final Moment moment;
   private final ClusterView view;
-  private final HeartbeatAges heartbeatAges;
+  private final HeartbeatAges ages;
   private final Map<NodeId, Place> places = new LinkedHashMap<>();
-  private final Map<NodeId, Integer> sideOf = new LinkedHashMap<>();
-  private final Map<Integer, Place> regions = new LinkedHashMap<>();
 
-  private Network(Canvas canvas, Moment moment, HeartbeatAges heartbeatAges) {
+  /** In a partition: the region of each node's side. */
+  private final Map<NodeId, Place> regions = new LinkedHashMap<>();
+
+  private Network(Canvas canvas, Moment moment, HeartbeatAges ages) {
     this.canvas = canvas;
     this.moment = moment;
     this.view = moment.view();
-    this.heartbeatAges = heartbeatAges;
+    this.ages = ages;
   }
 
-  static void draw(Canvas canvas, Moment moment, HeartbeatAges heartbeatAges, boolean chatter) {
-    Network network = new Network(canvas, moment, heartbeatAges);
+  static void draw(Canvas canvas, Moment moment, HeartbeatAges ages, boolean routine) {
+    Network network = new Network(canvas, moment, ages);
     network.placeNodes();
     network.links();
-    network.calls(chatter);
+    network.calls(routine);
     network.nodes();
     HeldMarks.draw(canvas, moment.view().heldMessagesView(), network.places);
   }
@@ -58,7 +59,6 @@ final class Network {
     List<List<NodeId>> sides = PartitionSides.of(view);
     if (sides.size() == 1) {
       places.putAll(NodeRing.places(sides.get(0), canvas.width(), canvas.height()));
-      sides.get(0).forEach(n -> sideOf.put(n, 0));
       return;
     }
     double weights = sides.stream().mapToDouble(Network::weight).sum();
@@ -78,14 +78,8 @@ final class Network {
       region.frame(Canvas.Line.DASHED, Ink.WARN);
       String title = " " + (char) ('A' + s) + ": " + PartitionSides.votes(view, side) + " ";
       region.fitted(2, 0, title, w - 4, Ink.WARN);
-      int index = s;
-      regions.put(s, new Place(x, y, w, h));
-      NodeRing.places(side, w - 4, h - 2)
-          .forEach(
-              (n, p) -> {
-                places.put(n, p.moved(x + 2, y + 1));
-                sideOf.put(n, index);
-              });
+      side.forEach(n -> regions.put(n, new Place(x, y, w, h)));
+      NodeRing.places(side, w - 4, h - 2).forEach((n, p) -> places.put(n, p.moved(x + 2, y + 1)));
     }
   }
 
@@ -103,10 +97,9 @@ final class Network {
   }
 
   private void link(NodeId a, NodeId b) {
-    boolean apart = !sideOf.getOrDefault(a, 0).equals(sideOf.getOrDefault(b, 0));
     LinkRule there = view.rule(a, b).orElse(LinkRule.getDefaultInstance());
     LinkRule back = view.rule(b, a).orElse(LinkRule.getDefaultInstance());
-    if (apart) {
+    if (!Objects.equals(regions.get(a), regions.get(b))) {
       return; // the regions show it
     }
     boolean wrong = there.getCut() || back.getCut();
@@ -117,7 +110,7 @@ final class Network {
 
   private void mark(NodeId from, NodeId to, LinkRule rule) {
     if (rule.getCut()) {
-      at(from, to, 0.36, "\u2573", Ink.BAD);
+      at(from, to, 0.36, "╳", Ink.BAD);
     } else {
       String delay = rule.getDelayMillis() > 0 ? rule.getDelayMillis() + "ms" : "";
       String loss = rule.getLoss() > 0 ? Math.round(rule.getLoss() * 100) + "%lost" : "";
@@ -128,78 +121,67 @@ final class Network {
     }
   }
 
-  private void calls(boolean chatter) {
-    long reach = TRAIL_MILLIS + longestDelay();
+  private void calls(boolean routine) {
+    long reach =
+        TRAIL_MILLIS + view.faults().stream().mapToLong(LinkRule::getDelayMillis).max().orElse(0);
     List<LabEvent> events = moment.recent(Math.max(OPEN_MILLIS, reach), REACH);
     List<RpcCall> calls = new ArrayList<>(RpcCall.in(events));
-    calls.removeIf(c -> c.kind.equals("MemberHeartbeat") && !chatter);
+    calls.removeIf(c -> c.kind.equals("MemberHeartbeat") && !routine);
     calls.sort(Comparator.comparingInt(c -> c.letter() == 'H' ? 0 : 1));
     calls.forEach(this::call);
   }
 
-  private long longestDelay() {
-    return view.faults().stream().mapToLong(LinkRule::getDelayMillis).max().orElse(0);
-  }
-
-  private void call(RpcCall rpcCall) {
-    NodeId from = new NodeId(rpcCall.from);
-    NodeId to = new NodeId(rpcCall.to);
-    LabEvent sent = rpcCall.sent;
-    LabEvent ended = rpcCall.ended;
+  private void call(RpcCall call) {
+    NodeId from = new NodeId(call.from);
+    NodeId to = new NodeId(call.to);
+    LabEvent sent = call.sent;
+    LabEvent ended = call.ended;
     if (!places.containsKey(from) || !places.containsKey(to)) {
       return;
     }
     if (ended != null) {
       if (moment.ageMillis(ended.receivedNanos()) <= TRAIL_MILLIS) {
-        trail(rpcCall, from, to);
+        trail(call, from, to);
       }
     } else if (sent != null) {
       long age = moment.ageMillis(sent.receivedNanos());
-      if (rpcCall.delayMillis > 0 && rpcCall.received == null) {
-        double way = Math.min(1, age / (double) rpcCall.delayMillis);
-        at(from, to, 0.15 + 0.7 * way, rpcCall.letter() + arrow(from, to), Ink.STRONG);
+      if (call.delayMillis > 0 && call.received == null) {
+        double way = Math.min(1, age / (double) call.delayMillis);
+        at(from, to, 0.15 + 0.7 * way, call.letter() + arrow(from, to), Ink.STRONG);
       } else if (age > TRAIL_MILLIS) {
-        double way = rpcCall.received == null ? 0.22 : 0.78;
-        at(from, to, way, rpcCall.letter() + "\u2026", Ink.WARN);
+        double way = call.received == null ? 0.22 : 0.78;
+        at(from, to, way, call.letter() + "…", Ink.WARN);
       }
     }
   }
 
-  private void trail(RpcCall rpcCall, NodeId from, NodeId to) {
-    switch (rpcCall.fate) {
+  private void trail(RpcCall call, NodeId from, NodeId to) {
+    switch (call.fate) {
       case DROPPED -> {
         double way = lostAt(from, to);
         line(from, to, 0, way, 2, Ink.BAD);
-        at(from, to, way, rpcCall.letter() + "\u2573", Ink.BAD);
+        at(from, to, way, call.letter() + "╳", Ink.BAD);
       }
       case REPLY_DROPPED -> {
-        line(from, to, 0, 1, 2, rpcCall.ink());
-        at(from, to, 0.6, "\u2573" + rpcCall.letter(), Ink.BAD);
+        line(from, to, 0, 1, 2, call.ink());
+        at(from, to, 0.6, "╳" + call.letter(), Ink.BAD);
       }
-      case FAILED -> at(from, to, 0.22, rpcCall.letter() + "\u2573", Ink.BAD);
+      case FAILED -> at(from, to, 0.22, call.letter() + "╳", Ink.BAD);
       default -> {
-        line(from, to, 0, 1, rpcCall.letter() == 'H' ? 2 : 1, rpcCall.ink());
-        String answer =
-            rpcCall.letter() == 'V' || rpcCall.letter() == 'P' ? " " + rpcCall.answer() : "";
-        at(from, to, 0.45, rpcCall.letter() + arrow(from, to) + answer, rpcCall.ink());
+        line(from, to, 0, 1, call.letter() == 'H' ? 2 : 1, call.ink());
+        String answer = call.letter() == 'V' || call.letter() == 'P' ? " " + call.answer() : "";
+        at(from, to, 0.45, call.letter() + arrow(from, to) + answer, call.ink());
       }
     }
   }
 
   /** The middle of the link, or the border of the sender's region. */
   private double lostAt(NodeId from, NodeId to) {
-    Place region = regions.get(sideOf.getOrDefault(from, 0));
+    Place region = regions.get(from);
     Place a = place(from);
     Place b = place(to);
     for (double way = 0; region != null && way < 0.5; way += 0.01) {
-      int x = between(a.middleX(), b.middleX(), way);
-      int y = between(a.middleY(), b.middleY(), way);
-      boolean inside =
-          x > region.x()
-              && y > region.y()
-              && x < region.x() + region.width() - 1
-              && y < region.y() + region.height() - 1;
-      if (!inside) {
+      if (!region.encloses(a.xToward(b, way), a.yToward(b, way))) {
         return way;
       }
     }
@@ -210,23 +192,13 @@ final class Network {
     Place a = place(from);
     Place b = place(to);
     canvas.line(
-        between(a.middleX(), b.middleX(), begin),
-        between(a.middleY(), b.middleY(), begin),
-        between(a.middleX(), b.middleX(), end),
-        between(a.middleY(), b.middleY(), end),
-        every,
-        ink);
-  }
-
-  private static int between(int a, int b, double way) {
-    return (int) Math.round(a + (b - a) * way);
+        a.xToward(b, begin), a.yToward(b, begin), a.xToward(b, end), a.yToward(b, end), every, ink);
   }
 
   private void at(NodeId from, NodeId to, double way, String text, Ink ink) {
     Place a = place(from);
     Place b = place(to);
-    int x = between(a.middleX(), b.middleX(), way) - text.length() / 2;
-    canvas.text(x, between(a.middleY(), b.middleY(), way), text, ink);
+    canvas.text(a.xToward(b, way) - text.length() / 2, a.yToward(b, way), text, ink);
   }
 
   /** The place of a node. All callers pass nodes of {@link #places}. */
@@ -243,19 +215,19 @@ final class Network {
   }
 
   private void node(NodeView node, Place place) {
-    NodeSymbol nodeSymbol = NodeSymbol.of(node);
+    NodeSymbol symbol = NodeSymbol.of(node);
     Canvas box = canvas.part(place.x(), place.y(), place.width(), place.height());
     box.fill(' ', Ink.PLAIN);
-    String name = nodeSymbol.glyph + " " + node.id();
+    String name = symbol.glyph + " " + node.id();
     if (place.height() == 1) {
-      box.text(0, 0, name + " t" + node.term(), nodeSymbol.ink);
+      box.text(0, 0, name + " t" + node.term(), symbol.ink);
       return;
     }
-    box.frame(nodeSymbol.frame, nodeSymbol.ink);
-    box.text(2, 0, " " + name + " ", nodeSymbol.ink);
+    box.frame(symbol.frame, symbol.ink);
+    box.text(2, 0, " " + name + " ", symbol.ink);
     Canvas inside = box.part(2, 1, place.width() - 4, place.height() - 2);
     String term = "t" + node.term();
-    inside.fitted(0, 0, NodeSymbol.word(node), inside.width() - term.length() - 1, nodeSymbol.ink);
+    inside.fitted(0, 0, NodeSymbol.word(node), inside.width() - term.length() - 1, symbol.ink);
     inside.textTo(inside.width(), 0, term, Ink.term(node.term()));
     int y = 1;
     if (inside.height() >= 3) {
@@ -277,9 +249,7 @@ final class Network {
 
   private void waitingTime(Canvas inside, int y, NodeView node) {
     if (HeartbeatAges.waits(node)) {
-      OptionalLong age = heartbeatAges.ageMillis(moment, node);
-      long timeout = node.electionTimeoutMillis();
-      HeartbeatAges.bar(inside, 0, y, inside.width(), age.orElse(2 * timeout), timeout);
+      ages.bar(inside, 0, y, inside.width(), node);
     } else if (node.leads()) {
       // In a cluster of one node there are no heartbeats.
       String does = view.nodes().size() > 1 ? "sends heartbeats" : "";

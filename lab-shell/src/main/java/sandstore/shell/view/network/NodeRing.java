@@ -18,28 +18,40 @@ final class NodeRing {
       return y + height / 2;
     }
 
+    /** The column on the line to another place: {@code way} is 0 here, and 1 there. */
+    int xToward(Place other, double way) {
+      return (int) Math.round(middleX() + (other.middleX() - middleX()) * way);
+    }
+
+    int yToward(Place other, double way) {
+      return (int) Math.round(middleY() + (other.middleY() - middleY()) * way);
+    }
+
+    /** Whether a cell is inside the border. */
+    boolean encloses(int column, int row) {
+      return column > x && row > y && column < x + width - 1 && row < y + height - 1;
+    }
+
     /** The arrow whose direction is closest. */
     String arrowTo(Place other) {
       int dx = other.middleX() - middleX();
       int dy = other.middleY() - middleY();
       if (Math.abs(dx) >= 2 * Math.abs(dy)) {
-        return dx > 0 ? "\u2192" : "\u2190";
+        return dx > 0 ? "→" : "←";
       }
-      return dy > 0 ? "\u2193" : "\u2191";
+      return dy > 0 ? "↓" : "↑";
+    }
+
+    /** Whether both are less than this many columns and rows apart. */
+    boolean near(Place other, int columns, int rows) {
+      return x < other.x + other.width + columns
+          && other.x < x + width + columns
+          && y < other.y + other.height + rows
+          && other.y < y + height + rows;
     }
 
     boolean touches(Place other) {
-      return x <= other.x + other.width
-          && other.x <= x + width
-          && y < other.y + other.height
-          && other.y < y + height;
-    }
-
-    boolean near(Place other) {
-      return x < other.x + other.width + 2
-          && other.x < x + width + 2
-          && y < other.y + other.height + 1
-          && other.y < y + height + 1;
+      return near(other, 1, 0);
     }
 
     Place moved(int dx, int dy) {
@@ -103,7 +115,7 @@ final class NodeRing {
         return false;
       }
       for (int j = 0; j < i; j++) {
-        if (p.near(places.get(j))) {
+        if (p.near(places.get(j), 2, 1)) {
           return false;
         }
       }

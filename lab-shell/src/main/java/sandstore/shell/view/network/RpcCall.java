@@ -1,7 +1,6 @@
 package sandstore.shell.view.network;
 
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,11 +12,9 @@ import sandstore.shell.view.draw.Ink;
 
 /** One call between nodes, put together from the events of both nodes. */
 final class RpcCall {
-  /** The last known state. */
+  /** How a call has ended. */
   enum Fate {
-    HELD,
-    SENT,
-    RECEIVED,
+    OPEN,
     ANSWERED,
     DROPPED,
     REPLY_DROPPED,
@@ -32,7 +29,7 @@ final class RpcCall {
   @Nullable LabEvent sent;
   @Nullable LabEvent received;
   @Nullable LabEvent ended;
-  Fate fate = Fate.SENT;
+  Fate fate = Fate.OPEN;
   int delayMillis;
   RpcDetail asked = RpcDetail.getDefaultInstance();
   RpcDetail answered = RpcDetail.getDefaultInstance();
@@ -55,31 +52,22 @@ final class RpcCall {
     this.kind = kind;
   }
 
-  /** Heartbeats are so many that they hide other calls. */
-  boolean chatter() {
-    return kind.equals("Heartbeat") || kind.equals("MemberHeartbeat");
-  }
-
-  /** Whether the event belongs to a call. */
-  static boolean of(LabEvent e) {
-    return switch (e.event().getKindCase()) {
-      case RPC_SENT, RPC_RECEIVED, RPC_ANSWERED, RPC_DROPPED, RPC_FAILED, RPC_HELD, RPC_RELEASED ->
-          true;
+  /** Whether the event belongs to a held message, or to a call that is no heartbeat. */
+  static boolean notable(Event e) {
+    return switch (e.getKindCase()) {
+      case RPC_SENT -> !isHeartbeat(e.getRpcSent().getKind());
+      case RPC_RECEIVED -> !isHeartbeat(e.getRpcReceived().getKind());
+      case RPC_ANSWERED -> !isHeartbeat(e.getRpcAnswered().getKind());
+      case RPC_DROPPED -> !isHeartbeat(e.getRpcDropped().getKind());
+      case RPC_FAILED -> !isHeartbeat(e.getRpcFailed().getKind());
+      case RPC_HELD, RPC_RELEASED -> true;
       default -> false;
     };
   }
 
-  static boolean heartbeat(Event e) {
-    String kind =
-        switch (e.getKindCase()) {
-          case RPC_SENT -> e.getRpcSent().getKind();
-          case RPC_RECEIVED -> e.getRpcReceived().getKind();
-          case RPC_ANSWERED -> e.getRpcAnswered().getKind();
-          case RPC_DROPPED -> e.getRpcDropped().getKind();
-          case RPC_FAILED -> e.getRpcFailed().getKind();
-          default -> "";
-        };
-    return kind.equals("Heartbeat") || kind.equals("MemberHeartbeat");
+  /** Heartbeats are so many that they hide other calls. */
+  static boolean isHeartbeat(String kind) {
+    return letter(kind) == 'H';
   }
 
   /** One letter for the kind, for small pictures. */
@@ -123,95 +111,79 @@ final class RpcCall {
     return kind + term + entries;
   }
 
-  /** The reply in one word. */
+  /** The reply of an answered call, in one word. */
   String answer() {
-    return switch (fate) {
-      case ANSWERED ->
-          switch (kind) {
-            case "RequestVote", "PreVote" -> answered.getGranted() ? "yes" : "no";
-            case "AppendEntries", "Heartbeat" -> answered.getSuccess() ? "ok" : "refused";
-            default -> "ok";
-          };
-      case DROPPED -> "lost";
-      case REPLY_DROPPED -> "reply lost";
-      case FAILED -> "failed";
-      case HELD, SENT, RECEIVED -> "";
+    return switch (kind) {
+      case "RequestVote", "PreVote" -> answered.getGranted() ? "yes" : "no";
+      case "AppendEntries", "Heartbeat" -> answered.getSuccess() ? "ok" : "refused";
+      default -> "ok";
     };
   }
 
   /** The calls in these events, in the order of their first event. */
   static List<RpcCall> in(Iterable<LabEvent> events) {
-    Map<String, RpcCall> open = new HashMap<>();
-    List<RpcCall> all = new ArrayList<>();
-    for (LabEvent event : events) {
-      add(event, open, all);
-    }
-    return all;
+    Map<String, RpcCall> calls = new LinkedHashMap<>();
+    events.forEach(event -> add(event, calls));
+    return List.copyOf(calls.values());
   }
 
-  private static void add(LabEvent at, Map<String, RpcCall> open, List<RpcCall> all) {
+  private static void add(LabEvent at, Map<String, RpcCall> calls) {
     Event e = at.event();
     String by = e.getNode();
     switch (e.getKindCase()) {
       case RPC_HELD -> {
         var rpc = e.getRpcHeld();
-        RpcCall rpcCall = call(open, all, rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
+        RpcCall call = call(calls, rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
         Wait wait = new Wait(HeldMessagesView.Held.id(by, rpc), at);
         if (rpc.getReply()) {
-          rpcCall.replyWait = wait;
-          rpcCall.answered = rpc.getDetail();
+          call.replyWait = wait;
+          call.answered = rpc.getDetail();
         } else {
-          rpcCall.requestWait = wait;
-          rpcCall.asked = rpc.getDetail();
-          rpcCall.fate = Fate.HELD;
+          call.requestWait = wait;
+          call.asked = rpc.getDetail();
         }
       }
       case RPC_RELEASED -> {
         var rpc = e.getRpcReleased().getMessage();
-        RpcCall rpcCall = call(open, all, rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
-        rpcCall.asked = rpc.getReply() ? rpcCall.asked : rpc.getDetail();
-        Wait wait = rpc.getReply() ? rpcCall.replyWait : rpcCall.requestWait;
+        RpcCall call = call(calls, rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
+        call.asked = rpc.getReply() ? call.asked : rpc.getDetail();
+        Wait wait = rpc.getReply() ? call.replyWait : call.requestWait;
         if (wait != null) {
           wait.until = at;
         }
         switch (e.getRpcReleased().getFate()) {
-          case DROPPED -> rpcCall.end(at, rpc.getReply() ? Fate.REPLY_DROPPED : Fate.DROPPED);
-          case GIVEN_UP -> rpcCall.end(at, Fate.FAILED);
-          default -> rpcCall.fate = rpcCall.fate == Fate.HELD ? Fate.SENT : rpcCall.fate;
+          case DROPPED -> call.end(at, rpc.getReply() ? Fate.REPLY_DROPPED : Fate.DROPPED);
+          case GIVEN_UP -> call.end(at, Fate.FAILED);
+          default -> {}
         }
       }
       case RPC_SENT -> {
         var rpc = e.getRpcSent();
-        RpcCall rpcCall = call(open, all, rpc.getId(), by, rpc.getTo(), rpc.getKind());
-        rpcCall.sent = at;
-        rpcCall.fate = rpcCall.fate == Fate.HELD ? Fate.SENT : rpcCall.fate;
-        rpcCall.asked = rpc.getDetail();
-        rpcCall.delayMillis = rpc.getDelayMillis();
+        RpcCall call = call(calls, rpc.getId(), by, rpc.getTo(), rpc.getKind());
+        call.sent = at;
+        call.asked = rpc.getDetail();
+        call.delayMillis = rpc.getDelayMillis();
       }
       case RPC_RECEIVED -> {
         var rpc = e.getRpcReceived();
-        RpcCall rpcCall = call(open, all, rpc.getId(), rpc.getFrom(), by, rpc.getKind());
-        rpcCall.received = at;
-        if (rpcCall.fate == Fate.SENT) {
-          rpcCall.fate = Fate.RECEIVED;
-        }
+        call(calls, rpc.getId(), rpc.getFrom(), by, rpc.getKind()).received = at;
       }
       case RPC_ANSWERED -> {
         var rpc = e.getRpcAnswered();
-        RpcCall rpcCall = call(open, all, rpc.getId(), by, rpc.getTo(), rpc.getKind());
-        rpcCall.answered = rpc.getDetail();
-        rpcCall.end(at, Fate.ANSWERED);
+        RpcCall call = call(calls, rpc.getId(), by, rpc.getTo(), rpc.getKind());
+        call.answered = rpc.getDetail();
+        call.end(at, Fate.ANSWERED);
       }
       case RPC_DROPPED -> {
         var rpc = e.getRpcDropped();
-        RpcCall rpcCall = call(open, all, rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
-        rpcCall.end(at, rpc.getReply() ? Fate.REPLY_DROPPED : Fate.DROPPED);
+        RpcCall call = call(calls, rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
+        call.end(at, rpc.getReply() ? Fate.REPLY_DROPPED : Fate.DROPPED);
       }
       case RPC_FAILED -> {
         var rpc = e.getRpcFailed();
-        RpcCall rpcCall = call(open, all, rpc.getId(), by, rpc.getTo(), rpc.getKind());
-        if (rpcCall.fate != Fate.DROPPED && rpcCall.fate != Fate.REPLY_DROPPED) {
-          rpcCall.end(at, Fate.FAILED);
+        RpcCall call = call(calls, rpc.getId(), by, rpc.getTo(), rpc.getKind());
+        if (call.fate != Fate.DROPPED && call.fate != Fate.REPLY_DROPPED) {
+          call.end(at, Fate.FAILED);
         }
       }
       default -> {}
@@ -224,18 +196,9 @@ final class RpcCall {
   }
 
   private static RpcCall call(
-      Map<String, RpcCall> open, List<RpcCall> all, long id, String from, String to, String kind) {
-    if (id == 0) { // a summary of several calls
-      RpcCall rpcCall = new RpcCall(from, to, kind);
-      all.add(rpcCall);
-      return rpcCall;
-    }
-    return open.computeIfAbsent(
-        from + " " + id + " " + to,
-        k -> {
-          RpcCall rpcCall = new RpcCall(from, to, kind);
-          all.add(rpcCall);
-          return rpcCall;
-        });
+      Map<String, RpcCall> calls, long id, String from, String to, String kind) {
+    // An event without an id is a summary of several calls; no other event belongs to it.
+    String key = id == 0 ? "summary " + calls.size() : from + " " + id + " " + to;
+    return calls.computeIfAbsent(key, k -> new RpcCall(from, to, kind));
   }
 }

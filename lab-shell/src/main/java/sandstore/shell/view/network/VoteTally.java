@@ -1,5 +1,6 @@
 package sandstore.shell.view.network;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -15,118 +16,86 @@ import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
 
-/** The votes of an election: given, refused, or unknown. */
-final class VoteTally {
+/** The votes for one candidate: given, refused, or unknown. */
+record VoteTally(
+    long term, NodeId candidate, List<NodeId> has, List<NodeId> no, List<NodeId> waiting) {
   private static final long REACH_MILLIS = 20_000;
   private static final int REACH = 8_000;
 
-  private VoteTally() {}
-
-  /** The votes for one candidate. */
-  record Row(NodeId candidate, List<NodeId> has, List<NodeId> no, List<NodeId> waiting) {}
-
-  static List<Row> of(Moment moment, Election election) {
+  /** A tally for each candidate of the latest election. */
+  static List<VoteTally> latest(Moment moment) {
+    if (moment.view().elections().isEmpty()) {
+      return List.of();
+    }
+    Election election = Iterables.getLast(moment.view().elections());
     List<NodeId> voters = moment.view().voters();
     List<LabEvent> asked = new ArrayList<>();
-    if (recent(moment, election)) {
+    if (election.term() >= moment.view().term() - 1) {
       moment.recent(REACH_MILLIS, REACH).stream().filter(e -> vote(e.event())).forEach(asked::add);
     }
     List<RpcCall> calls = RpcCall.in(asked);
     TreeSet<NodeId> candidates = new TreeSet<>(election.tally().keySet());
     candidates.addAll(election.campaigning());
-    List<Row> rows = new ArrayList<>();
+    List<VoteTally> rows = new ArrayList<>();
     for (NodeId candidate : candidates) {
       List<NodeId> has = election.tally().getOrDefault(candidate, List.of());
       TreeSet<NodeId> no = new TreeSet<>();
-      for (RpcCall rpcCall : calls) {
+      for (RpcCall call : calls) {
         boolean refused =
-            rpcCall.fate == RpcCall.Fate.ANSWERED
-                && !rpcCall.answered.getGranted()
-                && rpcCall.asked.getTerm() == election.term();
-        if (refused && rpcCall.from.equals(candidate.name())) {
-          no.add(new NodeId(rpcCall.to));
+            call.fate == RpcCall.Fate.ANSWERED
+                && !call.answered.getGranted()
+                && call.asked.getTerm() == election.term();
+        if (refused && call.from.equals(candidate.name())) {
+          no.add(new NodeId(call.to));
         }
       }
-      election
-          .tally()
-          .forEach(
-              (other, theirs) -> {
-                if (!other.equals(candidate)) {
-                  no.addAll(theirs);
-                }
-              });
+      election.tally().values().forEach(no::addAll);
       has.forEach(no::remove);
       List<NodeId> waiting =
           voters.stream().filter(v -> !has.contains(v) && !no.contains(v)).toList();
-      rows.add(new Row(candidate, has, List.copyOf(no), waiting));
+      rows.add(new VoteTally(election.term(), candidate, has, List.copyOf(no), waiting));
     }
     return rows;
   }
 
-  private static boolean recent(Moment moment, Election election) {
-    return election.term() >= moment.view().term() - 1;
-  }
-
   private static boolean vote(Event e) {
-    return switch (e.getKindCase()) {
-      case RPC_SENT -> e.getRpcSent().getKind().equals("RequestVote");
-      case RPC_ANSWERED -> e.getRpcAnswered().getKind().equals("RequestVote");
-      default -> false;
-    };
+    return e.getRpcSent().getKind().equals("RequestVote")
+        || e.getRpcAnswered().getKind().equals("RequestVote");
   }
 
-  /** Draws the newest election. Returns the number of rows. */
-  static int draw(Canvas canvas, Moment moment) {
-    ClusterView view = moment.view();
+  /** Draws the latest election. */
+  static void draw(Canvas canvas, ClusterView view, List<VoteTally> tallies) {
     if (view.elections().isEmpty()) {
       canvas.text(0, 0, "no election yet", Ink.DIM);
-      return 1;
+      return;
     }
-    Election election = view.elections().get(view.elections().size() - 1);
+    Election election = Iterables.getLast(view.elections());
     int needed = PartitionSides.majority(view.voters());
-    String how =
-        election
-            .leader()
-            .map(l -> "won by " + l)
-            .orElse(election.outcome().equals("none") ? "no winner" : "open");
+    boolean open = !election.outcome().equals("none");
+    String how = election.leader().map(l -> "won by " + l).orElse(open ? "open" : "no winner");
     int x = canvas.text(0, 0, "term " + election.term(), Ink.term(election.term()));
     x = canvas.text(x, 0, ", needs " + needed + " of " + view.voters().size() + ": ", Ink.DIM);
-    canvas.text(
-        x,
-        0,
-        how,
-        election.leader().isPresent() ? Ink.GOOD : how.equals("open") ? Ink.WARN : Ink.BAD);
+    canvas.text(x, 0, how, election.leader().isPresent() ? Ink.GOOD : open ? Ink.WARN : Ink.BAD);
     int y = 1;
-    for (Row row : of(moment, election)) {
-      y = row(canvas, y, row);
+    for (VoteTally tally : tallies) {
+      Canvas row = canvas.rows(y++, 1);
+      x = row.text(0, 0, tally.candidate.name(), Ink.STRONG) + 1;
+      x = row.text(x, 0, marks("■", tally.has), Ink.GOOD);
+      x = row.text(x, 0, marks("✘", tally.no), Ink.BAD);
+      x = row.text(x, 0, marks("□", tally.waiting), Ink.DIM);
+      row.text(x + 1, 0, EventSentence.count(tally.has.size(), "vote"), Ink.DIM);
     }
-    return y;
   }
 
-  private static int row(Canvas canvas, int y, Row row) {
-    int x = canvas.text(0, y, row.candidate().name(), Ink.STRONG) + 1;
-    for (NodeId n : row.has()) {
-      x = canvas.text(x, y, "\u25a0" + number(n), Ink.GOOD) + 1;
-    }
-    for (NodeId n : row.no()) {
-      x = canvas.text(x, y, "\u2718" + number(n), Ink.BAD) + 1;
-    }
-    for (NodeId n : row.waiting()) {
-      x = canvas.text(x, y, "\u25a1" + number(n), Ink.DIM) + 1;
-    }
-    canvas.text(x + 1, y, EventSentence.count(row.has().size(), "vote"), Ink.DIM);
-    return y + 1;
+  private static String marks(String sign, List<NodeId> nodes) {
+    return nodes.stream().map(n -> sign + n.number() + " ").collect(Collectors.joining());
   }
 
-  private static String number(NodeId node) {
-    return node.name().replace("node", "");
-  }
-
-  /** {@code node3 has node3, node4; node5 refused; node1 has not answered}. */
-  static String words(Row row) {
-    String no = row.no().isEmpty() ? "" : "; " + names(row.no()) + " voted otherwise or refused";
-    String waiting = row.waiting().isEmpty() ? "" : "; not heard: " + names(row.waiting());
-    return row.candidate() + " has the votes of " + names(row.has()) + no + waiting;
+  String sentence() {
+    String refused = no.isEmpty() ? "" : "; " + names(no) + " voted otherwise or refused";
+    String silent = waiting.isEmpty() ? "" : "; not heard: " + names(waiting);
+    return "Election for term %s: %s has the votes of %s%s%s."
+        .formatted(term, candidate, names(has), refused, silent);
   }
 
   private static String names(List<NodeId> nodes) {

@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.SidePanel;
+import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.shell.view.draw.Canvas;
@@ -24,11 +25,17 @@ final class LessonPane {
   private LessonPane() {}
 
   /**
+   * Draws the lesson; on a single row only its checks.
+   *
    * @param up rows that the user has scrolled up from the end
    */
-  static void draw(Canvas canvas, SidePanel sidePanel, int up) {
-    Canvas inside = canvas.panel(sidePanel.where() + " \u00b7 " + sidePanel.title());
-    List<Row> rows = rows(sidePanel, inside.width());
+  static void draw(Canvas canvas, SidePanel panel, int up) {
+    if (canvas.height() == 1) {
+      strip(canvas, panel);
+      return;
+    }
+    Canvas inside = canvas.panel(panel.where() + " · " + panel.title());
+    List<Row> rows = rows(panel, inside.width());
     int height = inside.height();
     int last = Math.max(Math.min(rows.size(), height), rows.size() - Math.max(0, up));
     int first = Math.max(0, last - height);
@@ -44,12 +51,12 @@ final class LessonPane {
   }
 
   /** Draws the checks in one line, if there is no room for more. */
-  static void strip(Canvas line, SidePanel sidePanel) {
+  static void strip(Canvas line, SidePanel panel) {
     line.row(0, ' ', Ink.PLAIN);
     String key = " z shows the lesson ";
-    int x = line.text(1, 0, sidePanel.where(), Ink.GOOD) + 2;
+    int x = line.text(1, 0, panel.where(), Ink.GOOD) + 2;
     int end = line.width() - key.length() - 1;
-    for (SidePanel.Piece piece : sidePanel.pieces()) {
+    for (SidePanel.Piece piece : panel.pieces()) {
       Row row = check(piece);
       if (row != null && x + row.text().length() + MARK < end) {
         line.text(x, 0, row.mark(), row.markInk());
@@ -59,12 +66,12 @@ final class LessonPane {
     line.text(end, 0, key, Ink.DIM);
   }
 
-  private static List<Row> rows(SidePanel sidePanel, int width) {
+  private static List<Row> rows(SidePanel panel, int width) {
     List<Row> rows = new ArrayList<>();
-    SidePanel.Kind before = null;
-    for (SidePanel.Piece piece : sidePanel.pieces()) {
+    Kind before = null;
+    for (SidePanel.Piece piece : panel.pieces()) {
       boolean together = before != null && piece.kind() == before && !apart(before);
-      boolean checks = before == SidePanel.Kind.TASK && check(piece) != null;
+      boolean checks = before == Kind.TASK && check(piece) != null;
       boolean listed = before != null && check(piece) != null && isCheck(before);
       if (before != null && !together && !checks && !listed) {
         rows.add(Row.EMPTY);
@@ -76,23 +83,19 @@ final class LessonPane {
   }
 
   /** Whether there is an empty line between two pieces of this kind. */
-  private static boolean apart(SidePanel.Kind kind) {
-    return kind == SidePanel.Kind.PROSE
-        || kind == SidePanel.Kind.QUESTION
-        || kind == SidePanel.Kind.GRADED;
+  private static boolean apart(Kind kind) {
+    return kind == Kind.PROSE || kind == Kind.QUESTION || kind == Kind.GRADED;
   }
 
-  private static boolean isCheck(SidePanel.Kind kind) {
-    return kind == SidePanel.Kind.TICKED
-        || kind == SidePanel.Kind.OPEN
-        || kind == SidePanel.Kind.BROKEN;
+  private static boolean isCheck(Kind kind) {
+    return kind == Kind.TICKED || kind == Kind.OPEN || kind == Kind.BROKEN;
   }
 
   private static @Nullable Row check(SidePanel.Piece piece) {
     return switch (piece.kind()) {
-      case TICKED -> new Row("\u2714", Ink.GOOD, piece.text(), Ink.GOOD);
-      case OPEN -> new Row("\u00b7", Ink.DIM, piece.text(), Ink.DIM);
-      case BROKEN -> new Row("\u2718", Ink.BAD, piece.text() + ": must not happen", Ink.BAD);
+      case TICKED -> new Row("✔", Ink.GOOD, piece.text(), Ink.GOOD);
+      case OPEN -> new Row("·", Ink.DIM, piece.text(), Ink.DIM);
+      case BROKEN -> new Row("✘", Ink.BAD, piece.text() + ": must not happen", Ink.BAD);
       default -> null;
     };
   }
@@ -103,17 +106,17 @@ final class LessonPane {
       rows.add(check);
       return;
     }
-    boolean barred = piece.kind() != SidePanel.Kind.PROSE && piece.kind() != SidePanel.Kind.ONWARD;
-    String mark = piece.kind() == SidePanel.Kind.TYPED ? "\u203a" : barred ? "\u2503" : "";
+    boolean barred = piece.kind() != Kind.PROSE && piece.kind() != Kind.ONWARD;
+    String mark = piece.kind() == Kind.TYPED ? "›" : barred ? "┃" : "";
     Ink bar = bar(piece.kind());
     int room = width - (mark.isEmpty() ? 0 : MARK);
-    Ink ink = piece.kind() == SidePanel.Kind.ONWARD ? Ink.DIM : Ink.PLAIN;
+    Ink ink = piece.kind() == Kind.ONWARD ? Ink.DIM : Ink.PLAIN;
     for (String line : MarkdownText.lines(piece.text(), room + 1)) {
       rows.add(new Row(mark, bar, line, ink));
     }
   }
 
-  private static Ink bar(SidePanel.Kind kind) {
+  private static Ink bar(Kind kind) {
     return switch (kind) {
       case LOOK, TYPED -> Ink.ACCENT;
       case QUESTION -> Ink.WARN;
@@ -124,9 +127,7 @@ final class LessonPane {
   }
 
   private static void row(Canvas canvas, int y, Row row) {
-    if (!row.mark().isEmpty()) {
-      canvas.text(0, y, row.mark(), row.markInk());
-    }
+    canvas.text(0, y, row.mark(), row.markInk());
     styled(canvas, row.mark().isEmpty() ? 0 : MARK, y, row.text(), row.ink());
   }
 

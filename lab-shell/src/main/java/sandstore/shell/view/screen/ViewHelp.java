@@ -30,21 +30,17 @@ public final class ViewHelp {
 
   private ViewHelp() {}
 
-  /**
-   * @param page 1 = signs, 2 = keys
-   */
-  static void draw(Canvas body, View view, int page) {
-    boolean signs = page == 1;
+  /** Draws the page of the signs, or that of the keys. */
+  static void draw(Canvas body, View view, boolean signs) {
     List<LegendEntry> symbols = signs ? view.legend() : keys(view);
     String title = signs ? "What " + view.name() + " shows" : "Keys";
-    String foot = signs ? " ? keys \u00b7 any other key closes this " : " any key closes this ";
     int column = symbols.stream().mapToInt(s -> Glyphs.width(s.sign())).max().orElse(0) + GAP;
     int widest = symbols.stream().mapToInt(s -> Glyphs.width(s.meaning())).max().orElse(0);
     int width = Math.min(Math.min(WIDEST, body.width()), column + widest + 4);
     List<LegendEntry> rows = new ArrayList<>();
-    for (LegendEntry legendEntry : symbols) {
-      String sign = legendEntry.sign();
-      for (String line : Canvas.wrap(legendEntry.meaning(), width - 4 - column)) {
+    for (LegendEntry entry : symbols) {
+      String sign = entry.sign();
+      for (String line : Canvas.wrap(entry.meaning(), width - 4 - column)) {
         rows.add(new LegendEntry(sign, line));
         sign = "";
       }
@@ -54,7 +50,7 @@ public final class ViewHelp {
         body.part((body.width() - width) / 2, (body.height() - height) / 2, width, height);
     over.fill(' ', Ink.PLAIN);
     Canvas inside = over.panel(title);
-    over.textTo(over.width() - 2, over.height() - 1, foot, Ink.DIM);
+    over.footer(signs ? "? keys · any other key closes this" : "any key closes this");
     for (int y = 0; y < rows.size(); y++) {
       inside.text(0, y, rows.get(y).sign(), Ink.ACCENT);
       inside.fitted(column, y, rows.get(y).meaning(), inside.width() - column, Ink.PLAIN);

@@ -14,28 +14,24 @@ import sandstore.shell.view.draw.Ink;
 final class ChunkMap {
   /** One copy on one node. */
   enum Copy {
-    WRITING('~', Ink.WARN, "being written"),
-    STORED('\u25cf', Ink.GOOD, "stored"),
-    CORRUPT('!', Ink.BAD, "corrupt"),
-    TRASHED('\u25cb', Ink.DIM, "in the trash");
+    WRITING('~', Ink.WARN),
+    STORED('●', Ink.GOOD),
+    CORRUPT('!', Ink.BAD),
+    TRASHED('○', Ink.DIM);
 
     final char glyph;
     final Ink ink;
-    final String word;
 
-    Copy(char glyph, Ink ink, String word) {
+    Copy(char glyph, Ink ink) {
       this.glyph = glyph;
       this.ink = ink;
-      this.word = word;
     }
   }
 
   /** One chunk of one upload. */
   static final class Chunk {
     final TreeMap<String, Copy> copies = new TreeMap<>();
-    long length;
     boolean repairing;
-    int wanted;
   }
 
   /** One upload: the chunks of one version of one file. */
@@ -53,19 +49,12 @@ final class ChunkMap {
     Event e = at.event();
     switch (e.getKindCase()) {
       case CHUNK_STARTED -> set(at, e.getChunkStarted().getId(), Copy.WRITING);
-      case CHUNK_STORED -> {
-        set(at, e.getChunkStored().getId(), Copy.STORED);
-        chunk(at, e.getChunkStored().getId()).length = e.getChunkStored().getLength();
-      }
+      case CHUNK_STORED -> set(at, e.getChunkStored().getId(), Copy.STORED);
       case REPLICA_CORRUPT -> set(at, e.getReplicaCorrupt().getId(), Copy.CORRUPT);
       case REPLICA_REPAIRED -> set(at, e.getReplicaRepaired().getId(), Copy.STORED);
       case CHUNK_TRASHED -> set(at, e.getChunkTrashed().getId(), Copy.TRASHED);
       case CHUNK_DELETED -> deleted(at, e.getChunkDeleted().getId());
-      case REPAIR_QUEUED -> {
-        Chunk chunk = chunk(at, e.getRepairQueued().getId());
-        chunk.repairing = true;
-        chunk.wanted = e.getRepairQueued().getWanted();
-      }
+      case REPAIR_QUEUED -> chunk(at, e.getRepairQueued().getId()).repairing = true;
       case REPAIR_DONE -> chunk(at, e.getRepairDone().getId()).repairing = false;
       case FILE_COMMITTED ->
           committed(e.getFileCommitted().getUploadsList(), e.getFileCommitted().getPath());

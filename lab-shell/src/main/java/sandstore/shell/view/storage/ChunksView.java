@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -31,7 +32,7 @@ import sandstore.wire.NodeId;
 public final class ChunksView implements View {
   private static final int NODE = 9;
 
-  private final ViewMemory<ChunkMap> viewMemory = new ViewMemory<>(ChunkMap::new, ChunkMap::add);
+  private final ViewMemory<ChunkMap> memory = new ViewMemory<>(ChunkMap::new, ChunkMap::add);
 
   /**
    * Consecutive chunks with the same copies.
@@ -47,28 +48,27 @@ public final class ChunksView implements View {
   }
 
   @Override
-  public ViewOptions press(ViewOptions viewOptions, KeyPress keyPress, Moment moment) {
-    int up = keyPress.rowsUp(1, 20);
-    return up == 0 ? viewOptions : viewOptions.at(0, viewOptions.down() - up);
+  public ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
+    int up = key.rowsUp(1, 20);
+    return up == 0 ? options : options.at(0, options.down() - up);
   }
 
   @Override
   public List<LegendEntry> legend() {
     return List.of(
         new LegendEntry("0..3", "chunks 0 to 3 of the file, which lie alike"),
-        new LegendEntry("\u25cf", "a complete copy"),
+        new LegendEntry("●", "a complete copy"),
         new LegendEntry("~", "a copy that is being written"),
         new LegendEntry("!", "a damaged copy: its checksum is wrong"),
         new LegendEntry("x", "a copy on a node that does not run"),
-        new LegendEntry("\u25cb", "deleted: in the node's trash for a while"),
-        new LegendEntry("\u00b7", "no copy"),
+        new LegendEntry("○", "deleted: in the node's trash for a while"),
+        new LegendEntry("·", "no copy"),
         new LegendEntry("3 copies", "complete copies on nodes that run"),
-        new LegendEntry(
-            "\u2588\u2588\u2591\u2591", "the node's bytes beside those of the fullest"));
+        new LegendEntry("██░░", "the node's bytes beside those of the fullest"));
   }
 
   @Override
-  public void draw(Canvas canvas, Moment moment, ViewOptions viewOptions) {
+  public void draw(Canvas canvas, Moment moment, ViewOptions options) {
     ClusterView view = moment.view();
     Canvas inside = canvas.panel("Chunks");
     int nodes = view.nodes().size();
@@ -78,28 +78,22 @@ public final class ChunksView implements View {
     inside.text(0, 0, counts(view), Ink.DIM);
     for (int i = 0; i < nodes; i++) {
       NodeView n = all.get(i);
-      NodeSymbol nodeSymbol = NodeSymbol.of(n);
+      NodeSymbol symbol = NodeSymbol.of(n);
       int x = label + i * NODE;
-      inside.fitted(x, 1, nodeSymbol.glyph + n.id().name(), NODE - 1, nodeSymbol.ink);
-      inside.fitted(
-          x,
-          2,
-          n.chunks() + (n.corruptChunks() > 0 ? " !" + n.corruptChunks() : ""),
-          NODE - 1,
-          Ink.PLAIN);
+      inside.fitted(x, 1, symbol.glyph + n.id().name(), NODE - 1, symbol.ink);
+      String corrupt = n.corruptChunks() > 0 ? " !" + n.corruptChunks() : "";
+      inside.fitted(x, 2, n.chunks() + corrupt, NODE - 1, Ink.PLAIN);
       inside.fitted(x, 3, Amounts.of(n.chunkBytes(), 0, "bytes"), NODE - 1, Ink.PLAIN);
       int full = (int) Math.round((NODE - 2.0) * n.chunkBytes() / most);
-      inside.text(x, 4, "\u2588".repeat(full) + "\u2591".repeat(NODE - 2 - full), Ink.ACCENT);
+      inside.text(x, 4, "█".repeat(full) + "░".repeat(NODE - 2 - full), Ink.ACCENT);
     }
     inside.text(0, 2, "chunks on disk", Ink.DIM);
     inside.text(0, 3, "bytes", Ink.DIM);
     inside.text(0, 4, "against the fullest", Ink.DIM);
-    for (int x = 0; x < inside.width(); x++) {
-      inside.put(x, 5, '\u2500', Ink.FRAME);
-    }
+    inside.row(5, '─', Ink.FRAME);
     List<Row> rows = rows(moment);
     int room = inside.height() - 6;
-    int skip = Math.max(0, Math.min(viewOptions.down(), rows.size() - room));
+    int skip = Math.max(0, Math.min(options.down(), rows.size() - room));
     for (int i = 0; i < room && skip + i < rows.size(); i++) {
       row(inside, 6 + i, rows.get(skip + i), view, label);
     }
@@ -121,40 +115,29 @@ public final class ChunksView implements View {
               : "all chunks were stored before the saved events:   :chunks FILE   shows them";
       inside.fitted(0, 7, says, inside.width(), Ink.DIM);
     }
-    String legend =
-        " \u25cf stored  ~ writing  ! corrupt  x on a dead node  \u25cb trash  \u00b7 none ";
-    canvas.textTo(canvas.width() - 2, canvas.height() - 1, legend, Ink.DIM);
+    canvas.footer("● stored  ~ writing  ! corrupt  x on a dead node  ○ trash  · none");
   }
 
   private static String counts(ClusterView view) {
-    String files =
-        view.files().isPresent()
-            ? EventSentence.count(view.files().getAsLong(), "file")
-            : "files: not known now";
-    String chunks =
-        view.chunks().isPresent()
-            ? ", " + EventSentence.count(view.chunks().getAsLong(), "chunk")
-            : "";
-    String under =
-        view.underReplicated().isPresent()
-            ? ", " + view.underReplicated().getAsLong() + " with too few copies"
-            : "";
-    return files + chunks + under;
+    StringJoiner counts = new StringJoiner(", ");
+    long files = view.files().orElse(-1);
+    counts.add(files < 0 ? "files: not known now" : EventSentence.count(files, "file"));
+    view.chunks().ifPresent(n -> counts.add(EventSentence.count(n, "chunk")));
+    view.underReplicated().ifPresent(n -> counts.add(n + " with too few copies"));
+    return counts.toString();
   }
 
   private List<Row> rows(Moment moment) {
     ClusterView view = moment.view();
     List<Row> rows = new ArrayList<>();
-    for (Upload upload : viewMemory.at(moment).uploads.values()) {
+    for (Upload upload : memory.at(moment).uploads.values()) {
       Row run = null;
       for (Map.Entry<Integer, Chunk> c : upload.chunks.entrySet()) {
         Chunk chunk = c.getValue();
-        boolean alike =
-            run != null
-                && run.last() + 1 == c.getKey()
-                && run.chunk().copies.equals(chunk.copies)
-                && run.chunk().repairing == chunk.repairing;
-        if (run != null && alike) {
+        if (run != null
+            && run.last() + 1 == c.getKey()
+            && run.chunk().copies.equals(chunk.copies)
+            && run.chunk().repairing == chunk.repairing) {
           run = new Row(upload, run.first(), c.getKey(), run.chunk(), run.live());
           rows.set(rows.size() - 1, run);
         } else {
@@ -192,7 +175,7 @@ public final class ChunksView implements View {
       Copy copy = row.chunk().copies.get(node.name());
       int x = label + i++ * NODE + 1;
       if (copy == null) {
-        canvas.put(x, y, '\u00b7', Ink.FRAME);
+        canvas.put(x, y, '·', Ink.FRAME);
       } else if (copy == Copy.STORED && !runs(view, node.name())) {
         canvas.put(x, y, 'x', Ink.BAD);
       } else {
@@ -217,26 +200,20 @@ public final class ChunksView implements View {
     ClusterView view = moment.view();
     lines.add(counts(view) + ".");
     for (NodeView n : view.nodes().values()) {
-      lines.add(
-          "%s has %s, %s%s."
-              .formatted(
-                  n.id(),
-                  EventSentence.count(n.chunks(), "chunk"),
-                  Amounts.of(n.chunkBytes(), 0, "bytes"),
-                  n.corruptChunks() > 0 ? ", " + n.corruptChunks() + " of them corrupt" : ""));
+      String chunks = EventSentence.count(n.chunks(), "chunk");
+      String bytes = Amounts.of(n.chunkBytes(), 0, "bytes");
+      String corrupt = n.corruptChunks() > 0 ? ", " + n.corruptChunks() + " of them corrupt" : "";
+      lines.add("%s has %s, %s%s.".formatted(n.id(), chunks, bytes, corrupt));
     }
     for (Row row : rows(moment).stream().limit(20).toList()) {
       String chunks =
           row.first() == row.last()
               ? "chunk " + row.first()
               : "chunks " + row.first() + " to " + row.last();
+      String copies = row.live() + (row.live() == 1 ? " complete copy" : " complete copies");
+      String repair = row.chunk().repairing ? ", repair is queued" : "";
       lines.add(
-          "%s, %s: %s complete copies on running nodes%s."
-              .formatted(
-                  file(row.upload()),
-                  chunks,
-                  row.live(),
-                  row.chunk().repairing ? ", repair is queued" : ""));
+          "%s, %s: %s on running nodes%s.".formatted(file(row.upload()), chunks, copies, repair));
     }
     return lines;
   }

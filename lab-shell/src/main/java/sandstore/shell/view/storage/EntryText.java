@@ -1,6 +1,7 @@
 package sandstore.shell.view.storage;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
@@ -21,20 +22,24 @@ final class EntryText {
 
   /** What the entry holds; empty if no event shows it. */
   static Optional<String> words(Moment moment, long index) {
-    return moment.newest(1, REACH, e -> index(e.event()) == index).stream()
-        .findFirst()
-        .map(e -> EventSentence.of(e.event()))
+    return newest(moment, e -> index(e) == index)
+        .map(EventSentence::of)
         .map(s -> s.replaceFirst("^node\\d+ (applied entry \\d+: |has it in its log that )", ""))
         .or(() -> written(moment, index));
   }
 
   /** The operation's name from the event of the append. */
   private static Optional<String> written(Moment moment, long index) {
-    return moment.newest(1, REACH, e -> names(e.event().getEntriesAppended(), index)).stream()
-        .findFirst()
-        .map(e -> e.event().getEntriesAppended())
+    return newest(moment, e -> names(e.getEntriesAppended(), index))
+        .map(Event::getEntriesAppended)
         .map(a -> a.getOperations((int) (index - a.getFirst())))
         .map(name -> name.equals(REGISTRATION) ? name + ABOUT_REGISTRATION : name);
+  }
+
+  private static Optional<Event> newest(Moment moment, Predicate<Event> wanted) {
+    return moment.newest(1, REACH, e -> wanted.test(e.event())).stream()
+        .findFirst()
+        .map(e -> e.event());
   }
 
   private static boolean names(EntriesAppended added, long index) {
@@ -46,20 +51,14 @@ final class EntryText {
    * The client operation that the entry answers; empty if it is no operation of the lab's clients.
    */
   static Optional<String> client(Moment moment, long index) {
-    return moment
-        .newest(
-            1,
-            REACH,
-            e -> e.event().hasOperationOk() && e.event().getOperationOk().getIndex() == index)
-        .stream()
-        .findFirst()
+    return newest(moment, e -> e.hasOperationOk() && e.getOperationOk().getIndex() == index)
         .map(
             e ->
-                e.event().getNode()
+                e.getNode()
                     + "'s "
-                    + e.event().getOperationOk().getKind()
+                    + e.getOperationOk().getKind()
                     + " "
-                    + e.event().getOperationOk().getPath());
+                    + e.getOperationOk().getPath());
   }
 
   private static long index(Event e) {

@@ -1,6 +1,7 @@
 package sandstore.shell.view.storage;
 
 import com.google.auto.service.AutoService;
+import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.EntriesTruncated;
-import sandstore.proto.Event.KindCase;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.KeyPress.Key;
 import sandstore.shell.view.LegendEntry;
@@ -31,8 +32,8 @@ import sandstore.wire.NodeId;
  */
 @AutoService(View.class)
 public final class LogView implements View {
-  private static final long STRUCK_MILLIS = 12_000;
-  private static final int STRUCK_REACH = 20_000;
+  private static final long TRUNCATED_MILLIS = 12_000;
+  private static final int REACH = 20_000;
   private static final int LABEL = 20;
   private static final int EXPLANATION = 6;
 
@@ -43,40 +44,30 @@ public final class LogView implements View {
   }
 
   @Override
-  public ViewOptions press(ViewOptions viewOptions, KeyPress keyPress, Moment moment) {
-    int by =
-        keyPress.is(Key.LEFT) || keyPress.is('h')
-            ? 1
-            : keyPress.is(Key.RIGHT) || keyPress.is('l') ? -1 : 0;
-    by = keyPress.is(Key.PAGE_UP) ? 20 : keyPress.is(Key.PAGE_DOWN) ? -20 : by;
-    if (keyPress.is(Key.HOME)) {
-      return viewOptions.at(Integer.MAX_VALUE / 2, 0);
+  public ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
+    int by = key.is(Key.LEFT) || key.is('h') ? 1 : key.is(Key.RIGHT) || key.is('l') ? -1 : 0;
+    by = key.is(Key.PAGE_UP) ? 20 : key.is(Key.PAGE_DOWN) ? -20 : by;
+    if (key.is(Key.HOME)) {
+      return options.at(Integer.MAX_VALUE / 2, 0);
     }
-    return by == 0
-        ? viewOptions
-        : viewOptions.at((int) Math.min(span(moment.view()), viewOptions.across() + by), 0);
+    long span = Math.max(0, last(moment.view(), Map.of()) - 1);
+    return by == 0 ? options : options.at((int) Math.min(span, options.across() + by), 0);
   }
 
-  private static long span(ClusterView view) {
-    return Math.max(0, last(view, Map.of()) - 1);
-  }
-
-  private static long last(ClusterView view, Map<NodeId, EntriesTruncated> struck) {
+  private static long last(ClusterView view, Map<NodeId, EntriesTruncated> truncated) {
     long last = view.nodes().values().stream().mapToLong(NodeView::lastIndex).max().orElse(0);
     return Math.max(
-        last, struck.values().stream().mapToLong(EntriesTruncated::getLast).max().orElse(0));
+        last, truncated.values().stream().mapToLong(EntriesTruncated::getLast).max().orElse(0));
   }
 
   @Override
   public List<LegendEntry> legend() {
     return List.of(
-        new LegendEntry("\u25901\u258c", "an entry of term 1 that this node knows to be committed"),
-        new LegendEntry(
-            "\u25061\u2506", "an entry in its log that it does not know to be committed"),
-        new LegendEntry(
-            "\u25731\u2573", "struck out: the log of a newer leader has another entry there"),
-        new LegendEntry("\u2591\u2591\u2591", "inside the node's snapshot, no longer in its log"),
-        new LegendEntry("\u00b7", "no entry yet"),
+        new LegendEntry("▐1▌", "an entry of term 1 that this node knows to be committed"),
+        new LegendEntry("┆1┆", "an entry in its log that it does not know to be committed"),
+        new LegendEntry("╳1╳", "struck out: the log of a newer leader has another entry there"),
+        new LegendEntry("░░░", "inside the node's snapshot, no longer in its log"),
+        new LegendEntry("·", "no entry yet"),
         new LegendEntry("c", "the node knows that entries up to here are committed"),
         new LegendEntry("a", "the node has applied entries up to here"),
         new LegendEntry("m", "the leader knows that this node has entries up to here"),
@@ -84,18 +75,18 @@ public final class LogView implements View {
   }
 
   @Override
-  public void draw(Canvas canvas, Moment moment, ViewOptions viewOptions) {
+  public void draw(Canvas canvas, Moment moment, ViewOptions options) {
     ClusterView view = moment.view();
-    Map<NodeId, EntriesTruncated> struck = struck(moment);
+    Map<NodeId, EntriesTruncated> truncated = truncated(moment);
     Canvas inside = canvas.panel("Log");
     int digits = String.valueOf(Math.max(1, view.term())).length();
-    long last = last(view, struck);
+    long last = last(view, truncated);
     int cell = Math.max(digits + 3, String.valueOf(last).length() + 1);
     int columns = Math.max(1, (inside.width() - LABEL) / cell);
-    long chosen = Math.max(1, last - Math.min(viewOptions.across(), Math.max(0, last - 1)));
+    long chosen = Math.max(1, last - Math.min(options.across(), Math.max(0, last - 1)));
     long end = Math.max(Math.min(chosen + columns / 3, last + 1), Math.min(last + 1, columns));
     long begin = Math.max(1, end - columns + 1);
-    Grid grid = new Grid(inside, moment, struck, begin, end, cell, digits, chosen);
+    Grid grid = new Grid(inside, moment, truncated, begin, end, cell, digits, chosen);
     int nodes = Math.max(1, view.nodes().size());
     int room = inside.height() - 2 - EXPLANATION;
     int pitch = Math.max(1, Math.min(4, room / nodes));
@@ -110,46 +101,33 @@ public final class LogView implements View {
     legend(canvas);
     int top = Math.min(inside.height() - EXPLANATION, y);
     if (top > 1 && last > 0) {
-      explain(inside.part(0, top, inside.width(), EXPLANATION), moment, chosen, struck);
+      explain(inside.part(0, top, inside.width(), EXPLANATION), moment, chosen, truncated);
     }
   }
 
   private static void legend(Canvas canvas) {
-    String words =
-        " \u2590n\u258c committed  \u2506n\u2506 not known to be  \u2573n\u2573 struck out"
-            + "  c commit  a applied  m match  n next ";
-    if (words.length() + 4 > canvas.width()) {
-      words =
-          " \u2590 committed  \u2506 not yet  \u2573 struck  c a m n: commit applied match next ";
-    }
-    canvas.fitted(
-        Math.max(2, canvas.width() - words.length() - 2),
-        canvas.height() - 1,
-        words,
-        canvas.width() - 4,
-        Ink.DIM);
+    String full =
+        "▐n▌ committed  ┆n┆ not known to be  ╳n╳ struck out  c commit  a applied  m match  n next";
+    String brief = "▐ committed  ┆ not yet  ╳ struck  c a m n: commit applied match next";
+    canvas.footer(full.length() + 6 > canvas.width() ? brief : full);
   }
 
   /** The entries that each node removed from its log in the last seconds. */
-  private static Map<NodeId, EntriesTruncated> struck(Moment moment) {
-    Map<NodeId, EntriesTruncated> struck = new HashMap<>();
-    int[] seen = {0};
-    moment.back(
-        STRUCK_MILLIS,
-        e -> {
-          if (e.event().getKindCase() == KindCase.ENTRIES_TRUNCATED) {
-            struck.putIfAbsent(new NodeId(e.event().getNode()), e.event().getEntriesTruncated());
-          }
-          return ++seen[0] < STRUCK_REACH;
-        });
-    return struck;
+  private static Map<NodeId, EntriesTruncated> truncated(Moment moment) {
+    Map<NodeId, EntriesTruncated> truncated = new HashMap<>();
+    for (LabEvent e : moment.recent(TRUNCATED_MILLIS, REACH)) {
+      if (e.event().hasEntriesTruncated()) {
+        truncated.put(new NodeId(e.event().getNode()), e.event().getEntriesTruncated());
+      }
+    }
+    return truncated;
   }
 
   /** The rows of the logs, for the shown range of indexes. */
   private record Grid(
       Canvas canvas,
       Moment moment,
-      Map<NodeId, EntriesTruncated> struck,
+      Map<NodeId, EntriesTruncated> truncated,
       long begin,
       long end,
       int cell,
@@ -169,28 +147,28 @@ public final class LogView implements View {
     }
 
     void row(int y, NodeView n, boolean marks) {
-      NodeSymbol nodeSymbol = NodeSymbol.of(n);
-      canvas.text(0, y, nodeSymbol.glyph + " " + n.id(), nodeSymbol.ink);
-      canvas.fitted(9, y, NodeSymbol.word(n), LABEL - 10, nodeSymbol.ink);
+      NodeSymbol symbol = NodeSymbol.of(n);
+      canvas.text(0, y, symbol.glyph + " " + n.id(), symbol.ink);
+      canvas.fitted(9, y, NodeSymbol.word(n), LABEL - 10, symbol.ink);
       if (marks) {
         canvas.text(2, y + 1, "term ", Ink.DIM);
         canvas.text(7, y + 1, String.valueOf(n.term()), Ink.term(n.term()));
       }
-      EntriesTruncated gone = struck.get(n.id());
+      EntriesTruncated gone = truncated.get(n.id());
       for (long i = begin; i <= end; i++) {
         if (i < n.firstIndex() && i <= n.snapshotIndex()) {
-          canvas.text(at(i), y, "\u2591".repeat(digits + 2), Ink.DIM);
+          canvas.text(at(i), y, "░".repeat(digits + 2), Ink.DIM);
         } else if (i <= n.lastIndex() && i >= n.firstIndex()) {
           entry(y, n, i);
         } else if (gone == null || i < gone.getFirst() || i > gone.getLast()) {
-          canvas.text(at(i) + 1, y, "\u00b7", Ink.FRAME);
+          canvas.text(at(i) + 1, y, "·", Ink.FRAME);
         }
         if (gone != null && i >= gone.getFirst() && i <= gone.getLast()) {
           // below the new entry, if there is one
           boolean again = i <= n.lastIndex();
           if (!again || marks) {
             String term = term(LogTerms.termAt(gone.getTermsList(), i));
-            canvas.text(at(i), again ? y + 1 : y, "\u2573" + term + "\u2573", Ink.BAD);
+            canvas.text(at(i), again ? y + 1 : y, "╳" + term + "╳", Ink.BAD);
           }
         }
         if (marks) {
@@ -204,17 +182,16 @@ public final class LogView implements View {
       boolean committed = i <= n.commitIndex();
       int x = at(i);
       if (committed) {
-        canvas.put(x, y, '\u2590', Ink.term(term));
+        canvas.put(x, y, '▐', Ink.term(term));
         canvas.text(x + 1, y, term(term), Ink.block(term));
-        canvas.put(x + 1 + digits, y, '\u258c', Ink.term(term));
+        canvas.put(x + 1 + digits, y, '▌', Ink.term(term));
       } else {
-        canvas.text(x, y, "\u2506" + term(term) + "\u2506", Ink.term(term));
+        canvas.text(x, y, "┆" + term(term) + "┆", Ink.term(term));
       }
     }
 
     private String term(long term) {
-      String text = String.valueOf(term);
-      return " ".repeat(Math.max(0, digits - text.length())) + text;
+      return Strings.padStart(String.valueOf(term), digits, ' ');
     }
 
     /**
@@ -226,11 +203,8 @@ public final class LogView implements View {
       marks.append(i == n.appliedIndex() ? "a" : "");
       Optional<NodeView.Replicator> replicator =
           moment.view().leader().map(l -> l.replicators().get(n.id()));
-      replicator.ifPresent(
-          r -> {
-            marks.append(r.match() == i ? "m" : "");
-            marks.append(r.next() == i ? "n" : "");
-          });
+      replicator.filter(r -> r.match() == i).ifPresent(r -> marks.append('m'));
+      replicator.filter(r -> r.next() == i).ifPresent(r -> marks.append('n'));
       int block = digits + 2;
       if (marks.length() > 0 && canvas.cellAt(at(i), y).isBlank()) {
         // Two marks are below both ends of the block, so that they clearly belong to it.
@@ -242,9 +216,9 @@ public final class LogView implements View {
   }
 
   private static void explain(
-      Canvas canvas, Moment moment, long index, Map<NodeId, EntriesTruncated> struck) {
+      Canvas canvas, Moment moment, long index, Map<NodeId, EntriesTruncated> truncated) {
     int y = 0;
-    for (String line : words(moment, index, struck)) {
+    for (String line : words(moment, index, truncated)) {
       canvas.fitted(0, y, line, canvas.width(), y == 0 ? Ink.STRONG : Ink.PLAIN);
       y++;
     }
@@ -252,16 +226,15 @@ public final class LogView implements View {
 
   /** The entry in sentences. */
   private static List<String> words(
-      Moment moment, long index, Map<NodeId, EntriesTruncated> struck) {
+      Moment moment, long index, Map<NodeId, EntriesTruncated> truncated) {
     ClusterView view = moment.view();
     Map<Long, List<String>> byTerm = new TreeMap<>();
     List<String> committed = new ArrayList<>();
     List<String> snapshot = new ArrayList<>();
     for (NodeView n : view.nodes().values()) {
       if (index >= n.firstIndex() && index <= n.lastIndex()) {
-        byTerm
-            .computeIfAbsent(LogTerms.termAt(n.terms(), index), t -> new ArrayList<>())
-            .add(n.id().name());
+        long term = LogTerms.termAt(n.terms(), index);
+        byTerm.computeIfAbsent(term, t -> new ArrayList<>()).add(n.id().name());
         if (index <= n.commitIndex()) {
           committed.add(n.id().name());
         }
@@ -270,37 +243,26 @@ public final class LogView implements View {
       }
     }
     List<String> lines = new ArrayList<>();
-    String what =
-        EntryText.words(moment, index)
-            .orElse(
-                committed.isEmpty()
-                    ? "its operation is shown when a node applies it"
-                    : "one of many that were appended at once, or before the saved events");
-    lines.add("Entry " + index + ": " + what);
+    String unknown =
+        committed.isEmpty()
+            ? "its operation is shown when a node applies it"
+            : "one of many that were appended at once, or before the saved events";
+    lines.add("Entry " + index + ": " + EntryText.words(moment, index).orElse(unknown));
     byTerm.forEach((term, nodes) -> lines.add("term " + term + " on " + String.join(", ", nodes)));
     if (!snapshot.isEmpty()) {
       lines.add("inside the snapshot of " + String.join(", ", snapshot));
     }
-    int voters = view.voters().size();
-    lines.add(
-        committed.isEmpty()
-            ? "no node knows it to be committed"
-            : "known to be committed by "
-                + (committed.size() == view.nodes().size() && voters > 1
-                    ? "all"
-                    : String.join(", ", committed)));
+    boolean all = committed.size() == view.nodes().size() && view.voters().size() > 1;
+    String known = "known to be committed by " + (all ? "all" : String.join(", ", committed));
+    lines.add(committed.isEmpty() ? "no node knows it to be committed" : known);
     EntryText.client(moment, index).ifPresent(c -> lines.add("it answers " + c));
-    struck.forEach(
+    truncated.forEach(
         (node, gone) -> {
           if (index >= gone.getFirst() && index <= gone.getLast()) {
             String operations = String.join(", ", gone.getOperationsList());
-            lines.add(
-                "%s struck out its entries %s..%s%s"
-                    .formatted(
-                        node,
-                        gone.getFirst(),
-                        gone.getLast(),
-                        operations.isEmpty() ? "" : ": " + operations));
+            String line =
+                node + " struck out its entries " + gone.getFirst() + ".." + gone.getLast();
+            lines.add(operations.isEmpty() ? line : line + ": " + operations);
           }
         });
     return lines;
@@ -323,12 +285,8 @@ public final class LogView implements View {
           "%s has %s; it knows %s to be committed and has applied %s."
               .formatted(n.id(), log, n.commitIndex(), n.appliedIndex()));
     }
-    struck(moment)
-        .forEach(
-            (node, gone) ->
-                lines.add(
-                    "%s struck out entries %s to %s a moment ago."
-                        .formatted(node, gone.getFirst(), gone.getLast())));
+    String removal = "%s struck out entries %s to %s a moment ago.";
+    truncated(moment).forEach((n, e) -> lines.add(removal.formatted(n, e.getFirst(), e.getLast())));
     return lines;
   }
 }

@@ -1,23 +1,26 @@
 package sandstore.shell.view.terminal;
 
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Queues;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.googlecode.lanterna.TerminalPosition;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.UserInterruptException;
@@ -45,7 +48,7 @@ import sandstore.shell.view.draw.Ink;
  * in memory; its cells are copied into the view. Its own thread reads and runs the lines. Replies
  * are collected until they are drawn.
  */
-final class CommandBar implements AutoCloseable, ReplyPrinter {
+public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private static final Logger LOG = LoggerFactory.getLogger(CommandBar.class);
   private static final int ROWS = 6;
   private static final int ANSWER_ROWS = 9;
@@ -66,22 +69,21 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
   private final LabSession lab;
   private final String type;
   private final Function<Terminal, LineReader> readers;
-  private final Deque<String> answer = new ArrayDeque<>();
+  private final Queue<String> answer = Queues.synchronizedQueue(EvictingQueue.create(KEPT));
   private final AtomicReference<@Nullable String> requestedView = new AtomicReference<>();
-  private final AtomicReference<@Nullable String> believer = new AtomicReference<>();
+  private final AtomicReference<@Nullable String> requestedNode = new AtomicReference<>();
   private ScreenTerminal.@Nullable VirtualTerminal virtual;
   private @Nullable Thread thread;
   private int columns = 80;
   private String suggested = "";
-  private int cursorX;
-  private int cursorY;
+  private TerminalPosition cursor = TerminalPosition.TOP_LEFT_CORNER;
   private volatile String running = "";
   private volatile String ran = "";
 
   /** The reply is shown in the lesson's panel. */
   private volatile boolean shownInLesson;
 
-  private volatile boolean lessonChanged;
+  private final AtomicBoolean lessonChanged = new AtomicBoolean();
 
   /** Ctrl-C was pressed since a line was entered. */
   private volatile boolean stopped;
@@ -98,10 +100,10 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
 
   private volatile String progress = "";
   private volatile long frozenAt;
-  private volatile boolean closed;
+  private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean closing;
 
-  CommandBar(LabSession lab, String type, Function<Terminal, LineReader> readers) {
+  public CommandBar(LabSession lab, String type, Function<Terminal, LineReader> readers) {
     this.lab = lab;
     this.type = type;
     this.readers = readers;
@@ -109,10 +111,8 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
 
   /** Opens the line and forgets the last reply. */
   void open() {
-    closed = false;
-    synchronized (answer) {
-      answer.clear();
-    }
+    closed.set(false);
+    answer.clear();
     if (virtual == null) {
       try {
         virtual = ScreenTerminal.withTerminal("command line", type, columns, ROWS);
@@ -184,26 +184,24 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
   private void readAndRun(Terminal inner) {
     turnOffEcho(inner);
     LineReader reader = readers.apply(inner);
+    Predicate<String> leaves = line -> leaves(line, !lab.where().isEmpty());
     EnteredText entered =
-        new EnteredText(
-            this::run,
-            () -> stopped,
-            line -> leaves(line, !lab.where().isEmpty()),
-            this,
-            reader.getHistory()::add);
+        new EnteredText(this::run, () -> stopped, leaves, this, reader.getHistory()::add);
     int failures = 0;
     while (!closing && failures < MOST_FAILURES) {
       try {
         clear(inner);
         String line = withoutColon(reader.readLine(": "));
         clear(inner);
-        begin();
-        closed = !entered.run(line);
+        answer.clear();
+        stopped = false;
+        shownInLesson = false;
+        closed.set(!entered.run(line));
         failures = 0;
       } catch (UserInterruptException cleared) {
         var unused = Thread.interrupted();
       } catch (EndOfFileException left) {
-        closed = true;
+        closed.set(true);
       } catch (InterruptedException | RuntimeException | IOError e) {
         failures++;
         if (!closing) {
@@ -250,14 +248,6 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
     inner.flush();
   }
 
-  private void begin() {
-    synchronized (answer) {
-      answer.clear();
-    }
-    stopped = false;
-    shownInLesson = false;
-  }
-
   private CommandResult run(String line) {
     running = line;
     ran = line;
@@ -273,12 +263,8 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
   @Override
   public void ended(CommandResult outcome) {
     ReplyPrinter.failure(outcome).forEach(this::say);
-    if (outcome.status() == 0) {
-      synchronized (answer) {
-        if (answer.isEmpty() && !shownInLesson) {
-          say("done: " + ran);
-        }
-      }
+    if (outcome.status() == 0 && answer.isEmpty() && !shownInLesson) {
+      say("done: " + ran);
     }
   }
 
@@ -289,9 +275,9 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
         requestedView.set(String.valueOf(result.fields().get("view")));
       } else if (result.kind().equals("lesson") && !lab.sidePanel().isEmpty()) {
         shownInLesson = true; // it is in the lesson's pane
-        lessonChanged = true;
+        lessonChanged.set(true);
       } else if (result.kind().equals("as")) {
-        believer.set(String.valueOf(result.fields().get("node")));
+        requestedNode.set(String.valueOf(result.fields().get("node")));
       } else {
         result.text().forEach(this::say);
       }
@@ -303,13 +289,8 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
   }
 
   /** Adds a line to the reply. */
-  void say(String text) {
-    synchronized (answer) {
-      answer.addLast(Style.strip(text));
-      if (answer.size() > KEPT) {
-        answer.removeFirst();
-      }
-    }
+  public void say(String text) {
+    answer.add(Style.strip(text));
   }
 
   /** The view that a command asked for, once. */
@@ -318,22 +299,18 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
   }
 
   /** The node of the command {@code as}, once; an empty text for none. */
-  Optional<String> believer() {
-    return Optional.ofNullable(believer.getAndSet(null));
+  Optional<String> requestedNode() {
+    return Optional.ofNullable(requestedNode.getAndSet(null));
   }
 
   /** Returns true once after the lesson has replied in its panel. */
   boolean shownInLesson() {
-    boolean was = lessonChanged;
-    lessonChanged = false;
-    return was;
+    return lessonChanged.getAndSet(false);
   }
 
   /** Returns true once after the user has left the line. */
   boolean closed() {
-    boolean was = closed;
-    closed = false;
-    return was;
+    return closed.getAndSet(false);
   }
 
   /** Draws the last reply, and the line below it. */
@@ -346,20 +323,17 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
       virtual.screen().dump(cells, cursor);
       used = Math.max(rowsUsed(cells), cursor[1] + 1);
     }
-    List<String> lines;
-    synchronized (answer) {
-      lines = new ArrayList<>(answer);
-    }
+    List<String> lines = new ArrayList<>(answer);
     String now = running;
     if (!now.isEmpty()) {
-      lines.add("\u2026 " + (progress.isEmpty() ? now : progress) + "  (Ctrl-C stops it)");
+      lines.add("… " + (progress.isEmpty() ? now : progress) + "  (Ctrl-C stops it)");
     }
     int room = Math.max(0, Math.min(ANSWER_ROWS, mostRows - used - 1));
     int shown = Math.min(room, lines.size());
     Canvas canvas = new Canvas(width, shown + used + 1);
-    canvas.row(0, '\u2500', Ink.FRAME);
+    canvas.row(0, '─', Ink.FRAME);
     String hint = lines.size() > shown ? "the last " + shown + " of " + lines.size() : "";
-    canvas.text(2, 0, " command \u00b7 Tab completes, Esc closes ", Ink.TITLE);
+    canvas.text(2, 0, " command · Tab completes, Esc closes ", Ink.TITLE);
     canvas.textTo(width - 2, 0, hint, Ink.DIM);
     for (int i = 0; i < shown; i++) {
       String line = lines.get(lines.size() - shown + i);
@@ -367,8 +341,8 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
       canvas.fitted(1, 1 + i, line, width - 2, bad ? Ink.BAD : Ink.PLAIN);
     }
     blit(canvas, cells, shown + 1, used);
-    cursorX = Math.min(cursor[0], width - 1);
-    cursorY = shown + 1 + Math.min(cursor[1], used - 1);
+    int row = shown + 1 + Math.min(cursor[1], used - 1);
+    this.cursor = new TerminalPosition(Math.min(cursor[0], width - 1), row);
     return canvas;
   }
 
@@ -416,12 +390,9 @@ final class CommandBar implements AutoCloseable, ReplyPrinter {
     }
   }
 
-  int cursorX() {
-    return cursorX;
-  }
-
-  int cursorY() {
-    return cursorY;
+  /** The cursor on the canvas of the last {@link #draw}. */
+  TerminalPosition cursor() {
+    return cursor;
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
@@ -35,27 +36,20 @@ final class JLineTerminal extends ANSITerminal {
 
   private final Terminal terminal;
   private final Charset charset;
-  private final Frames frames;
   private @Nullable Attributes before;
   private final Map<Signal, SignalHandler> handlersBefore = new EnumMap<>(Signal.class);
-  private volatile boolean resumed;
-  private volatile boolean interrupted;
+  private final AtomicBoolean resumed = new AtomicBoolean();
+  private final AtomicBoolean interrupted = new AtomicBoolean();
 
   JLineTerminal(Terminal terminal) {
-    this(terminal, new Frames(terminal.output()));
-  }
-
-  private JLineTerminal(Terminal terminal, Frames frames) {
-    super(InputStream.nullInputStream(), frames, UTF_8);
+    super(InputStream.nullInputStream(), new Frames(terminal.output()), UTF_8);
     this.terminal = terminal;
-    this.frames = frames;
     this.charset = terminal.encoding() == null ? UTF_8 : terminal.encoding();
   }
 
   /** Collects output until it is flushed. */
   private static final class Frames extends ByteArrayOutputStream {
     private final OutputStream sink;
-    private long written;
 
     Frames(OutputStream sink) {
       this.sink = sink;
@@ -68,29 +62,19 @@ final class JLineTerminal extends ANSITerminal {
         sink.write(buf, 0, count);
         sink.write(END_UPDATE.getBytes(UTF_8));
         sink.flush();
-        written += count;
         count = 0;
       }
     }
   }
 
-  /** Bytes of all frames. */
-  long written() {
-    return frames.written;
-  }
-
   /** Returns true once after the process was stopped and has resumed. */
   boolean resumed() {
-    boolean was = resumed;
-    resumed = false;
-    return was;
+    return resumed.getAndSet(false);
   }
 
   /** Returns true once after Ctrl-C came as a signal. */
   boolean interrupted() {
-    boolean was = interrupted;
-    interrupted = false;
-    return was;
+    return interrupted.getAndSet(false);
   }
 
   @Override
@@ -98,18 +82,13 @@ final class JLineTerminal extends ANSITerminal {
     terminal.flush();
     before = terminal.getAttributes();
     raw();
-    handle(
-        Signal.WINCH,
-        signal -> {
-          Size size = terminal.getSize();
-          onResized(size.getColumns(), size.getRows());
-        });
-    handle(Signal.INT, signal -> interrupted = true);
+    handle(Signal.WINCH, signal -> onResized(findTerminalSize()));
+    handle(Signal.INT, signal -> interrupted.set(true));
     handle(
         Signal.CONT,
         signal -> {
           raw();
-          resumed = true;
+          resumed.set(true);
         });
     super.enterPrivateMode();
     writeToTerminal(MARK_PASTES.getBytes(UTF_8));

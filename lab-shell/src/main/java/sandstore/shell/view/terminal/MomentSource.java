@@ -6,7 +6,7 @@ import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.Moment;
 
 /** Supplies moments: from a running lab, or from a recording. */
-interface MomentSource {
+public interface MomentSource {
   /** The newest moment. */
   Moment newest();
 
@@ -19,7 +19,7 @@ interface MomentSource {
   default void frozenAt(long order) {}
 
   /** Takes keys that the views do not use. */
-  default void press(KeyPress keyPress) {}
+  default void press(KeyPress key) {}
 
   /** Why there are no more moments; empty while there are. */
   default String ended() {
@@ -31,7 +31,7 @@ interface MomentSource {
     return new MomentSource() {
       @Override
       public Moment newest() {
-        return Moment.live(lab.timeline().orElse(Moment.NOTHING), System.nanoTime());
+        return Moment.live(lab);
       }
 
       @Override

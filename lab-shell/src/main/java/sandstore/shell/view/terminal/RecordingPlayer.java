@@ -57,10 +57,10 @@ public final class RecordingPlayer implements MomentSource {
   }
 
   @Override
-  public void press(KeyPress keyPress) {
-    if (keyPress.is('+')) {
+  public void press(KeyPress key) {
+    if (key.is('+')) {
       speed = Math.min(FASTEST, speed * 2);
-    } else if (keyPress.is('-')) {
+    } else if (key.is('-')) {
       speed = Math.max(SLOWEST, speed / 2);
     }
   }

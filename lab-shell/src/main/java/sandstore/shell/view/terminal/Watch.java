@@ -1,5 +1,8 @@
 package sandstore.shell.view.terminal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.googlecode.lanterna.TerminalPosition;
 import com.googlecode.lanterna.TerminalSize;
 import com.googlecode.lanterna.screen.TerminalScreen;
 import java.io.IOException;
@@ -7,22 +10,20 @@ import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import org.jline.reader.LineReader;
+import java.util.function.ObjLongConsumer;
 import org.jline.terminal.Terminal;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sandstore.lab.LabSession;
 import sandstore.lab.SidePanel;
 import sandstore.lab.reply.Style;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.KeyPress.Key;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.ViewOptions.Mode;
-import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Ink;
 import sandstore.shell.view.draw.ScreenPainter;
 import sandstore.shell.view.screen.Frame;
@@ -37,93 +38,50 @@ public final class Watch {
   private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
   private static final long FRAME_MILLIS = 33;
 
-  /** Called after each frame was drawn. */
-  public interface Drawn {
-    /**
-     * @param order of the newest event in it
-     */
-    void drawn(ViewOptions viewOptions, long order);
-  }
-
   private final Terminal terminal;
-  private final MomentSource momentSource;
+  private final MomentSource source;
   private final boolean ascii;
-  private final KeyReader keyReader;
+  private final KeyReader keys;
   private final Optional<CommandBar> commands;
-  private final Drawn drawn;
-  private ViewOptions viewOptions;
-  private boolean whole;
+  private ViewOptions options;
+  private boolean repaint;
 
   /** Views that failed. */
   private final Set<String> failed = new HashSet<>();
 
   /** The lesson's text in the last frame. */
-  private SidePanel sidePanel = SidePanel.NONE;
+  private SidePanel panel = SidePanel.NONE;
 
   /** Only a view or a lesson fits on the screen. */
   private boolean either;
 
-  private Watch(
-      Terminal terminal,
-      MomentSource momentSource,
-      Optional<CommandBar> commands,
-      ViewOptions viewOptions,
-      boolean ascii,
-      Drawn drawn) {
-    this.drawn = drawn;
-    this.terminal = terminal;
-    this.momentSource = momentSource;
-    this.commands = commands;
-    this.viewOptions = viewOptions;
-    this.ascii = ascii;
-    this.keyReader = new KeyReader(terminal);
-  }
-
   /**
-   * Shows a running lab.
+   * Prepares a view.
    *
-   * @param view its name
-   * @param theme its name; empty for the user's default
-   * @param readers makes a line reader like the prompt's for another terminal
+   * @param commands the command line, which is closed with the view; empty for a recording
+   * @param ascii draw in ASCII even if the terminal has UTF-8
    */
-  public static void lab(
-      LabSession lab,
+  public Watch(
       Terminal terminal,
-      Function<Terminal, LineReader> readers,
-      String view,
-      String theme,
+      MomentSource source,
+      Optional<CommandBar> commands,
+      ViewOptions options,
       boolean ascii) {
-    ViewOptions viewOptions = ViewOptions.of(view, ViewSettings.theme(theme));
-    lab(
-        lab,
-        terminal,
-        readers,
-        viewOptions,
-        ascii || !ViewSettings.unicode(terminal),
-        (u, order) -> {});
+    this.terminal = terminal;
+    this.source = source;
+    this.commands = commands;
+    this.options = options;
+    this.ascii = ascii || (terminal.encoding() != null && !terminal.encoding().equals(UTF_8));
+    this.keys = new KeyReader(terminal);
   }
 
-  public static void lab(
-      LabSession lab,
-      Terminal terminal,
-      Function<Terminal, LineReader> readers,
-      ViewOptions viewOptions,
-      boolean ascii,
-      Drawn drawn) {
-    try (CommandBar bar = new CommandBar(lab, terminal.getType(), readers)) {
-      ViewSettings.complaint(System.getenv()).ifPresent(bar::say);
-      new Watch(terminal, MomentSource.of(lab), Optional.of(bar), viewOptions, ascii, drawn).run();
-    }
+  /** Returns when the user leaves, or the lab ends. */
+  public void run() {
+    run((shown, order) -> {});
   }
 
-  /** Plays a recording. */
-  public static void recording(
-      Terminal terminal, MomentSource momentSource, ViewOptions viewOptions) {
-    boolean ascii = !ViewSettings.unicode(terminal);
-    new Watch(terminal, momentSource, Optional.empty(), viewOptions, ascii, (u, order) -> {}).run();
-  }
-
-  private void run() {
+  /** The same; {@code drawn} gets the options and the order of the newest event of each frame. */
+  public void run(ObjLongConsumer<ViewOptions> drawn) {
     Thread hook = new Thread(() -> JLineTerminal.restoreAtExit(terminal), "leave the view");
     Runtime.getRuntime().addShutdownHook(hook);
     try {
@@ -131,7 +89,7 @@ public final class Watch {
       TerminalScreen screen = new TerminalScreen(backed);
       screen.startScreen();
       try {
-        loop(backed, screen, new ScreenPainter(screen));
+        loop(backed, screen, drawn);
       } finally {
         screen.stopScreen(false); // the prompt reads the remaining keys
       }
@@ -139,6 +97,7 @@ public final class Watch {
       throw new UncheckedIOException(e);
     } finally {
       unhook(hook);
+      commands.ifPresent(CommandBar::close);
     }
   }
 
@@ -150,16 +109,19 @@ public final class Watch {
     }
   }
 
-  private void loop(JLineTerminal backed, TerminalScreen screen, ScreenPainter screenPainter)
+  private void loop(JLineTerminal backed, TerminalScreen screen, ObjLongConsumer<ViewOptions> drawn)
       throws IOException {
-    while (viewOptions.mode() != Mode.LEAVING && momentSource.ended().isEmpty()) {
-      TerminalSize resized = screen.doResizeIfNecessary();
-      draw(screen, screenPainter, resized != null || backed.resumed());
+    ScreenPainter painter = new ScreenPainter(screen);
+    while (options.mode() != Mode.LEAVING && source.ended().isEmpty()) {
+      repaint |= screen.doResizeIfNecessary() != null || backed.resumed();
+      Moment moment = moment();
+      draw(screen.getTerminalSize(), painter, moment);
+      drawn.accept(options, moment.order());
       long frame = System.nanoTime() + FRAME_MILLIS * 1_000_000;
       long left;
       boolean pressed = false;
       while (!pressed && (left = (frame - System.nanoTime()) / 1_000_000) > 0) {
-        int key = keyReader.await(left);
+        int key = keys.await(left);
         if (key < 0) {
           return; // the terminal is closed
         }
@@ -172,41 +134,36 @@ public final class Watch {
     }
   }
 
-  private void draw(TerminalScreen screen, ScreenPainter screenPainter, boolean again)
-      throws IOException {
-    TerminalSize size = screen.getTerminalSize();
+  private void draw(TerminalSize size, ScreenPainter painter, Moment moment) throws IOException {
     either = SplitScreen.either(size.getColumns(), size.getRows());
     Canvas below = null;
-    int @Nullable [] cursor = null;
-    if (viewOptions.mode() == Mode.COMMANDING && commands.isPresent()) {
+    TerminalPosition cursor = null;
+    if (options.mode() == Mode.COMMANDING && commands.isPresent()) {
       CommandBar bar = commands.get();
       bar.resize(size.getColumns());
       below = bar.draw(size.getColumns(), size.getRows() / 2);
-      int y = size.getRows() - below.height();
-      cursor = new int[] {bar.cursorX(), y + bar.cursorY()};
+      cursor = bar.cursor().withRelativeRow(size.getRows() - below.height());
     }
-    Moment moment = moment();
     int rows = below == null ? 0 : below.height();
-    follow(momentSource.sidePanel());
+    follow(source.sidePanel());
     Canvas frame = frame(size, moment, rows);
     if (below != null) {
       frame.part(0, size.getRows() - rows, size.getColumns(), rows).copy(below);
     }
-    boolean all = again || whole;
-    whole = false;
-    screenPainter.paint(ascii ? frame.inAscii() : frame, viewOptions.theme(), cursor, all);
-    drawn.drawn(viewOptions, moment.order());
+    painter.paint(ascii ? frame.inAscii() : frame, options.theme(), cursor, repaint);
+    repaint = false;
   }
 
   /** If the view fails, shows an error in its place. The user can choose another view. */
   private Canvas frame(TerminalSize size, Moment moment, int below) {
     try {
-      return Frame.draw(size.getColumns(), size.getRows(), moment, viewOptions, below, sidePanel);
+      return Frame.draw(
+          new FrameSize(size.getColumns(), size.getRows()), moment, options, below, panel);
     } catch (RuntimeException e) {
       failed(e);
       Canvas canvas = new Canvas(Math.max(1, size.getColumns()), Math.max(1, size.getRows()));
       canvas.text(
-          1, 1, viewOptions.view() + " cannot be drawn (lab.log in the home says why).", Ink.BAD);
+          1, 1, options.view() + " cannot be drawn (lab.log in the home says why).", Ink.BAD);
       canvas.text(1, 3, "1 to 6 show other views, q leaves.", Ink.PLAIN);
       return canvas;
     }
@@ -214,97 +171,94 @@ public final class Watch {
 
   /** Logged once for each view, not for each frame. */
   private void failed(RuntimeException e) {
-    if (failed.add(viewOptions.view())) {
-      LOG.error("the view {}", viewOptions.view(), e);
+    if (failed.add(options.view())) {
+      LOG.error("the view {}", options.view(), e);
     }
   }
 
   /** Follows a lesson: to the view that it names, and to the end of its text. */
   private void follow(SidePanel now) {
-    if (!now.view().isEmpty() && !now.view().equals(sidePanel.view()) && !sidePanel.isEmpty()) {
-      viewOptions = viewOptions.showing(now.view()).swapped(viewOptions.swapped());
+    if (!now.view().isEmpty() && !now.view().equals(panel.view()) && !panel.isEmpty()) {
+      options = options.showing(now.view()).with(Flag.SWAPPED, options.has(Flag.SWAPPED));
     }
-    if (!now.where().equals(sidePanel.where())
-        || now.pieces().size() != sidePanel.pieces().size()) {
-      viewOptions = viewOptions.paneUp(0);
+    if (!now.where().equals(panel.where()) || now.pieces().size() != panel.pieces().size()) {
+      options = options.paneUp(0);
     }
-    sidePanel = now;
+    panel = now;
   }
 
   private Moment moment() {
-    Moment newest = momentSource.newest();
-    return viewOptions.frozen()
-        ? Moment.at(newest.eventTimeline(), viewOptions.frozenAt())
-        : newest;
+    Moment newest = source.newest();
+    return options.frozen() ? Moment.at(newest.timeline(), options.frozenAt()) : newest;
   }
 
   /** Handles typed keys. Returns false while a key's code is incomplete. */
   private boolean handleKeys() {
-    if (viewOptions.mode() == Mode.COMMANDING && commands.isPresent()) {
+    if (options.mode() == Mode.COMMANDING && commands.isPresent()) {
       type(commands.get());
       return true;
     }
-    KeyPress keyPress = keyReader.next();
-    if (keyPress != null && keyPress.is(Key.PASTE)) {
-      paste(keyReader.pasted());
-    } else if (keyPress != null) {
-      press(keyPress);
+    KeyPress key = keys.next();
+    if (key != null && key.is(Key.PASTE)) {
+      paste(keys.pasted());
+    } else if (key != null) {
+      press(key);
     }
-    return keyPress != null;
+    return key != null;
   }
 
   /** Types all waiting characters, so that a paste is drawn at once. */
   private void type(CommandBar bar) {
     do {
-      int c = keyReader.character();
-      if (keyReader.alone(c)) {
+      int c = keys.character();
+      if (keys.alone(c)) {
         bar.abandon();
-        viewOptions = viewOptions.with(Mode.LOOKING);
+        options = options.with(Mode.LOOKING);
         return;
       }
       bar.type(c);
-    } while (keyReader.await(1) > 0);
+    } while (keys.await(1) > 0);
   }
 
   /** Only a filter takes pasted text. */
   private void paste(String text) {
-    if (viewOptions.mode() == Mode.FILTERING) {
-      viewOptions = viewOptions.filtering(viewOptions.filter() + Style.harmless(text.strip()));
+    if (options.mode() == Mode.FILTERING) {
+      options = options.filtering(options.filter() + Style.harmless(text.strip()));
     }
   }
 
-  private void press(KeyPress keyPress) {
+  private void press(KeyPress key) {
     try {
-      change(keyPress);
+      change(key);
     } catch (RuntimeException e) {
       failed(e); // the key does nothing
     }
   }
 
-  private void change(KeyPress keyPress) {
-    if (keyPress.is(Key.REDRAW)) {
-      whole = true;
+  private void change(KeyPress key) {
+    if (key.is(Key.REDRAW)) {
+      repaint = true;
       return;
     }
-    ViewOptions before = viewOptions;
-    viewOptions = KeyActions.press(viewOptions, keyPress, moment());
-    if (viewOptions.mode() == Mode.COMMANDING && before.mode() != Mode.COMMANDING) {
+    ViewOptions before = options;
+    options = KeyActions.press(options, key, moment());
+    if (options.mode() == Mode.COMMANDING && before.mode() != Mode.COMMANDING) {
       if (commands.isEmpty()) {
-        viewOptions = viewOptions.with(Mode.LOOKING); // a recording runs no commands
+        options = options.with(Mode.LOOKING); // a recording runs no commands
       } else {
         commands.get().open();
       }
     }
-    if (viewOptions.equals(before)) {
-      momentSource.press(keyPress);
+    if (options.equals(before)) {
+      source.press(key);
     }
-    momentSource.frozenAt(viewOptions.frozenAt());
-    commands.ifPresent(bar -> bar.frozenAt(viewOptions.frozenAt()));
+    source.frozenAt(options.frozenAt());
+    commands.ifPresent(bar -> bar.frozenAt(options.frozenAt()));
   }
 
   /** JLine makes a signal of Ctrl-C even if the terminal does not. */
   private void interrupt() {
-    if (viewOptions.mode() == Mode.COMMANDING && commands.isPresent()) {
+    if (options.mode() == Mode.COMMANDING && commands.isPresent()) {
       commands.get().interrupt();
     } else {
       press(KeyPress.of(Key.INTERRUPT));
@@ -312,13 +266,13 @@ public final class Watch {
   }
 
   private void handleReplies(CommandBar bar) {
-    bar.requestedView().ifPresent(view -> viewOptions = viewOptions.showing(view));
-    bar.believer().ifPresent(node -> viewOptions = viewOptions.as(node));
+    bar.requestedView().ifPresent(view -> options = options.showing(view));
+    bar.requestedNode().ifPresent(node -> options = options.as(node));
     if (bar.shownInLesson() && either) {
-      viewOptions = viewOptions.swapped(true);
+      options = options.with(Flag.SWAPPED, true);
     }
     if (bar.closed()) {
-      viewOptions = viewOptions.with(Mode.LOOKING);
+      options = options.with(Mode.LOOKING);
     }
   }
 }

@@ -23,8 +23,8 @@ class CanvasTest {
     assertThat(row("\u65e5\u672c.txt", 10)).isEqualTo("\u65e5\u672c.txt  |");
     assertThat(row("\ud83d\ude00a", 10)).isEqualTo("\ud83d\ude00a       |");
     assertThat(row("caf" + E_WITH_MARK, 10)).isEqualTo("caf" + E_WITH_MARK + "      |");
-    assertThat(row("\u65e5\u672c\u8a9e", 4)).isEqualTo("\u65e5\u2026       |");
-    assertThat(row("a\u0007\u0301b", 10)).isEqualTo("a\u00b7b       |");
+    assertThat(row("\u65e5\u672c\u8a9e", 4)).isEqualTo("\u65e5…       |");
+    assertThat(row("a\u0007\u0301b", 10)).isEqualTo("a·b       |");
   }
 
   @Test
@@ -43,12 +43,12 @@ class CanvasTest {
     DefaultVirtualTerminal terminal = new DefaultVirtualTerminal(new TerminalSize(12, 1));
     try (TerminalScreen screen = new TerminalScreen(terminal)) {
       screen.startScreen();
-      ScreenPainter screenPainter = new ScreenPainter(screen);
+      ScreenPainter painter = new ScreenPainter(screen);
       for (String text : new String[] {"abcdef", "\u65e5\u672c", "x\u65e5y", "caf" + E_WITH_MARK}) {
         Canvas canvas = new Canvas(12, 1);
         canvas.text(0, 0, text, Ink.PLAIN);
         canvas.put(10, 0, '|', Ink.FRAME);
-        screenPainter.paint(canvas, Theme.MONO, null, false);
+        painter.paint(canvas, Theme.MONO, null, false);
         assertThat(terminal.getCharacter(10, 0).getCharacterString()).isEqualTo("|");
         assertThat(screen.getFrontCharacter(10, 0).getCharacterString()).isEqualTo("|");
       }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import sandstore.lab.SidePanel;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.KeyPress.Key;
@@ -16,20 +17,21 @@ import sandstore.shell.view.Stories;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.draw.Theme;
 
 /** Keys, as what they change. */
 class KeyActionsTest {
   private final Scene scene = Stories.struck();
-  private ViewOptions viewOptions = ViewOptions.of("overview", Theme.DARK);
+  private ViewOptions options = ViewOptions.of("overview", Theme.DARK);
 
-  private void press(KeyPress keyPress) {
-    Moment now =
-        viewOptions.frozen() ? Moment.at(scene.log(), viewOptions.frozenAt()) : scene.now();
-    viewOptions = KeyActions.press(viewOptions, keyPress, now);
+  private void press(KeyPress key) {
+    Moment now = options.frozen() ? Moment.at(scene.log(), options.frozenAt()) : scene.now();
+    options = KeyActions.press(options, key, now);
   }
 
   @Test
@@ -37,33 +39,33 @@ class KeyActionsTest {
     List<String> seen = new ArrayList<>();
     for (char c = '1'; c <= '6'; c++) {
       press(KeyPress.of(c));
-      seen.add(viewOptions.view());
+      seen.add(options.view());
     }
     assertThat(seen).containsExactly("overview", "log", "messages", "chunks", "events", "metrics");
     press(KeyPress.of(Key.TAB));
-    assertThat(viewOptions.view()).isEqualTo("overview");
+    assertThat(options.view()).isEqualTo("overview");
     press(KeyPress.of(Key.BACK_TAB));
-    assertThat(viewOptions.view()).isEqualTo("metrics");
+    assertThat(options.view()).isEqualTo("metrics");
   }
 
   @Test
   void enterOpensWhatAViewHasToOpenAndElseTheCommandLine() {
     press(KeyPress.of(Key.ENTER));
-    assertThat(viewOptions.mode()).isEqualTo(Mode.COMMANDING);
-    viewOptions = ViewOptions.of("events", Theme.DARK);
+    assertThat(options.mode()).isEqualTo(Mode.COMMANDING);
+    options = ViewOptions.of("events", Theme.DARK);
     press(KeyPress.of(Key.ENTER));
-    assertThat(viewOptions.mode()).isEqualTo(Mode.LOOKING);
-    assertThat(viewOptions.detail()).isTrue();
+    assertThat(options.mode()).isEqualTo(Mode.LOOKING);
+    assertThat(options.has(Flag.DETAIL)).isTrue();
   }
 
   @Test
   void aThemeThatIsSetWronglyIsSaidAndTheDarkOneShown() {
     Map<String, String> wrong = Map.of("SANDSTORE_LAB_THEME", "pink");
     assertThat(ViewSettings.theme("", wrong)).isEqualTo(Theme.DARK);
-    assertThat(ViewSettings.complaint(wrong))
+    assertThat(ViewSettings.themeError(wrong))
         .hasValueSatisfying(c -> assertThat(c).contains("pink"));
-    assertThat(ViewSettings.complaint(Map.of("SANDSTORE_LAB_THEME", "light"))).isEmpty();
-    assertThat(ViewSettings.complaint(Map.of())).isEmpty();
+    assertThat(ViewSettings.themeError(Map.of("SANDSTORE_LAB_THEME", "light"))).isEmpty();
+    assertThat(ViewSettings.themeError(Map.of())).isEmpty();
     assertThatThrownBy(() -> ViewSettings.theme("pink", Map.of()))
         .isInstanceOf(UsageException.class);
   }
@@ -72,18 +74,18 @@ class KeyActionsTest {
   void timeStandsStepsAndGoesOn() {
     press(KeyPress.of(' '));
     long last = scene.log().last();
-    assertThat(viewOptions.frozenAt()).isEqualTo(last);
+    assertThat(options.frozenAt()).isEqualTo(last);
     press(KeyPress.of(Key.LEFT));
     press(KeyPress.of(Key.LEFT));
-    assertThat(viewOptions.frozenAt()).isEqualTo(last - 2);
+    assertThat(options.frozenAt()).isEqualTo(last - 2);
     press(KeyPress.of(Key.RIGHT));
-    assertThat(viewOptions.frozenAt()).isEqualTo(last - 1);
+    assertThat(options.frozenAt()).isEqualTo(last - 1);
     for (int i = 0; i < 10; i++) {
       press(KeyPress.of('<'));
     }
-    assertThat(viewOptions.frozenAt()).isEqualTo(1);
+    assertThat(options.frozenAt()).isEqualTo(1);
     press(KeyPress.of(Key.END));
-    assertThat(viewOptions.frozen()).isFalse();
+    assertThat(options.frozen()).isFalse();
   }
 
   @Test
@@ -99,18 +101,18 @@ class KeyActionsTest {
   @Test
   void aFilterIsTypedKeptAndTakenAway() {
     press(KeyPress.of('/'));
-    assertThat(viewOptions.view()).isEqualTo("events");
+    assertThat(options.view()).isEqualTo("events");
     for (char c : "q1".toCharArray()) {
       press(KeyPress.of(c));
     }
-    assertThat(viewOptions.filter()).isEqualTo("q1");
+    assertThat(options.filter()).isEqualTo("q1");
     press(KeyPress.of(Key.ENTER));
-    assertThat(viewOptions.mode()).isEqualTo(Mode.LOOKING);
+    assertThat(options.mode()).isEqualTo(Mode.LOOKING);
     press(KeyPress.of(Key.ESCAPE));
-    assertThat(viewOptions.filter()).isEmpty();
-    assertThat(viewOptions.mode()).isEqualTo(Mode.LOOKING);
+    assertThat(options.filter()).isEmpty();
+    assertThat(options.mode()).isEqualTo(Mode.LOOKING);
     press(KeyPress.of(Key.ESCAPE));
-    assertThat(viewOptions.mode()).isEqualTo(Mode.LEAVING);
+    assertThat(options.mode()).isEqualTo(Mode.LEAVING);
   }
 
   @Test
@@ -118,8 +120,8 @@ class KeyActionsTest {
     press(KeyPress.of('5'));
     press(KeyPress.of(Key.UP));
     press(KeyPress.of(Key.ENTER));
-    assertThat(viewOptions.detail()).isTrue();
-    assertThat(viewOptions.frozenAt()).isPositive().isLessThan(scene.log().last());
+    assertThat(options.has(Flag.DETAIL)).isTrue();
+    assertThat(options.frozenAt()).isPositive().isLessThan(scene.log().last());
   }
 
   @Test
@@ -127,7 +129,13 @@ class KeyActionsTest {
     for (Scene each :
         List.of(Stories.calm(), Stories.election(), Stories.partition(), Stories.struck())) {
       for (View view : ViewCatalog.ALL) {
-        Canvas frame = Frame.draw(120, 40, each.now(), ViewOptions.of(view.name(), Theme.DARK), 0);
+        Canvas frame =
+            Frame.draw(
+                new FrameSize(120, 40),
+                each.now(),
+                ViewOptions.of(view.name(), Theme.DARK),
+                0,
+                SidePanel.NONE);
         assertThat(String.join("\n", frame.inAscii().lines()))
             .as(view.name())
             .matches("[\\x20-\\x7e\n]*");

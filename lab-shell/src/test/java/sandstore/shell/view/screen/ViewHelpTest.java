@@ -10,6 +10,7 @@ import sandstore.shell.view.Stories;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewCatalog;
 import sandstore.shell.view.ViewOptions;
+import sandstore.shell.view.ViewOptions.Mode;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Theme;
 
@@ -20,11 +21,11 @@ class ViewHelpTest {
   void noLineIsCut(int page) {
     for (View view : ViewCatalog.ALL) {
       Canvas body = new Canvas(80, 22);
-      ViewHelp.draw(body, view, page);
+      ViewHelp.draw(body, view, page == 1);
       String drawn = String.join("\n", body.lines());
 
-      assertThat(drawn).as(view.name()).contains("key closes this", "\u2570");
-      assertThat(drawn.replace("A\u2026", "")).as(view.name()).doesNotContain("\u2026");
+      assertThat(drawn).as(view.name()).contains("key closes this", "╰");
+      assertThat(drawn.replace("A…", "")).as(view.name()).doesNotContain("…");
       view.legend().forEach(s -> assertThat(page == 2 || drawn.contains(s.sign())).isTrue());
     }
   }
@@ -37,8 +38,8 @@ class ViewHelpTest {
         KeyActions.press(ViewOptions.of(name, Theme.DARK), KeyPress.of('?'), moment);
     ViewOptions keys = KeyActions.press(signs, KeyPress.of('?'), moment);
 
-    assertThat(signs.helpPage()).isEqualTo(1);
-    assertThat(keys.helpPage()).isEqualTo(2);
+    assertThat(signs.mode()).isEqualTo(Mode.LEGEND);
+    assertThat(keys.mode()).isEqualTo(Mode.KEYS);
     assertThat(KeyActions.press(keys, KeyPress.of('?'), moment).help()).isFalse();
     assertThat(KeyActions.press(signs, KeyPress.of('x'), moment).help()).isFalse();
   }

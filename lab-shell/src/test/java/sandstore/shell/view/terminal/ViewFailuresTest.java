@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jline.reader.LineReader;
 import org.jline.reader.Reference;
 import org.jline.reader.impl.LineReaderImpl;
@@ -84,17 +85,11 @@ class ViewFailuresTest {
         ScreenTerminal.withTerminal("test", "xterm-256color", 80, 24);
     try (Terminal terminal = virtual.terminal()) {
       terminal.setSize(Size.of(80, 24));
-      ViewOptions viewOptions = ViewOptions.of("none", Theme.DARK);
+      ViewOptions options = ViewOptions.of("none", Theme.DARK);
+      CommandBar bar = new CommandBar(lab, "xterm-256color", ViewFailuresTest::broken);
       Thread watching =
           new Thread(
-              () ->
-                  Watch.lab(
-                      lab,
-                      terminal,
-                      ViewFailuresTest::broken,
-                      viewOptions,
-                      false,
-                      (shown, order) -> {}));
+              new Watch(terminal, MomentSource.of(lab), Optional.of(bar), options, false)::run);
       watching.setDaemon(true);
       watching.start();
       shows(virtual.screen(), "none cannot be drawn");
