@@ -2,9 +2,6 @@ package sandstore.shell;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import org.jline.reader.LineReader;
-import org.jline.terminal.Terminal;
 import sandstore.lab.LabSession;
 import sandstore.lab.reply.Reply;
 import sandstore.shell.line.FullScreen;
@@ -33,14 +30,15 @@ record LabViews(LabSession lab) implements FullScreen {
   }
 
   @Override
-  public void show(Reply.Result asked, Terminal terminal, Function<Terminal, LineReader> readers) {
+  public void show(Reply.Result asked, Host host) {
     var fields = asked.fields();
     var options =
         ViewSettings.options(
             String.valueOf(fields.get("view")), String.valueOf(fields.get("theme")));
     boolean ascii = Boolean.TRUE.equals(fields.get("ascii"));
-    CommandBar bar = new CommandBar(lab, terminal.getType(), readers);
-    ViewSettings.themeError(System.getenv()).ifPresent(bar::say);
-    new Watch(terminal, MomentSource.of(lab), Optional.of(bar), options, ascii).run();
+    CommandBar bar =
+        new CommandBar(lab, host.terminal().getType(), host.readers(), host.scrollback());
+    ViewSettings.themeError(System.getenv()).ifPresent(host.scrollback());
+    new Watch(host.terminal(), MomentSource.of(lab), Optional.of(bar), options, ascii).run();
   }
 }

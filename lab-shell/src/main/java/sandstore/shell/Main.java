@@ -68,7 +68,7 @@ public final class Main {
 
   private static final Invitation FIRST_HOUR =
       new Invitation(
-          "Press Enter to start the first lesson (10 minutes), or n and Enter for the prompt:",
+          "Press Enter to start the first lesson (10 minutes), or type n to skip it:",
           "lesson start first-hour");
 
   private final Arguments arguments;

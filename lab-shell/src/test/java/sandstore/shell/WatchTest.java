@@ -172,4 +172,37 @@ class WatchTest {
     types("exit\r");
     await().untilAsserted(() -> assertThat(prompt.isAlive()).isFalse());
   }
+
+  @Test
+  void aLetterAnswersInAViewAndThePromptShowsTheSameScreenAfterwards() throws IOException {
+    Sums.in(home);
+    types("lesson start sums.md\r");
+    sees("What is one and one?");
+    types("watch\r");
+    sees("z shows the lesson");
+    types("z");
+    sees("First of all.");
+    types("a\r");
+    sees(": next");
+    types(":\t\r");
+    sees("Do something.");
+    types(ESCAPE);
+    await().untilAsserted(() -> assertThat(screen()).doesNotContain("Esc closes"));
+    types("q");
+    sees("sums 2/2 >");
+    sees("Do something.");
+  }
+
+  @Test
+  void aCopiedFullStopIsDroppedFromASuggestionAndElseNamed() throws IOException {
+    types("help kill.\r");
+    sees("leave out the full stop");
+    Sums.in(home);
+    types("lesson start sums.md\r");
+    sees("What is one and one?");
+    types("a\r");
+    sees("> next");
+    types("next.\r");
+    sees("Do something.");
+  }
 }

@@ -48,9 +48,19 @@ public record EnteredText(
       return false;
     }
     if (!text.isEmpty()) {
-      printer.ended(runner.run(text));
+      printer.ended(withFullStopHint(text, runner.run(text)));
     }
     return true;
+  }
+
+  /** A refused line may have been copied with the full stop of its sentence. */
+  private static CommandResult withFullStopHint(String line, CommandResult outcome) {
+    String word = line.substring(line.lastIndexOf(' ') + 1);
+    boolean copied =
+        outcome.status() == 2 && word.matches(".*\\w\\.") && outcome.message().contains(word);
+    return copied
+        ? new CommandResult(2, outcome.message(), "leave out the full stop at the end")
+        : outcome;
   }
 
   private boolean runAll(String text) throws InterruptedException {

@@ -1,6 +1,7 @@
 package sandstore.shell.line;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jline.reader.LineReader;
 import org.jline.terminal.Terminal;
@@ -9,17 +10,16 @@ import sandstore.lab.reply.Reply;
 /** Shows some results on the whole terminal. */
 public interface FullScreen {
   /** Prints all results. */
-  FullScreen NONE =
-      new FullScreen() {
-        @Override
-        public boolean wants(Reply.Result result) {
-          return false;
-        }
+  FullScreen NONE = (result, host) -> {};
 
-        @Override
-        public void show(
-            Reply.Result result, Terminal terminal, Function<Terminal, LineReader> readers) {}
-      };
+  /**
+   * What the prompt lends to a view.
+   *
+   * @param readers makes a line reader like the prompt's for another terminal
+   * @param scrollback takes lines that are printed above the prompt when the view has closed
+   */
+  record Host(
+      Terminal terminal, Function<Terminal, LineReader> readers, Consumer<String> scrollback) {}
 
   /**
    * The result as lines for the prompt.
@@ -31,12 +31,10 @@ public interface FullScreen {
   }
 
   /** Whether this result needs the whole terminal. */
-  boolean wants(Reply.Result result);
+  default boolean wants(Reply.Result result) {
+    return false;
+  }
 
-  /**
-   * Shows a result until the user leaves, and then restores the terminal.
-   *
-   * @param readers makes a line reader like the prompt's for another terminal
-   */
-  void show(Reply.Result result, Terminal terminal, Function<Terminal, LineReader> readers);
+  /** Shows a result until the user leaves, and then restores the terminal. */
+  void show(Reply.Result result, Host host);
 }

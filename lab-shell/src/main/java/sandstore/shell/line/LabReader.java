@@ -97,7 +97,8 @@ final class LabReader extends LineReaderImpl {
     if (rest.isEmpty()) {
       return expandOrComplete();
     }
-    getBuffer().write(rest);
+    getBuffer().clear();
+    getBuffer().write(suggestion.get());
     return true;
   }
 
@@ -106,15 +107,20 @@ final class LabReader extends LineReaderImpl {
   protected boolean acceptLine() {
     if (getBuffer().length() == 0 && suggestion.get().equals(NEXT)) {
       getBuffer().write(NEXT);
+    } else if (!suggestion.get().isEmpty()
+        && getBuffer().toString().equals(suggestion.get() + ".")) {
+      getBuffer().cursor(getBuffer().length());
+      getBuffer().backspace(); // the full stop was copied from the sentence of a task
     }
     return super.acceptLine();
   }
 
   /** The part of the suggestion after the typed text. */
   private String rest() {
-    String typed = getBuffer().toString();
+    // In a view, users often type the colon again when its command line is already open.
+    String typed = getBuffer().toString().replaceFirst("^:", "");
     String line = suggestion.get();
-    boolean begun = line.startsWith(typed) && getBuffer().cursor() == typed.length();
+    boolean begun = line.startsWith(typed) && getBuffer().cursor() == getBuffer().length();
     return begun ? line.substring(typed.length()) : "";
   }
 

@@ -28,7 +28,7 @@ final class ProgressBar {
           String.format(Locale.ROOT, "%2d %%", Amounts.percent(progress.done(), progress.total())));
     }
     after.add(Amounts.of(progress.done(), progress.total(), progress.unit()));
-    if (progress.unit().equals("bytes")) {
+    if (progress.unit().equals("bytes") && progress.done() >= Amounts.LEAST_BYTES_FOR_RATE) {
       after.add(Amounts.bytesPerSecond(perSecond));
     }
     if (!progress.detail().isEmpty()) {

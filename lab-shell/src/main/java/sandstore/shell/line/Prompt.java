@@ -263,16 +263,21 @@ public final class Prompt {
     Attributes before = turnOffEcho();
     Interrupts interrupts = Interrupts.passTo(terminal);
     try (interrupts) {
-      output.showView(() -> views.show(result, terminal, this::readerOn));
+      show(result);
     } finally {
       restore(before);
     }
   }
 
+  private void show(Reply.Result result) {
+    FullScreen.Host host = new FullScreen.Host(terminal, this::readerOn, output::say);
+    output.showView(() -> views.show(result, host));
+  }
+
   /** Shows a result on the whole terminal. If that fails, the prompt comes back. */
   private void show(Reply.Result result, PromptRefresher refresher) {
     try {
-      output.showView(() -> views.show(result, terminal, this::readerOn));
+      show(result);
       reader.getHistory().load(); // with the lines that were typed in the view
     } catch (IOException | RuntimeException e) {
       LOG.error("{}", result.kind(), e);

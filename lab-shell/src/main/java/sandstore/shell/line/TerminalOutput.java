@@ -1,12 +1,14 @@
 package sandstore.shell.line;
 
-import java.util.ArrayList;
+import com.google.common.collect.EvictingQueue;
 import java.util.List;
+import java.util.Queue;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.Style;
+import sandstore.shell.reply.WrappedLines;
 
 /**
  * All output to the terminal goes through this class. Above are lines that stay. Below them are
@@ -20,7 +22,7 @@ import sandstore.lab.reply.Style;
  * </ul>
  */
 final class TerminalOutput {
-  /** Lines that are printed while a view is open wait; only this many are kept. */
+  /** Lines that are printed while a view is open wait; only the newest are kept. */
   private static final int KEPT = 200;
 
   private static final String CLEAR_BELOW = "\r\033[J";
@@ -52,7 +54,7 @@ final class TerminalOutput {
   /** The terminal shows typed keys itself, because the line editor has failed. */
   private boolean echoes;
 
-  private final List<String> waitingLines = new ArrayList<>();
+  private final Queue<String> waitingLines = EvictingQueue.create(KEPT);
 
   /**
    * @param redraws the terminal can move its cursor, and the user allows it
@@ -98,7 +100,7 @@ final class TerminalOutput {
       return;
     }
     if (viewOpen) {
-      lines.stream().limit(KEPT - waitingLines.size()).forEach(waitingLines::add);
+      waitingLines.addAll(lines);
     } else if (reader.typing()) {
       reader.printAbove(AttributedString.fromAnsi(String.join("\n", lines)));
     } else {

@@ -8,6 +8,9 @@ import java.util.Locale;
 public final class Amounts {
   private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
 
+  /** The time of a smaller transfer is mostly latency, so its rate means nothing. */
+  public static final long LEAST_BYTES_FOR_RATE = 1_000_000;
+
   private Amounts() {}
 
   /** {@code 75 MB}, {@code 1.5 GB}, {@code 12 B}. */

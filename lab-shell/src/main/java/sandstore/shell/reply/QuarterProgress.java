@@ -48,6 +48,7 @@ final class QuarterProgress {
       return head + ", " + progress.done() + " of " + progress.total() + " " + progress.unit();
     }
     String speed = ", " + Amounts.bytesPerSecond(rate.perSecond());
-    return head + ", " + Amounts.bytes((double) progress.done()) + speed;
+    String amount = head + ", " + Amounts.bytes((double) progress.done());
+    return progress.done() < Amounts.LEAST_BYTES_FOR_RATE ? amount : amount + speed;
   }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jline.reader.LineReader;
 import org.jline.reader.Reference;
 import org.jline.terminal.Size;
@@ -111,8 +110,7 @@ class FailuresTest {
           }
 
           @Override
-          public void show(
-              Reply.Result result, Terminal terminal, Function<Terminal, LineReader> readers) {
+          public void show(Reply.Result result, Host host) {
             throw new IllegalStateException("cannot be drawn");
           }
         };

@@ -129,4 +129,9 @@ class PicturesTest {
                     .view()))
         .contains("taking node1..node3 down");
   }
+
+  @Test
+  void aSmallTransferHasNoRate() {
+    assertThat(bar(new Progress("put /x", 3, 5, "bytes", ""), 80)).doesNotContain("/s");
+  }
 }

@@ -351,4 +351,10 @@ public final class Scene {
   public Moment now() {
     return Moment.live(log, nanos);
   }
+
+  /** The client reports that an operation succeeded at this index. */
+  Scene succeeded(String kind, String path, long index) {
+    OperationOk.Builder ok = OperationOk.newBuilder().setKind(kind).setPath(path).setIndex(index);
+    return node("client", Event.newBuilder().setOperationOk(ok));
+  }
 }

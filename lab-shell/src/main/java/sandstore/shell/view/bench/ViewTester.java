@@ -16,8 +16,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jline.reader.LineReader;
 import org.jline.reader.LineReaderBuilder;
 import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.Lab;
@@ -60,9 +63,8 @@ final class ViewTester implements AutoCloseable {
   /** Returns when the first frame has been drawn. */
   ViewTester(Lab lab, String view) throws IOException, InterruptedException {
     terminal.setSize(Size.of(COLUMNS, ROWS));
-    CommandBar bar =
-        new CommandBar(
-            lab, terminal.getType(), t -> LineReaderBuilder.builder().terminal(t).build());
+    Function<Terminal, LineReader> readers = t -> LineReaderBuilder.builder().terminal(t).build();
+    CommandBar bar = new CommandBar(lab, terminal.getType(), readers, line -> {});
     ViewOptions options = ViewSettings.options(view, "");
     Watch watch = new Watch(terminal, MomentSource.of(lab), Optional.of(bar), options, false);
     Awaited first = new Awaited(false, new CompletableFuture<>());

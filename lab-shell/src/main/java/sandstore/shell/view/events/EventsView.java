@@ -76,6 +76,8 @@ public final class EventsView implements View {
     return List.of(
         new LegendEntry("3.250", "seconds since the first event"),
         new LegendEntry("e12", "the event's number: why and events take it"),
+        new LegendEntry("RegisterNode", "an entry in which the leader records a node's chunks"),
+        new LegendEntry("configuration", "an entry in which the leader records which nodes vote"),
         new LegendEntry("▸", "the chosen event; Enter opens it and takes all views to it"));
   }
 
@@ -95,9 +97,11 @@ public final class EventsView implements View {
         choosing && options.down() < events.size() ? events.get(options.down()) : null;
     List<LabEvent> shown = events.subList(Math.min(skip, events.size()), events.size());
     int room = inside.width() - SENTENCE;
-    // Only the chosen event is wrapped, so that the others keep their rows.
-    List<EventRows> rows =
-        EventRows.of(shown, room, inside.height(), e -> !choosing || e.equals(cursor));
+    List<EventRows> rows = EventRows.of(shown, room, inside.height(), e -> true);
+    if (choosing && rows.size() < shown.size()) {
+      // Only the chosen event is wrapped, so that the others keep their rows.
+      rows = EventRows.of(shown, room, inside.height(), e -> e.equals(cursor));
+    }
     int y = EventRows.height(rows);
     for (EventRows row : rows) {
       y -= row.lines().size();

@@ -97,7 +97,7 @@ public final class MetricsView implements View {
     for (int i = 0; i < MEASURES.size(); i++) {
       line(inside, i * pitch, MEASURES.get(i), seconds, width, pitch);
     }
-    charts.footer("a column a second, now at the right; height against the line's own highest");
+    charts.footer("one column a second, newest at the right; each row has its own scale");
     if (below > 0) {
       nodes(canvas.rows(charts.height(), below).panel("Nodes"), moment);
     }

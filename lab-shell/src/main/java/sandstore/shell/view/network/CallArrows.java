@@ -25,21 +25,12 @@ record CallArrows(Canvas body, Diagram.Grid grid) {
       return;
     }
     int toward = Integer.signum(toX - fromX);
-    if (sent != null && received != null) {
-      arrow(fromX, sent, toX, received, 1, ink, call.question());
+    if (received != null) {
+      // The client does not report when it sends, and a row may be above the picture.
+      arrow(fromX, sent == null ? received : sent, toX, received, 1, ink, call.question());
       head(fromX, toX, received, ink);
     } else if (sent != null) {
       arrow(fromX, sent, toX - toward * 2, sent, 3, ink, call.question());
-    } else if (received != null) {
-      arrow(
-          toX,
-          received,
-          toX - toward * (grid.gap() / 2),
-          Math.max(0, received - 1),
-          1,
-          ink,
-          call.question());
-      head(fromX, toX, received, ink);
     }
     if (ended != null) {
       answer(call, fromX, toX, received == null ? ended : received, ended, ink);
@@ -102,8 +93,8 @@ record CallArrows(Canvas body, Diagram.Grid grid) {
   private void arrow(int x1, int y1, int x2, int y2, int every, Ink ink, String words) {
     int toward = Integer.signum(x2 - x1);
     body.line(x1 + toward, y1, x2 - toward, y2, every, ink);
-    int room = Math.max(0, Math.abs(x2 - x1) - 6);
-    String label = Canvas.fit(words, Math.min(room, grid.gap() * 2));
+    int room = Math.min(Math.abs(x2 - x1) - 6, grid.gap() * 2);
+    String label = Canvas.fit(words.length() <= room ? words : RpcCall.abbreviate(words), room);
     // near the sender, where the lines of several calls are still apart
     int x = toward > 0 ? x1 + 3 : x1 - 2 - label.length();
     body.text(x, y1, label, ink);

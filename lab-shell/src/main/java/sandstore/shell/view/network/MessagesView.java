@@ -37,12 +37,14 @@ public final class MessagesView implements View {
   @Override
   public List<LegendEntry> legend() {
     return List.of(
-        new LegendEntry("──▸", "a call, from where it was sent to where it came"),
+        new LegendEntry("3.250", "seconds since the first event; time flows down"),
+        new LegendEntry("──▸", "a call, from its sender to its receiver"),
         new LegendEntry("··▸", "its answer"),
         new LegendEntry("╳", "lost on the way"),
         new LegendEntry("‖", "held: it waits until deliver or drop names it"),
         new LegendEntry(
             "[A node1.3]", "its name, after a letter for AppendEntries; A' is the answer"),
+        new LegendEntry("A H V P", "AppendEntries, Heartbeat, RequestVote, PreVote"),
         new LegendEntry("t3 5..7", "term 3, entries 5 to 7"),
         new LegendEntry("┃ ┆ ┊", "the node leads, campaigns, is paused"),
         new LegendEntry("yes no", "a vote that was given, refused"),

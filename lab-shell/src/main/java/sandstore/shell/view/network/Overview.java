@@ -37,22 +37,23 @@ public final class Overview implements View {
   public List<LegendEntry> legend() {
     return List.of(
         new LegendEntry("★ ● ◇", "a leader, a follower or backup, a candidate"),
-        new LegendEntry("○ ‖ ✖", "a learner, a paused node, a dead node"),
+        new LegendEntry("✖ ‖ … ! ○", "dead, paused, starting, damaged data, a learner (no vote)"),
         new LegendEntry("t3", "the node is in term 3"),
-        new LegendEntry("log 8 commit 7", "its last entry is 8, its last known committed one 7"),
-        new LegendEntry("━━━──░░", "how long it has heard no leader"),
-        new LegendEntry("░ ▓", "the half in which it campaigns; ▓ is time that has passed"),
-        new LegendEntry("H A V P", "Heartbeat, AppendEntries, RequestVote, PreVote"),
+        new LegendEntry("log 8 (7)", "its log ends at entry 8; it knows that 7 is committed"),
+        new LegendEntry("━━━──", "the bar fills while the node hears no leader"),
+        new LegendEntry("▓▓░░░", "its second half: now the node may start an election"),
+        new LegendEntry("H A V", "messages: Heartbeat, AppendEntries, RequestVote"),
+        new LegendEntry("P", "pre-vote: asks whether it could win, before an election"),
         new LegendEntry("S T R C M", "snapshot, TimeoutNow, ReadIndex, chunk, metadata"),
         new LegendEntry("A→ A… A╳", "a message that came, has no answer yet, was lost"),
         new LegendEntry("[A node1.3]", "a held message: deliver node1.3 lets it go"),
-        new LegendEntry("╳", "on a link: cut"),
+        new LegendEntry("· · ╳", "a link between two nodes; with ╳ it is cut"),
         new LegendEntry("last", "the last entry in the node's log"),
         new LegendEntry("commit", "the last entry that the node knows to be committed"),
         new LegendEntry("applied", "the last entry whose change the node has made"),
         new LegendEntry("2<", "an older term than that of other nodes"),
         new LegendEntry("■ ✘ □", "a vote that was given, refused, not heard of"),
-        new LegendEntry("quorum 2: 3", "2 votes are needed, and 3 voters reach each other"));
+        new LegendEntry("quorum 2: 3/3", "a majority is 2 nodes; 3 of 3 reach each other"));
   }
 
   @Override

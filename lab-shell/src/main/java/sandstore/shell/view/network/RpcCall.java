@@ -111,6 +111,12 @@ final class RpcCall {
     return kind + term + entries;
   }
 
+  /** Replaces the kind in a {@link #question} by its letter, so that term and entries still fit. */
+  static String abbreviate(String question) {
+    int end = question.indexOf(' ');
+    return end < 0 ? question : letter(question.substring(0, end)) + question.substring(end);
+  }
+
   /** The reply of an answered call, in one word. */
   String answer() {
     return switch (kind) {

@@ -27,6 +27,9 @@ public final class Frame {
   /** From this width on, words are not abbreviated. */
   private static final int ROOMY = 100;
 
+  /** From this width on, the bottom line has the whole names of the views. */
+  private static final int ALL_NAMES = 79;
+
   private Frame() {}
 
   /**
@@ -176,7 +179,7 @@ public final class Frame {
       bar.text(x + 2, 0, "Enter keeps it, Esc shows all", Ink.BAR);
       return;
     }
-    boolean wide = bar.width() >= ROOMY;
+    boolean wide = bar.width() >= ALL_NAMES;
     for (View view : ViewCatalog.ALL) {
       boolean here = view.equals(shown);
       x = bar.text(x, 0, String.valueOf(view.info().number()), Ink.BAR_STRONG);
@@ -185,8 +188,8 @@ public final class Frame {
     }
     String keys =
         ": command  space " + (options.frozen() ? "live" : "freeze") + "  ? help  q leave";
-    if (!wide) {
-      keys = ":  space  ?  q";
+    if (bar.width() < ROOMY) {
+      keys = wide ? ": type ? help q leave" : "? help q leave";
     }
     String own = shown.info().keys();
     int end = bar.width() - 1 - keys.length();

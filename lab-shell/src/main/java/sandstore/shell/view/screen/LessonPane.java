@@ -1,14 +1,16 @@
 package sandstore.shell.view.screen;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import sandstore.lab.SidePanel;
 import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.page.MarkdownText;
+import sandstore.shell.reply.WrappedLines;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
@@ -16,6 +18,8 @@ import sandstore.shell.view.draw.Ink;
 final class LessonPane {
   private static final Pattern STYLE = Pattern.compile("\u001b\\[([0-9;]*)m");
   private static final int MARK = 2;
+  private static final Set<Kind> CHECKS = Set.of(Kind.TICKED, Kind.OPEN, Kind.BROKEN);
+  private static final Set<Kind> PARAGRAPHS = Set.of(Kind.PROSE, Kind.QUESTION, Kind.GRADED);
 
   /** One line, with a mark at its left. */
   private record Row(String mark, Ink markInk, String text, Ink ink) {
@@ -34,112 +38,103 @@ final class LessonPane {
       strip(canvas, panel);
       return;
     }
-    Canvas inside = canvas.panel(panel.where() + " · " + panel.title());
+    String title = panel.where() + " · " + panel.title();
+    boolean fits = title.length() + 6 <= canvas.width();
+    Canvas inside = canvas.panel(fits ? title : panel.where());
     List<Row> rows = rows(panel, inside.width());
+    if (!fits) {
+      rows.add(0, new Row("", Ink.PLAIN, Canvas.fit(panel.title(), inside.width()), Ink.TITLE));
+    }
     int height = inside.height();
     int last = Math.max(Math.min(rows.size(), height), rows.size() - Math.max(0, up));
     int first = Math.max(0, last - height);
     for (int y = 0; y < last - first; y++) {
       row(inside, y, rows.get(first + y));
     }
-    String more =
-        (first > 0 ? " [ " + first + (first == 1 ? " line above " : " lines above ") : "")
-            + (last < rows.size() ? " ] " + (rows.size() - last) + " below " : "");
-    if (!more.isEmpty()) {
-      canvas.textTo(canvas.width() - 2, canvas.height() - 1, more, Ink.DIM);
+    if (rows.size() > height) {
+      canvas.footer("keys [ ]: " + first + " above, " + (rows.size() - last) + " below");
     }
   }
 
   /** Draws the checks in one line, if there is no room for more. */
-  static void strip(Canvas line, SidePanel panel) {
+  private static void strip(Canvas line, SidePanel panel) {
     line.row(0, ' ', Ink.PLAIN);
-    String key = " z shows the lesson ";
+    boolean graded = panel.pieces().stream().anyMatch(p -> p.kind() == Kind.GRADED);
+    String key = graded ? " z shows your result " : " z shows the lesson ";
     int x = line.text(1, 0, panel.where(), Ink.GOOD) + 2;
     int end = line.width() - key.length() - 1;
-    for (SidePanel.Piece piece : panel.pieces()) {
-      Row row = check(piece);
-      if (row != null && x + row.text().length() + MARK < end) {
-        line.text(x, 0, row.mark(), row.markInk());
-        x = line.text(x + MARK, 0, row.text(), row.ink()) + 2;
-      }
+    List<Row> checks = new ArrayList<>();
+    panel.pieces().stream()
+        .filter(p -> CHECKS.contains(p.kind()))
+        .forEach(p -> checks.add(marked(p)));
+    if (x + checks.stream().mapToInt(row -> row.text().length() + MARK + 2).sum() > end + 2) {
+      checks.sort(Comparator.comparing(row -> row.ink() == Ink.GOOD)); // open checks must be seen
     }
-    line.text(end, 0, key, Ink.DIM);
+    for (Row row : checks) {
+      x = line.fitted(x, 0, row.mark() + " " + row.text(), end - x, row.ink()) + 2;
+    }
+    line.text(end, 0, key, graded ? Ink.WARN : Ink.DIM);
   }
 
   private static List<Row> rows(SidePanel panel, int width) {
     List<Row> rows = new ArrayList<>();
     Kind before = null;
     for (SidePanel.Piece piece : panel.pieces()) {
-      boolean together = before != null && piece.kind() == before && !apart(before);
-      boolean checks = before == Kind.TASK && check(piece) != null;
-      boolean listed = before != null && check(piece) != null && isCheck(before);
-      if (before != null && !together && !checks && !listed) {
+      if (before != null && apart(before, piece.kind())) {
         rows.add(Row.EMPTY);
       }
-      rows(piece, width, rows);
+      wrap(marked(piece), width, rows);
       before = piece.kind();
     }
     return rows;
   }
 
-  /** Whether there is an empty line between two pieces of this kind. */
-  private static boolean apart(Kind kind) {
-    return kind == Kind.PROSE || kind == Kind.QUESTION || kind == Kind.GRADED;
+  /** Whether there is an empty line between two pieces. Checks stay with their task. */
+  private static boolean apart(Kind above, Kind below) {
+    return CHECKS.contains(below)
+        ? above != Kind.TASK && !CHECKS.contains(above)
+        : above != below || PARAGRAPHS.contains(below);
   }
 
-  private static boolean isCheck(Kind kind) {
-    return kind == Kind.TICKED || kind == Kind.OPEN || kind == Kind.BROKEN;
-  }
-
-  private static @Nullable Row check(SidePanel.Piece piece) {
+  /** The piece with its mark, before it is wrapped. */
+  private static Row marked(SidePanel.Piece piece) {
+    String text = piece.text();
     return switch (piece.kind()) {
-      case TICKED -> new Row("✔", Ink.GOOD, piece.text(), Ink.GOOD);
-      case OPEN -> new Row("·", Ink.DIM, piece.text(), Ink.DIM);
-      case BROKEN -> new Row("✘", Ink.BAD, piece.text() + ": must not happen", Ink.BAD);
-      default -> null;
+      case TICKED -> new Row("✔", Ink.GOOD, text, Ink.GOOD);
+      case OPEN -> new Row("·", Ink.DIM, text, Ink.DIM);
+      case BROKEN -> new Row("✘", Ink.BAD, text + ": must not happen", Ink.BAD);
+      case PROSE -> new Row("", Ink.DIM, text, Ink.PLAIN);
+      case ONWARD -> new Row("", Ink.DIM, text, Ink.DIM);
+      case TYPED -> new Row("›", Ink.ACCENT, text, Ink.PLAIN);
+      case LOOK -> new Row("┃", Ink.ACCENT, text, Ink.PLAIN);
+      case QUESTION -> new Row("┃", Ink.WARN, text, Ink.PLAIN);
+      case TASK -> new Row("┃", Ink.GOOD, text, Ink.PLAIN);
+      case GRADED -> new Row("┃", Ink.STRONG, text, Ink.PLAIN);
+      case HINT -> new Row("┃", Ink.DIM, text, Ink.PLAIN);
     };
   }
 
-  private static void rows(SidePanel.Piece piece, int width, List<Row> rows) {
-    Row check = check(piece);
-    if (check != null) {
-      rows.add(check);
-      return;
-    }
-    boolean barred = piece.kind() != Kind.PROSE && piece.kind() != Kind.ONWARD;
-    String mark = piece.kind() == Kind.TYPED ? "›" : barred ? "┃" : "";
-    Ink bar = bar(piece.kind());
-    int room = width - (mark.isEmpty() ? 0 : MARK);
-    Ink ink = piece.kind() == Kind.ONWARD ? Ink.DIM : Ink.PLAIN;
-    for (String line : MarkdownText.lines(piece.text(), room + 1)) {
-      rows.add(new Row(mark, bar, line, ink));
+  private static void wrap(Row row, int width, List<Row> rows) {
+    int room = Math.max(MARK, width - (row.mark().isEmpty() ? 0 : MARK));
+    for (String line : MarkdownText.lines(row.text(), room + 1)) {
+      // Markdown keeps a command on one line, even if that is wider than the pane.
+      for (String part : WrappedLines.lines(line, room)) {
+        rows.add(new Row(row.mark(), row.markInk(), part, row.ink()));
+      }
     }
   }
 
-  private static Ink bar(Kind kind) {
-    return switch (kind) {
-      case LOOK, TYPED -> Ink.ACCENT;
-      case QUESTION -> Ink.WARN;
-      case TASK -> Ink.GOOD;
-      case GRADED -> Ink.STRONG;
-      default -> Ink.DIM;
-    };
-  }
-
+  /** Draws a row, whose text has the escape sequences of {@link Style}. */
   private static void row(Canvas canvas, int y, Row row) {
     canvas.text(0, y, row.mark(), row.markInk());
-    styled(canvas, row.mark().isEmpty() ? 0 : MARK, y, row.text(), row.ink());
-  }
-
-  /** Draws text with the escape sequences of {@link Style}. */
-  private static void styled(Canvas canvas, int from, int y, String text, Ink plain) {
+    String text = row.text();
     Matcher style = STYLE.matcher(text);
-    Ink ink = plain;
-    int x = from;
+    Ink ink = row.ink();
+    int x = row.mark().isEmpty() ? 0 : MARK;
     int at = 0;
     while (style.find()) {
       x = canvas.text(x, y, text.substring(at, style.start()), ink);
-      ink = ink(style.group(1), plain);
+      ink = ink(style.group(1), row.ink());
       at = style.end();
     }
     canvas.text(x, y, text.substring(at), ink);

@@ -19,11 +19,12 @@ public final class ViewHelp {
 
   public static final List<LegendEntry> KEYS =
       List.of(
-          new LegendEntry("Tab z", "the next view; the other pane where only one fits"),
-          new LegendEntry("z [ ]", "in a lesson: the lesson and the view; its text up, down"),
-          new LegendEntry(":", "the shell's own commands: :kill leader"),
+          new LegendEntry("Tab", "the next view"),
+          new LegendEntry("z", "the lesson or the other pane, if only one fits"),
+          new LegendEntry("[ ]", "scrolls the text of a lesson up, down"),
+          new LegendEntry(": Enter", "opens a line for any command: kill leader"),
           new LegendEntry("space", "freezes the picture; the cluster goes on"),
-          new LegendEntry(", .", "an event back, an event on (frozen: arrows too); < > fifty"),
+          new LegendEntry(", .", "one event back, forward (frozen: arrows too); < > fifty"),
           new LegendEntry("End", "live again"),
           new LegendEntry("/ b T", "filter events; heartbeats too; another theme"),
           new LegendEntry("q Esc", "leaves"));

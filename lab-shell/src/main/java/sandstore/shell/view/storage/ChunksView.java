@@ -56,7 +56,7 @@ public final class ChunksView implements View {
   @Override
   public List<LegendEntry> legend() {
     return List.of(
-        new LegendEntry("0..3", "chunks 0 to 3 of the file, which lie alike"),
+        new LegendEntry("0..3", "chunks 0 to 3 of the file, which are on the same nodes"),
         new LegendEntry("●", "a complete copy"),
         new LegendEntry("~", "a copy that is being written"),
         new LegendEntry("!", "a damaged copy: its checksum is wrong"),
@@ -64,7 +64,7 @@ public final class ChunksView implements View {
         new LegendEntry("○", "deleted: in the node's trash for a while"),
         new LegendEntry("·", "no copy"),
         new LegendEntry("3 copies", "complete copies on nodes that run"),
-        new LegendEntry("██░░", "the node's bytes beside those of the fullest"));
+        new LegendEntry("██░░", "the node's bytes, compared with the fullest node"));
   }
 
   @Override
@@ -89,7 +89,7 @@ public final class ChunksView implements View {
     }
     inside.text(0, 2, "chunks on disk", Ink.DIM);
     inside.text(0, 3, "bytes", Ink.DIM);
-    inside.text(0, 4, "against the fullest", Ink.DIM);
+    inside.text(0, 4, "share of fullest", Ink.DIM);
     inside.row(5, '─', Ink.FRAME);
     List<Row> rows = rows(moment);
     int room = inside.height() - 6;

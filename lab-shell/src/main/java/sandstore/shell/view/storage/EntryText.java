@@ -1,10 +1,12 @@
 package sandstore.shell.view.storage;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.EntriesAppended;
 import sandstore.proto.Event;
+import sandstore.proto.OperationOk;
 import sandstore.shell.view.Moment;
 
 /**
@@ -14,9 +16,13 @@ import sandstore.shell.view.Moment;
 final class EntryText {
   private static final int REACH = 30_000;
 
-  private static final String REGISTRATION = "RegisterNode";
-  private static final String ABOUT_REGISTRATION =
-      ", with which the leader records the chunks of each node";
+  /** What the entries do that no user has asked for. */
+  private static final Map<String, String> PURPOSES =
+      Map.of(
+          "RegisterNode",
+          ": the leader records the chunks of a node",
+          "configuration",
+          ": the leader records which nodes vote");
 
   private EntryText() {}
 
@@ -33,7 +39,7 @@ final class EntryText {
     return newest(moment, e -> names(e.getEntriesAppended(), index))
         .map(Event::getEntriesAppended)
         .map(a -> a.getOperations((int) (index - a.getFirst())))
-        .map(name -> name.equals(REGISTRATION) ? name + ABOUT_REGISTRATION : name);
+        .map(name -> name + PURPOSES.getOrDefault(name, ""));
   }
 
   private static Optional<Event> newest(Moment moment, Predicate<Event> wanted) {
@@ -51,7 +57,7 @@ final class EntryText {
    * The client operation that the entry answers; empty if it is no operation of the lab's clients.
    */
   static Optional<String> client(Moment moment, long index) {
-    return newest(moment, e -> e.hasOperationOk() && e.getOperationOk().getIndex() == index)
+    return newest(moment, e -> wrote(e.getOperationOk(), index))
         .map(
             e ->
                 e.getNode()
@@ -59,6 +65,11 @@ final class EntryText {
                     + e.getOperationOk().getKind()
                     + " "
                     + e.getOperationOk().getPath());
+  }
+
+  /** A read has an index, too: that of the last entry that it saw. */
+  private static boolean wrote(OperationOk operation, long index) {
+    return operation.getIndex() == index && !operation.getKind().matches("get|stat|list|manifest");
   }
 
   private static long index(Event e) {

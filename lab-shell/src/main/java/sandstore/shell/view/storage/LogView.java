@@ -68,10 +68,10 @@ public final class LogView implements View {
         new LegendEntry("╳1╳", "struck out: the log of a newer leader has another entry there"),
         new LegendEntry("░░░", "inside the node's snapshot, no longer in its log"),
         new LegendEntry("·", "no entry yet"),
-        new LegendEntry("c", "the node knows that entries up to here are committed"),
-        new LegendEntry("a", "the node has applied entries up to here"),
-        new LegendEntry("m", "the leader knows that this node has entries up to here"),
-        new LegendEntry("n", "the leader sends this node this entry next"));
+        new LegendEntry("c", "commit: the node knows that entries up to here are committed"),
+        new LegendEntry("a", "applied: the node has made the changes up to here"),
+        new LegendEntry("m", "match: the leader knows that this node has entries up to here"),
+        new LegendEntry("n", "next: the entry that the leader will send to this node"));
   }
 
   @Override
@@ -219,8 +219,10 @@ public final class LogView implements View {
       Canvas canvas, Moment moment, long index, Map<NodeId, EntriesTruncated> truncated) {
     int y = 0;
     for (String line : words(moment, index, truncated)) {
-      canvas.fitted(0, y, line, canvas.width(), y == 0 ? Ink.STRONG : Ink.PLAIN);
-      y++;
+      Ink ink = y == 0 ? Ink.STRONG : Ink.PLAIN;
+      for (String part : Canvas.wrap(line, canvas.width())) {
+        canvas.text(0, y++, part, ink);
+      }
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jline.reader.EndOfFileException;
@@ -40,6 +41,7 @@ import sandstore.lab.reply.Style;
 import sandstore.shell.input.EnteredText;
 import sandstore.shell.reply.Amounts;
 import sandstore.shell.reply.ReplyPrinter;
+import sandstore.shell.reply.WrappedLines;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
@@ -69,6 +71,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private final LabSession lab;
   private final String type;
   private final Function<Terminal, LineReader> readers;
+  private final Consumer<String> scrollback;
   private final Queue<String> answer = Queues.synchronizedQueue(EvictingQueue.create(KEPT));
   private final AtomicReference<@Nullable String> requestedView = new AtomicReference<>();
   private final AtomicReference<@Nullable String> requestedNode = new AtomicReference<>();
@@ -103,10 +106,23 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile boolean closing;
 
-  public CommandBar(LabSession lab, String type, Function<Terminal, LineReader> readers) {
+  /**
+   * Makes a closed command line.
+   *
+   * @param type of the real terminal
+   * @param readers makes a line reader like the prompt's
+   * @param scrollback gets what the prompt must show, too: all of a lesson, and the replies of jobs
+   *     that end after the view
+   */
+  public CommandBar(
+      LabSession lab,
+      String type,
+      Function<Terminal, LineReader> readers,
+      Consumer<String> scrollback) {
     this.lab = lab;
     this.type = type;
     this.readers = readers;
+    this.scrollback = scrollback;
   }
 
   /** Opens the line and forgets the last reply. */
@@ -121,6 +137,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
         throw new UncheckedIOException(e);
       }
       Terminal inner = virtual.terminal();
+      turnOffEcho(inner);
       Thread reading = new Thread(() -> readAndRun(inner), "command line");
       reading.setDaemon(true);
       thread = reading;
@@ -182,7 +199,6 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   }
 
   private void readAndRun(Terminal inner) {
-    turnOffEcho(inner);
     LineReader reader = readers.apply(inner);
     Predicate<String> leaves = line -> leaves(line, !lab.where().isEmpty());
     EnteredText entered =
@@ -251,6 +267,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private CommandResult run(String line) {
     running = line;
     ran = line;
+    keep(": " + Style.harmless(line));
     try {
       return lab.run(asOf(line, frozenAt), this);
     } finally {
@@ -264,7 +281,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   public void ended(CommandResult outcome) {
     ReplyPrinter.failure(outcome).forEach(this::say);
     if (outcome.status() == 0 && answer.isEmpty() && !shownInLesson) {
-      say("done: " + ran);
+      answer.add("done: " + ran);
     }
   }
 
@@ -276,6 +293,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
       } else if (result.kind().equals("lesson") && !lab.sidePanel().isEmpty()) {
         shownInLesson = true; // it is in the lesson's pane
         lessonChanged.set(true);
+        result.text().forEach(this::keep);
       } else if (result.kind().equals("as")) {
         requestedNode.set(String.valueOf(result.fields().get("node")));
       } else {
@@ -289,8 +307,15 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   }
 
   /** Adds a line to the reply. */
-  public void say(String text) {
+  private void say(String text) {
     answer.add(Style.strip(text));
+    keep(text);
+  }
+
+  private void keep(String text) {
+    if (closing || !lab.where().isEmpty()) {
+      scrollback.accept(text);
+    }
   }
 
   /** The view that a command asked for, once. */
@@ -323,7 +348,8 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
       virtual.screen().dump(cells, cursor);
       used = Math.max(rowsUsed(cells), cursor[1] + 1);
     }
-    List<String> lines = new ArrayList<>(answer);
+    List<String> lines = new ArrayList<>();
+    List.copyOf(answer).forEach(l -> lines.addAll(WrappedLines.lines(l, Math.max(8, width - 2))));
     String now = running;
     if (!now.isEmpty()) {
       lines.add("… " + (progress.isEmpty() ? now : progress) + "  (Ctrl-C stops it)");
@@ -337,7 +363,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     canvas.textTo(width - 2, 0, hint, Ink.DIM);
     for (int i = 0; i < shown; i++) {
       String line = lines.get(lines.size() - shown + i);
-      boolean bad = line.startsWith("refused") || line.startsWith("failed");
+      boolean bad = line.matches("(refused|failed|unknown):.*");
       canvas.fitted(1, 1 + i, line, width - 2, bad ? Ink.BAD : Ink.PLAIN);
     }
     blit(canvas, cells, shown + 1, used);

@@ -240,6 +240,11 @@ public final class Watch {
       repaint = true;
       return;
     }
+    if (answersQuestion(key) && commands.isPresent()) {
+      change(KeyPress.of(':'));
+      commands.get().type(key.character());
+      return;
+    }
     ViewOptions before = options;
     options = KeyActions.press(options, key, moment());
     if (options.mode() == Mode.COMMANDING && before.mode() != Mode.COMMANDING) {
@@ -254,6 +259,15 @@ public final class Watch {
     }
     source.frozenAt(options.frozenAt());
     commands.ifPresent(bar -> bar.frozenAt(options.frozenAt()));
+  }
+
+  /** Whether the key is a choice of a question that the screen shows. */
+  private boolean answersQuestion(KeyPress key) {
+    boolean visible = options.mode() == Mode.LOOKING && (!either || options.has(Flag.SWAPPED));
+    return visible
+        && panel.where().endsWith("?")
+        && key.character() >= 'a'
+        && key.character() <= 'f';
   }
 
   /** JLine makes a signal of Ctrl-C even if the terminal does not. */

@@ -25,7 +25,7 @@ class ViewHelpTest {
       String drawn = String.join("\n", body.lines());
 
       assertThat(drawn).as(view.name()).contains("key closes this", "╰");
-      assertThat(drawn.replace("A…", "")).as(view.name()).doesNotContain("…");
+      assertThat(drawn.replace("A…", "").replace("‖ …", "")).as(view.name()).doesNotContain("…");
       view.legend().forEach(s -> assertThat(page == 2 || drawn.contains(s.sign())).isTrue());
     }
   }

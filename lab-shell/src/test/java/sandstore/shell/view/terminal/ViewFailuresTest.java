@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jline.reader.LineReader;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.reply.Reply;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Theme;
 
@@ -63,7 +65,8 @@ class ViewFailuresTest {
 
   @Test
   void theCommandLineCanBeUsedAfterItFailed() {
-    try (CommandBar bar = new CommandBar(lab, "xterm-256color", ViewFailuresTest::broken)) {
+    try (CommandBar bar =
+        new CommandBar(lab, "xterm-256color", ViewFailuresTest::broken, line -> {})) {
       bar.open();
       bar.type('x');
       says(bar, "the command line failed; the line was not run");
@@ -86,7 +89,7 @@ class ViewFailuresTest {
     try (Terminal terminal = virtual.terminal()) {
       terminal.setSize(Size.of(80, 24));
       ViewOptions options = ViewOptions.of("none", Theme.DARK);
-      CommandBar bar = new CommandBar(lab, "xterm-256color", ViewFailuresTest::broken);
+      CommandBar bar = new CommandBar(lab, "xterm-256color", ViewFailuresTest::broken, line -> {});
       Thread watching =
           new Thread(
               new Watch(terminal, MomentSource.of(lab), Optional.of(bar), options, false)::run);
@@ -113,5 +116,22 @@ class ViewFailuresTest {
               }
               assertThat(all.toString()).contains(text);
             });
+  }
+
+  @Test
+  void aLongReplyIsWrappedSoThatItsOutcomeIsSeen() {
+    try (CommandBar bar = new CommandBar(lab, "xterm", ViewFailuresTest::broken, line -> {})) {
+      bar.accept(new Reply.Note("word ".repeat(15) + "(it may have happened)"));
+      says(bar, "may have happened)");
+    }
+  }
+
+  @Test
+  void aJobThatEndsAfterTheViewIsReportedAtThePrompt() {
+    List<String> scrollback = new ArrayList<>();
+    CommandBar bar = new CommandBar(lab, "xterm", ViewFailuresTest::broken, scrollback::add);
+    bar.close();
+    bar.accept(new Reply.Note("job 1 done"));
+    assertThat(scrollback).containsExactly("job 1 done");
   }
 }

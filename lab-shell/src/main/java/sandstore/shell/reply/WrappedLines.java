@@ -1,4 +1,4 @@
-package sandstore.shell.line;
+package sandstore.shell.reply;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,7 @@ import org.jline.utils.AttributedString;
 import sandstore.lab.reply.Style;
 
 /** Breaks lines that are wider than the terminal, between words. Pure. */
-final class WrappedLines {
+public final class WrappedLines {
   /** A first column with the gap after it. The next lines are indented to the same column. */
   private static final Pattern COLUMN = Pattern.compile(" *\\S+(?: \\S+)* {2,}");
 
@@ -21,7 +21,7 @@ final class WrappedLines {
    *
    * @param text one line, which may have styles
    */
-  static List<String> lines(String text, int columns) {
+  public static List<String> lines(String text, int columns) {
     AttributedString rest = AttributedString.fromAnsi(text);
     if (rest.columnLength() <= columns) {
       return List.of(text);

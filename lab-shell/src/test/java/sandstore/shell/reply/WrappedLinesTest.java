@@ -1,4 +1,4 @@
-package sandstore.shell.line;
+package sandstore.shell.reply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
