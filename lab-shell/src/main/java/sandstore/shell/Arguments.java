@@ -63,20 +63,18 @@ final class Arguments {
   @Option(
       names = "--size",
       paramLabel = "COLSxROWS",
-      defaultValue = "120x40",
       description = "Of a frame that is printed or exported: ${DEFAULT-VALUE}.")
   String size = "120x40";
 
   @Option(names = "--ascii", description = "Print a frame in ASCII.")
   boolean ascii;
 
-  @Option(names = "--theme", paramLabel = "THEME", defaultValue = "", description = "Of a view.")
+  @Option(names = "--theme", paramLabel = "THEME", description = "Of a view.")
   String theme = "";
 
   @Option(
       names = "--at",
       paramLabel = "SECONDS",
-      defaultValue = "",
       description = "replay: that moment of the recording.")
   String at = "";
 

@@ -145,7 +145,7 @@ public final class Main {
       return 0;
     }
     if (arguments.train) {
-      Path scratch = Files.createTempDirectory("sandstore-rehearsal");
+      Path scratch = Files.createTempDirectory("sandstore-warm-up");
       log(scratch);
       String nodes = System.getProperty("lab.nodes.make", "");
       return WarmUp.run(

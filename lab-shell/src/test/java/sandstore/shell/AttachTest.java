@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.wire.Token;
 
-/** Two terminals on one cluster, all of them real processes: a lab, who attaches to it, nodes. */
+/** Two terminals on one cluster, with real processes: a lab, an attached lab, nodes. */
 class AttachTest {
   private static final Pattern LEADER = Pattern.compile("\"leader\":\"(node\\d)\"");
 
@@ -43,30 +43,30 @@ class AttachTest {
       owner.types("up raft --nodes 3");
       says(owner, "raft of 3 nodes is up");
       theSecondIsToldToAttach(owner);
-      try (LabProcess.Running visitor = there.start("attach", "--home", home)) {
-        visitor.types("put letter");
-        says(visitor, "/letter: 19 B");
+      try (LabProcess.Running attached = there.start("attach", "--home", home)) {
+        attached.types("put letter");
+        says(attached, "/letter: 19 B");
         owner.types("cat /letter");
         says(owner, "written over there");
 
-        visitor.types("wait leader != '' within 30s");
-        visitor.types("status --json");
-        says(visitor, "\"leader\":\"node");
-        Matcher leader = LEADER.matcher(visitor.out());
+        attached.types("wait leader != '' within 30s");
+        attached.types("status --json");
+        says(attached, "\"leader\":\"node");
+        Matcher leader = LEADER.matcher(attached.out());
         assertThat(leader.find()).isTrue();
-        visitor.types("kill " + leader.group(1));
-        says(visitor, leader.group(1) + " is killed");
+        attached.types("kill " + leader.group(1));
+        says(attached, leader.group(1) + " is killed");
         String other = "wait leader != '' && leader != '" + leader.group(1) + "'";
         owner.types(other);
         says(owner, "true: leader != ''");
-        visitor.types(other);
-        says(visitor, "true: leader != ''");
+        attached.types(other);
+        says(attached, "true: leader != ''");
 
-        LabProcess.Answer left = visitor.ends();
+        LabProcess.Answer left = attached.ends();
         assertThat(left.status()).isZero();
         assertThat(left.err()).isEmpty();
       }
-      // The cluster stays up, for whoever comes next.
+      // The cluster stays up, for the next user.
       LabProcess.Answer again =
           there.run("attach", "--home", home, "--json", "-c", "cat /letter; expect term == 0");
       assertThat(again.status()).isEqualTo(1);
@@ -96,9 +96,9 @@ class AttachTest {
   }
 
   private void whoEndsWithTheLabSaysSo(LabProcess.Running owner) throws Exception {
-    try (LabProcess.Running visitor = there.start("attach", "--home", home)) {
-      visitor.types("ls /");
-      says(visitor, "letter");
+    try (LabProcess.Running attached = there.start("attach", "--home", home)) {
+      attached.types("ls /");
+      says(attached, "letter");
       Files.writeString(Path.of(home, "token"), Token.random().hex());
       assertThat(there.run("attach", "--home", home, "-c", "status"))
           .isEqualTo(
@@ -110,8 +110,8 @@ class AttachTest {
                       + ": the lab does not open for this token\n"));
 
       assertThat(owner.ends().status()).isZero();
-      visitor.types("ls /");
-      LabProcess.Answer left = visitor.ends();
+      attached.types("ls /");
+      LabProcess.Answer left = attached.ends();
       assertThat(left.err())
           .isEqualTo(
               "failed: the lab has ended, and its cluster with it\n"

@@ -19,7 +19,7 @@ class DumbTerminalTest {
   @TempDir private Path home;
 
   @BeforeEach
-  void needsATerminalMaker() throws Exception {
+  void needsTheProgramScript() throws Exception {
     assumeTrue(System.getProperty("os.name").startsWith("Linux"), "util-linux's script");
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "script makes the terminal");
     Process env = new ProcessBuilder("env", "--default-signal=INT", "true").start();

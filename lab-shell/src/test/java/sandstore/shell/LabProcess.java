@@ -36,9 +36,9 @@ final class LabProcess {
   }
 
   /**
-   * The same at a terminal of its own, which {@code script} makes (util-linux). It hears Ctrl-C
-   * even if whoever started all this does not: a signal that is ignored stays so for all children
-   * ({@code env --default-signal}, coreutils).
+   * The same at a terminal of its own, which {@code script} makes (util-linux). It gets Ctrl-C even
+   * if the parent process ignores it: a signal that is ignored stays so for all children ({@code
+   * env --default-signal}, coreutils).
    *
    * @param type of the terminal, as {@code TERM} says it
    */

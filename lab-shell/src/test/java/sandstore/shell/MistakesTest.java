@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.syntax.CommandLineParser;
 
 /**
- * Whatever a person gets wrong is told in a line, with a hint at most, and changes nothing. The lab
- * is a process of its own here; what it says is a golden text.
+ * Each mistake of a user gets one line and at most a hint, and changes nothing. The lab is a
+ * process of its own here; what it says is a golden text.
  */
 class MistakesTest {
   /** Each is stored and listed as it was typed, in quotes. */

@@ -10,7 +10,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import org.junit.jupiter.api.Test;
 
-/** A result that cannot be written is a failure; a reader that has left hears of nothing. */
+/** A result that cannot be written is a failure; a closed pipe prints no error. */
 class StandardOutputTest {
   private final ByteArrayOutputStream said = new ByteArrayOutputStream();
   private final PrintStream err = new PrintStream(said, true, UTF_8);

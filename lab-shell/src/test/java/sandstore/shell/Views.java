@@ -18,7 +18,7 @@ import sandstore.proto.Role;
 import sandstore.proto.RpcHeld;
 import sandstore.wire.NodeId;
 
-/** Views for faces to show, folded from the events that would lead there. */
+/** Views of a cluster for tests, folded from the events that would lead there. */
 public final class Views {
   private ClusterView view = ClusterView.EMPTY;
   private final Map<Integer, Long> sequences = new HashMap<>();
@@ -46,7 +46,7 @@ public final class Views {
     return says(number, state(role, term));
   }
 
-  /** Somebody watches this, or has seen it broken. */
+  /** The lab watches this invariant, or found it broken. */
   public Views invariant(String id, boolean broken) {
     lab(
         Event.newBuilder()

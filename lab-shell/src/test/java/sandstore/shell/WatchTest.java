@@ -39,13 +39,14 @@ class WatchTest {
   private Thread prompt;
 
   @BeforeEach
-  void sitDown() throws IOException {
+  void start() throws IOException {
     lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     virtual = ScreenTerminal.withTerminal("test", "xterm-256color", 80, 24);
     terminal = virtual.terminal();
     terminal.setSize(Size.of(80, 24));
     Prompt shown =
-        new Prompt(lab, terminal, new TerminalAbilities(true, true), home, home, new LabViews(lab));
+        new Prompt(
+            lab, terminal, new TerminalAbilities(true, true, false), home, home, new LabViews(lab));
     prompt =
         new Thread(
             () -> {
@@ -61,7 +62,7 @@ class WatchTest {
   }
 
   @AfterEach
-  void standUp() throws IOException {
+  void stop() throws IOException {
     lab.close();
     terminal.close();
   }

@@ -172,9 +172,9 @@ public final class Prompt {
       throws InterruptedException {
     PromptPrinter promptPrinter = new PromptPrinter(output, views, System::nanoTime);
     ReplyPrinter printer =
-        plainPrinter
-            .<ReplyPrinter>map(f -> new FittedPrinter(f, views, output))
-            .orElse(promptPrinter);
+        plainPrinter.isEmpty()
+            ? promptPrinter
+            : new FittedPrinter(plainPrinter.get(), views, output);
     RunningCommand running = new RunningCommand(lab, terminal);
     TypedLines lines = typedLines(running);
     welcome();

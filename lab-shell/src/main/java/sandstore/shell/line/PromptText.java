@@ -23,10 +23,9 @@ final class PromptText {
     boolean none = view.topology().isEmpty();
     String name =
         where.isEmpty() ? Style.STRONG.of(none ? "lab" : view.topology()) : Style.GOOD.of(where);
-    return none ? name + " > " : ofCluster(name, view);
-  }
-
-  private static String ofCluster(String name, ClusterView view) {
+    if (none) {
+      return name + " > ";
+    }
     StringBuilder text = new StringBuilder(name);
     text.append(' ').append(leaders(view));
     if (view.term() > 0) {

@@ -23,10 +23,6 @@ public record TerminalAbilities(boolean redraws, boolean colours, boolean rewrap
           "ITERM_SESSION_ID",
           "WT_SESSION");
 
-  public TerminalAbilities(boolean redraws, boolean colours) {
-    this(redraws, colours, false);
-  }
-
   /**
    * Finds out what a terminal supports.
    *

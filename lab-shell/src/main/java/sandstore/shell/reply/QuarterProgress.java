@@ -12,14 +12,7 @@ import sandstore.lab.reply.Reply.Progress;
 final class QuarterProgress {
   private static final double QUIET_SECONDS = 1;
 
-  private static final class Task {
-    final TransferRate rate;
-    int quarterShown;
-
-    Task(TransferRate rate) {
-      this.rate = rate;
-    }
-  }
+  private record Task(TransferRate rate, int quarterShown) {}
 
   private final Map<String, Task> tasks = new HashMap<>();
 
@@ -31,11 +24,11 @@ final class QuarterProgress {
     boolean finished = progress.done() >= progress.total();
     Task task =
         tasks.computeIfAbsent(
-            progress.task(), t -> new Task(new TransferRate(nowNanos, progress.done())));
+            progress.task(), t -> new Task(new TransferRate(nowNanos, progress.done()), 0));
     task.rate.at(nowNanos, progress.done());
     int quarter = Amounts.percent(progress.done(), progress.total()) / 25;
     boolean isDue = quarter > task.quarterShown && task.rate.elapsedSeconds() >= QUIET_SECONDS;
-    task.quarterShown = Math.max(task.quarterShown, quarter);
+    tasks.put(progress.task(), new Task(task.rate, Math.max(task.quarterShown, quarter)));
     if (finished) {
       tasks.remove(progress.task());
     }

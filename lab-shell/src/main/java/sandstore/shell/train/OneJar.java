@@ -92,9 +92,8 @@ public final class OneJar {
       files = all.filter(Files::isRegularFile).sorted().toList();
     }
     for (Path file : files) {
-      add(
-          folder.relativize(file).toString().replace(File.separatorChar, '/'),
-          Files.readAllBytes(file));
+      String name = folder.relativize(file).toString().replace(File.separatorChar, '/');
+      add(name, Files.readAllBytes(file));
     }
   }
 

@@ -3,7 +3,6 @@ package sandstore.shell.train;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -44,19 +43,19 @@ public final class WarmUp {
       expect leader == 'node1' within 10s
       status
       status --json
-      put --text rehearsal /rehearsal
-      cat /rehearsal
+      put --text warm-up /warm-up
+      cat /warm-up
       ls /
       elect node2
       expect leader == 'node2' within 10s
-      put --text again /rehearsal
+      put --text again /warm-up
       cut node1 -> node2
       heal
       log
-      chunks /rehearsal
+      chunks /warm-up
       kill node2
       expect leader != '' && leader != 'node2' within 20s
-      rm /rehearsal
+      rm /warm-up
       kill node3
       """;
 
@@ -103,17 +102,16 @@ public final class WarmUp {
   }
 
   private void prompt() throws Exception {
+    var keys = new ByteArrayInputStream(TYPED.getBytes(StandardCharsets.UTF_8));
     try (Lab lab = new Lab(settings);
         Terminal terminal =
             TerminalBuilder.builder()
-                .streams(
-                    new ByteArrayInputStream(TYPED.getBytes(StandardCharsets.UTF_8)),
-                    new ByteArrayOutputStream())
+                .streams(keys, OutputStream.nullOutputStream())
                 .type("xterm-256color")
                 .graphemeCluster(false)
                 .build()) {
       terminal.setSize(Size.of(100, 30));
-      TerminalAbilities abilities = new TerminalAbilities(true, true);
+      TerminalAbilities abilities = new TerminalAbilities(true, true, false);
       Path home = settings.home();
       new Prompt(lab, terminal, abilities, home, settings.workingFolder(), FullScreen.NONE)
           .run(Optional.empty(), true);

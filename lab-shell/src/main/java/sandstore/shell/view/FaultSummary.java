@@ -2,6 +2,7 @@ package sandstore.shell.view;
 
 import static java.util.stream.Collectors.joining;
 
+import com.google.common.base.Joiner;
 import java.util.List;
 import java.util.StringJoiner;
 import sandstore.lab.eventtext.EventSentence;
@@ -21,11 +22,8 @@ public final class FaultSummary {
     List<LinkRule> links = view.faults();
     List<List<NodeId>> sides = PartitionSides.of(view);
     if (sides.size() > 1) {
-      words.add(
-          sides.stream()
-              .map(side -> side.stream().map(NodeId::name).collect(joining(",")))
-              .collect(joining(" │ ", "partition ", ""))
-              .replace("node", ""));
+      String names = sides.stream().map(Joiner.on(",")::join).collect(joining(" │ "));
+      words.add("partition " + names.replace("node", ""));
     } else {
       long cuts = links.stream().filter(LinkRule::getCut).count();
       count(words, cuts, "one-way cut");

@@ -18,6 +18,8 @@ public final class ViewCatalog {
   private ViewCatalog() {}
 
   /**
+   * Finds a view.
+   *
    * @throws UsageException if there is no view of this name
    */
   public static View named(String name) {

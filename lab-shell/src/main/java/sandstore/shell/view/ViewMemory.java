@@ -32,11 +32,9 @@ public final class ViewMemory<S> {
       timeline = events;
       order = Math.max(events.first() - 1, moment.order() - REACH);
     }
+    S folded = now;
     for (long i = order + 1; i <= moment.order(); i++) {
-      var event = moment.timeline().event(i);
-      if (event.isPresent()) {
-        fold.accept(now, event.get());
-      }
+      events.event(i).ifPresent(event -> fold.accept(folded, event));
     }
     order = moment.order();
     state = now;

@@ -37,10 +37,8 @@ public final class ViewSettings {
   /** An error message if the environment names an unknown theme. The dark one is used then. */
   public static Optional<String> themeError(Map<String, String> environment) {
     String name = environment.getOrDefault(THEME, "");
-    return name.isEmpty() || Theme.named(name).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            "$%s: there is no theme %s; themes: %s"
-                .formatted(THEME, Style.harmless(name), Theme.labels()));
+    String error = "$" + THEME + ": there is no theme " + Style.harmless(name);
+    boolean valid = name.isEmpty() || Theme.named(name).isPresent();
+    return valid ? Optional.empty() : Optional.of(error + "; themes: " + Theme.labels());
   }
 }

@@ -196,7 +196,7 @@ class CompletionTest {
   }
 
   @Test
-  void whatWaitsIsAnIdAKindOrAWay() {
+  void aHeldMessageIsNamedByIdKindOrLink() {
     ClusterView view =
         Views.raft()
             .node(1, Role.LEADER, 1)

@@ -26,23 +26,23 @@ class AttachedPromptTest {
   @TempDir Path home;
 
   private Lab lab;
-  private Person person;
+  private PromptDriver person;
 
-  /** Netty tells every frame to whoever has not set logging up. */
+  /** Netty logs every frame unless logging is set up. */
   @BeforeAll
   static void silence() {
     ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.WARN);
   }
 
   @BeforeEach
-  void sitDown() throws Exception {
+  void start() throws Exception {
     lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     new AttachServer(lab).open();
-    person = new Person(AttachedLab.to(home, home), home);
+    person = new PromptDriver(AttachedLab.to(home, home), home);
   }
 
   @AfterEach
-  void standUp() throws IOException {
+  void stop() throws IOException {
     lab.close();
     person.close();
   }
@@ -69,8 +69,8 @@ class AttachedPromptTest {
     person.types("\t\r");
     person.sees("Do something.");
     person.sees("sums 2/2 > up raft");
-    lab.tell(new Reply.Note("told to all"));
-    person.sees("told to all");
+    lab.tell(new Reply.Note("sent to all"));
+    person.sees("sent to all");
     person.types("up r");
     person.sees("sums 2/2 > up raft");
   }

@@ -61,14 +61,14 @@ class FailuresTest {
             });
   }
 
-  private static void runsALine(Person person) throws IOException {
+  private static void runsALine(PromptDriver person) throws IOException {
     person.types("help doctor\r");
     person.sees("Says what is wrong with this machine");
   }
 
   @Test
   void whatTheLabCannotSayIsLeftOut() throws IOException {
-    try (Person person = new Person(labSession(), home)) {
+    try (PromptDriver person = new PromptDriver(labSession(), home)) {
       broken.addAll(List.of("view", "commands", "sheet", "spec", "where"));
       person.types("he\t");
       person.sees("completion failed; the lab goes on without it");
@@ -85,7 +85,7 @@ class FailuresTest {
   void ofADamagedHistoryTheGoodLinesAreKept() throws IOException {
     Path history = home.resolve("history");
     Files.write(history, "help doctor\nput caf\u00e9\nls\n".getBytes(ISO_8859_1));
-    try (Person person = new Person(lab, home)) {
+    try (PromptDriver person = new PromptDriver(lab, home)) {
       person.types("\033[A\033[A\r");
       person.sees("Says what is wrong with this machine");
     }
@@ -95,7 +95,7 @@ class FailuresTest {
   @Test
   void withoutAHistoryFileThereIsAPrompt() throws IOException {
     Files.createDirectory(home.resolve("history"));
-    try (Person person = new Person(lab, home)) {
+    try (PromptDriver person = new PromptDriver(lab, home)) {
       runsALine(person);
     }
   }
@@ -114,7 +114,7 @@ class FailuresTest {
             throw new IllegalStateException("cannot be drawn");
           }
         };
-    try (Person person = new Person(lab, home, failing)) {
+    try (PromptDriver person = new PromptDriver(lab, home, failing)) {
       person.types("help\r");
       person.sees("the view failed and was closed");
       person.types("hlep\r");
@@ -123,7 +123,7 @@ class FailuresTest {
   }
 
   @Test
-  void anEditorThatFailsAgainAndAgainIsDoneWithout() throws IOException {
+  void anEditorThatKeepsFailingIsTurnedOff() throws IOException {
     ScreenTerminal.VirtualTerminal virtual =
         ScreenTerminal.withTerminal("test", "xterm-256color", 80, 24);
     try (Terminal terminal = virtual.terminal()) {

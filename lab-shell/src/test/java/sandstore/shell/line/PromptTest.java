@@ -25,22 +25,22 @@ class PromptTest {
   @TempDir Path home;
 
   private Lab lab;
-  private Person person;
+  private PromptDriver person;
 
   @BeforeEach
-  void sitDown() throws IOException {
+  void start() throws IOException {
     lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
-    person = new Person(lab, home);
+    person = new PromptDriver(lab, home);
   }
 
   @AfterEach
-  void standUp() throws IOException {
+  void stop() throws IOException {
     lab.close();
     person.close();
   }
 
   @Test
-  void whoIsNewIsWelcomedAndCanLeave() throws IOException {
+  void aNewUserIsWelcomedAndCanLeave() throws IOException {
     person.sees("up raft   starts three nodes");
     person.types("help doctor\r");
     person.sees("Says what is wrong with this machine");
@@ -50,7 +50,7 @@ class PromptTest {
   }
 
   @Test
-  void whoIsNewInAHomeWithDataIsShownHowToGoOn() {
+  void theWelcomeNamesAStoredCluster() {
     assertThat(Welcome.lines(Optional.of("basic of 1 node")))
         .map(Style::strip)
         .contains("  up        starts the cluster whose data is here: basic of 1 node");
@@ -68,10 +68,10 @@ class PromptTest {
   }
 
   @Test
-  void whoIsNewIsInvitedOnce() throws IOException {
+  void aNewUserIsInvitedOnce() throws IOException {
     Path other = Files.createDirectory(home.resolve("other"));
     Invitation invitation = new Invitation("Enter for help:", "help doctor");
-    Person invited = new Person(lab, other, invitation);
+    PromptDriver invited = new PromptDriver(lab, other, invitation);
     invited.sees("Enter for help:");
     invited.types("\r");
     invited.sees("Says what is wrong with this machine");
@@ -80,16 +80,17 @@ class PromptTest {
     assertThat(other.resolve("history")).content().isEqualTo("help hint\n");
     invited.close();
 
-    Person again = new Person(lab, other, invitation);
+    PromptDriver again = new PromptDriver(lab, other, invitation);
     again.sees("lab >");
     assertThat(again.screen()).doesNotContain("Enter for help:");
     again.close();
   }
 
   @Test
-  void whoSaysNoHasThePrompt() throws IOException {
+  void decliningTheInvitationOpensThePrompt() throws IOException {
     Path other = Files.createDirectory(home.resolve("other"));
-    Person invited = new Person(lab, other, new Invitation("Enter for help:", "help doctor"));
+    PromptDriver invited =
+        new PromptDriver(lab, other, new Invitation("Enter for help:", "help doctor"));
     invited.sees("Enter for help:");
     invited.types("n\r");
     invited.sees("lab >");

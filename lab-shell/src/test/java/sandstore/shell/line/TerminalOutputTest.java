@@ -23,14 +23,14 @@ class TerminalOutputTest {
   private Terminal terminal;
 
   @BeforeEach
-  void unpack() throws IOException {
+  void open() throws IOException {
     virtual = ScreenTerminal.withTerminal("test", "xterm-256color", 60, 10);
     terminal = virtual.terminal();
     terminal.setSize(Size.of(60, 10));
   }
 
   @AfterEach
-  void pack() throws IOException {
+  void close() throws IOException {
     terminal.close();
   }
 
@@ -61,7 +61,7 @@ class TerminalOutputTest {
   void withoutColoursTheStatusLineHasNoneEither() throws IOException {
     screen(TerminalAbilities.of(terminal, false, Map.of("NO_COLOR", "1"))).state("lab > ", STATUS);
     long[] plain = looks("node1 is gone");
-    screen(new TerminalAbilities(true, true)).state("lab > ", STATUS);
+    screen(new TerminalAbilities(true, true, false)).state("lab > ", STATUS);
 
     assertThat(looks("node1 is gone")).isNotEqualTo(plain);
   }
@@ -69,13 +69,12 @@ class TerminalOutputTest {
   @Test
   void plainIsWithoutColoursAndWithoutAStatusLine() {
     assertThat(TerminalAbilities.of(terminal, true, Map.of()))
-        .isEqualTo(new TerminalAbilities(false, false));
+        .isEqualTo(new TerminalAbilities(false, false, false));
   }
 
   @Test
-  void aTerminalThatBecomesTooSmallIsToldSoAndOneThatGrowsHasItsStatusLineBack()
-      throws IOException {
-    TerminalOutput output = screen(new TerminalAbilities(true, true));
+  void aSmallTerminalGetsAWarningAndLosesItsStatusLineUntilItGrows() throws IOException {
+    TerminalOutput output = screen(new TerminalAbilities(true, true, false));
     output.state("lab > ", STATUS);
     terminal.setSize(Size.of(30, 6));
 
@@ -97,7 +96,7 @@ class TerminalOutputTest {
   }
 
   @Test
-  void onlyATerminalThatIsKnownToWrapLinesAnewIsTrustedToDoSo() {
+  void onlyKnownTerminalsAreExpectedToRewrap() {
     assertThat(rewraps(Map.of("TMUX", "a", "TERM", "tmux-256color"))).isTrue();
     assertThat(rewraps(Map.of("VTE_VERSION", "7600", "TERM", "xterm-256color"))).isTrue();
     assertThat(rewraps(Map.of("VTE_VERSION", "7600", "XTERM_VERSION", "XTerm(379)"))).isFalse();
@@ -111,7 +110,7 @@ class TerminalOutputTest {
 
   @Test
   void whatIsDrawnAgainIsClearedWhateverAResizeDidToIt() throws IOException {
-    TerminalOutput output = screen(new TerminalAbilities(true, true));
+    TerminalOutput output = screen(new TerminalAbilities(true, true, false));
     output.say("a line that stays");
     output.state("lab > ", STATUS);
     output.bar("put /big  52 %");

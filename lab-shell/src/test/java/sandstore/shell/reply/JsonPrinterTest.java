@@ -16,7 +16,7 @@ import sandstore.lab.reply.Style;
 class JsonPrinterTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-  private final JsonPrinter face =
+  private final JsonPrinter printer =
       new JsonPrinter(
           new PrintStream(out, false, StandardCharsets.UTF_8),
           new PrintStream(err, false, StandardCharsets.UTF_8));
@@ -27,7 +27,7 @@ class JsonPrinterTest {
     fields.put("leader", "node2");
     fields.put("term", 3L);
     fields.put("nodes", List.of(Map.of("id", "node2"), Map.of("id", "nöde")));
-    face.accept(new Reply.Result("status", fields, List.of("for people"), false));
+    printer.accept(new Reply.Result("status", fields, List.of("for people"), false));
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo(
             "{\"v\":1,\"kind\":\"status\",\"leader\":\"node2\",\"term\":3,"
@@ -35,9 +35,9 @@ class JsonPrinterTest {
   }
 
   @Test
-  void whatIsSaidOnTheWayGoesToStandardError() {
-    face.accept(new Reply.Note(Style.DIM.of("asking \"node1\"")));
-    face.accept(new Reply.Progress("put /a", 1, 2, "bytes", "node1"));
+  void notesAndProgressGoToStandardError() {
+    printer.accept(new Reply.Note(Style.DIM.of("asking \"node1\"")));
+    printer.accept(new Reply.Progress("put /a", 1, 2, "bytes", "node1"));
     assertThat(err.toString(StandardCharsets.UTF_8))
         .isEqualTo(
             """
@@ -49,8 +49,8 @@ class JsonPrinterTest {
 
   @Test
   void aFailureIsALineToo() {
-    face.ended(CommandResult.OK);
-    face.ended(new CommandResult(3, "may have happened", "stat /a"));
+    printer.ended(CommandResult.OK);
+    printer.ended(new CommandResult(3, "may have happened", "stat /a"));
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo(
             """

@@ -17,7 +17,7 @@ class PlainPrinterTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
   private final AtomicLong millis = new AtomicLong();
-  private final PlainPrinter face =
+  private final PlainPrinter printer =
       new PlainPrinter(stream(out), stream(err), false, false, () -> millis.get() * 1_000_000);
 
   private static PrintStream stream(ByteArrayOutputStream to) {
@@ -26,7 +26,7 @@ class PlainPrinterTest {
 
   private void put(long atMillis, long megabytes) {
     millis.set(atMillis);
-    face.accept(
+    printer.accept(
         new Reply.Progress("put /big", megabytes * 1_000_000, 300_000_000, "bytes", "node1"));
   }
 
@@ -46,7 +46,7 @@ class PlainPrinterTest {
   }
 
   @Test
-  void whatIsOverWithinASecondIsNotTold() {
+  void aTaskOfLessThanASecondPrintsNothing() {
     put(0, 0);
     put(300, 150);
     put(600, 300);
@@ -54,7 +54,7 @@ class PlainPrinterTest {
   }
 
   @Test
-  void aTaskThatBeginsAgainIsToldAgain() {
+  void aRestartedTaskIsReportedAgain() {
     put(0, 0);
     put(2000, 300);
     put(3000, 0);
@@ -69,16 +69,16 @@ class PlainPrinterTest {
 
   @Test
   void otherUnitsAreCounted() {
-    face.accept(new Reply.Progress("up", 0, 5, "nodes", ""));
+    printer.accept(new Reply.Progress("up", 0, 5, "nodes", ""));
     millis.set(1500);
-    face.accept(new Reply.Progress("up", 3, 5, "nodes", ""));
+    printer.accept(new Reply.Progress("up", 3, 5, "nodes", ""));
     assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("60 % of up, 3 of 5 nodes\n");
   }
 
   @Test
   void resultsAreAloneOnStandardOutputAndWithoutEscapes() {
-    face.accept(new Reply.Note("asking node1"));
-    face.accept(
+    printer.accept(new Reply.Note("asking node1"));
+    printer.accept(
         new Reply.Result(
             "status", Map.of("term", 3), List.of(Style.NODE.of("node1") + " leads"), false));
     assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("node1 leads\n");
@@ -87,17 +87,17 @@ class PlainPrinterTest {
 
   @Test
   void aLineThatAskedForJsonGetsIt() {
-    face.accept(new Reply.Result("status", Map.of("term", 3), List.of("term 3"), true));
+    printer.accept(new Reply.Result("status", Map.of("term", 3), List.of("term 3"), true));
     assertThat(out.toString(StandardCharsets.UTF_8))
         .isEqualTo("{\"v\":1,\"kind\":\"status\",\"term\":3}\n");
   }
 
   @Test
   void aFailureSaysItsKindAndWhatToDo() {
-    face.ended(CommandResult.OK);
-    face.ended(new CommandResult(1, "there is no /nope", ""));
-    face.ended(new CommandResult(2, "no command kil", "did you mean kill?"));
-    face.ended(new CommandResult(3, "put /a may have happened", "stat /a tells"));
+    printer.ended(CommandResult.OK);
+    printer.ended(new CommandResult(1, "there is no /nope", ""));
+    printer.ended(new CommandResult(2, "no command kil", "did you mean kill?"));
+    printer.ended(new CommandResult(3, "put /a may have happened", "stat /a shows it"));
     assertThat(err.toString(StandardCharsets.UTF_8))
         .isEqualTo(
             """
@@ -105,7 +105,7 @@ class PlainPrinterTest {
             refused: no command kil
               did you mean kill?
             unknown: put /a may have happened
-              stat /a tells
+              stat /a shows it
             """);
   }
 }

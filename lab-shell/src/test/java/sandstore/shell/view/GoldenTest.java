@@ -23,7 +23,7 @@ import sandstore.shell.view.screen.Frame;
 
 /**
  * Whole screens as text. After a change that is meant, {@code mvn test -Dgolden=write
- * -Dtest=GoldenTest} writes them anew; look at what changed before it is kept.
+ * -Dtest=GoldenTest} writes them again; read the changes before you commit them.
  */
 class GoldenTest {
   private static final Path FOLDER = Path.of("src/test/resources/sandstore/shell/view");

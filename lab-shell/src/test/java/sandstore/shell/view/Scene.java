@@ -42,7 +42,7 @@ import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
 import sandstore.proto.VoteCast;
 
-/** A story of events as a cluster would tell them, with a clock of its own. */
+/** Events as a cluster would report them, with a clock of its own. */
 public final class Scene {
   private static final long MILLI = 1_000_000;
   private static final List<String> FIVE = List.of("node1", "node2", "node3", "node4", "node5");

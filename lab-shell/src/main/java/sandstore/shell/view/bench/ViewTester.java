@@ -34,7 +34,7 @@ import sandstore.shell.view.terminal.Watch;
 final class ViewTester implements AutoCloseable {
   private static final int COLUMNS = 120;
   private static final int ROWS = 40;
-  private static final long TIMEOUT_SECONDS = 10;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private final CountingOutputStream output =

@@ -68,11 +68,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
     }
   }
 
-  private Canvas frame(long at) {
-    return Frame.draw(size, moment(at), options, 0, SidePanel.NONE);
-  }
-
-  private Moment moment(long nanos) {
+  private Canvas frame(long nanos) {
     long low = timeline.first() - 1;
     long high = timeline.last();
     while (low < high) {
@@ -83,7 +79,8 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
         high = middle - 1;
       }
     }
-    return new Moment(timeline.viewAt(low), timeline, low, nanos, false);
+    Moment moment = new Moment(timeline.viewAt(low), timeline, low, nanos, false);
+    return Frame.draw(size, moment, options, 0, SidePanel.NONE);
   }
 
   /**

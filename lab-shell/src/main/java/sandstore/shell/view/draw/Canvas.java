@@ -249,10 +249,9 @@ public final class Canvas {
     int dy = y2 * 4 + 2 - fromY;
     int steps = Math.max(1, Math.max(Math.abs(dx), Math.abs(dy)));
     for (int i = 0; i <= steps; i += every) {
-      dot(
-          fromX + Math.round((float) dx * i / steps),
-          fromY + Math.round((float) dy * i / steps),
-          ink);
+      int x = fromX + Math.round((float) dx * i / steps);
+      int y = fromY + Math.round((float) dy * i / steps);
+      dot(x, y, ink);
     }
   }
 

@@ -18,8 +18,8 @@ record CallArrows(Canvas body, Diagram.Grid grid) {
     Integer ended = grid.row(call.ended);
     Ink ink = call.ink();
     Integer left = call.sent == null ? ended : sent;
-    held(call.requestWait, left, String.valueOf(call.letter()), call.question(), fromX, toX);
-    held(call.replyWait, ended, call.letter() + "'", "answer to " + call.kind, toX, fromX);
+    held(call, false, left, fromX, toX);
+    held(call, true, ended, toX, fromX);
     if (call.fate == RpcCall.Fate.DROPPED && left != null) {
       lost(fromX, left, toX, ended == null ? left : ended, 1, call.question());
       return;
@@ -41,13 +41,8 @@ record CallArrows(Canvas body, Diagram.Grid grid) {
    * Marks a held message beside the lane of the node that holds it, from its arrival to its
    * release.
    */
-  private void held(
-      RpcCall.@Nullable Wait wait,
-      @Nullable Integer left,
-      String letter,
-      String what,
-      int x,
-      int otherX) {
+  private void held(RpcCall call, boolean reply, @Nullable Integer left, int x, int otherX) {
+    RpcCall.Wait wait = reply ? call.replyWait : call.requestWait;
     int toward = Integer.signum(otherX - x);
     Integer first = wait == null ? null : grid.row(wait.since);
     if (wait == null || first == null) {
@@ -59,9 +54,10 @@ record CallArrows(Canvas body, Diagram.Grid grid) {
       body.put(x + toward, y, '‖', Ink.WARN);
     }
     int lanes = Math.max(1, Math.abs(otherX - x) / grid.gap());
-    String words = "[" + wait.id + " " + what + "]";
+    String words = "[" + wait.id + " " + (reply ? "answer to " + call.kind : call.question()) + "]";
     if (words.length() > lanes * grid.gap() - 4) {
-      words = Canvas.fit("[" + letter + " " + wait.id + "]", grid.gap() - 4);
+      words =
+          Canvas.fit("[" + call.letter() + (reply ? "' " : " ") + wait.id + "]", grid.gap() - 4);
     }
     body.text(toward > 0 ? x + 3 : x - 2 - words.length(), first, words, Ink.WARN);
   }

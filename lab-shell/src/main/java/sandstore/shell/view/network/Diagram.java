@@ -70,11 +70,8 @@ final class Diagram {
   private void collect() {
     List<LabEvent> events = moment.recent(REACH_MILLIS, REACH);
     for (RpcCall call : RpcCall.in(events)) {
-      boolean single =
-          call.sent != null
-              || call.received != null
-              || call.requestWait != null
-              || call.replyWait != null;
+      boolean held = call.requestWait != null || call.replyWait != null;
+      boolean single = held || call.sent != null || call.received != null;
       boolean hidden =
           call.kind.equals("MemberHeartbeat")
               || RpcCall.isHeartbeat(call.kind) && !options.has(Flag.ROUTINE);

@@ -23,15 +23,10 @@ final class HeldMarks {
   private static final double STEP = 0.1;
   private static final double LAST = 0.6;
 
-  private final Canvas canvas;
-  private final List<Place> written = new ArrayList<>();
-
-  private HeldMarks(Canvas canvas) {
-    this.canvas = canvas;
-  }
+  private HeldMarks() {}
 
   static void draw(Canvas canvas, HeldMessagesView messages, Map<NodeId, Place> places) {
-    HeldMarks marks = new HeldMarks(canvas);
+    List<Place> written = new ArrayList<>();
     Map<Link, List<Held>> byLink = new LinkedHashMap<>();
     List<Held> elsewhere = new ArrayList<>();
     for (Held held : messages.held()) {
@@ -46,10 +41,10 @@ final class HeldMarks {
           Place from = places.get(link.from());
           Place to = places.get(link.to());
           if (from != null && to != null) {
-            marks.mark(from, to, words(all) + from.arrowTo(to));
+            mark(canvas, written, from, to, words(all) + from.arrowTo(to));
           }
         });
-    marks.below(elsewhere);
+    below(canvas, elsewhere);
   }
 
   private static String words(List<Held> all) {
@@ -60,7 +55,7 @@ final class HeldMarks {
   }
 
   /** Draws a mark near the sender, at the first free place. */
-  private void mark(Place from, Place to, String words) {
+  private static void mark(Canvas canvas, List<Place> written, Place from, Place to, String words) {
     double way = FIRST;
     Place room = room(from, to, words, way);
     while (way < LAST && written.stream().anyMatch(room::touches)) {
@@ -76,7 +71,7 @@ final class HeldMarks {
         from.xToward(to, way) - words.length() / 2, from.yToward(to, way), words.length(), 1);
   }
 
-  private void below(List<Held> elsewhere) {
+  private static void below(Canvas canvas, List<Held> elsewhere) {
     if (!elsewhere.isEmpty()) {
       Held first = elsewhere.get(0);
       String more = elsewhere.size() > 1 ? " (and " + (elsewhere.size() - 1) + " more)" : "";

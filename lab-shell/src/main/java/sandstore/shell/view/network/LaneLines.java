@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
+import sandstore.proto.Role;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.draw.Canvas;
@@ -26,11 +28,8 @@ record LaneLines(Moment moment, Diagram.Grid grid, Map<Long, LabEvent> points) {
     }
     Map<String, NodeSymbol> signs = new HashMap<>();
     long done = shown.get(0) - 1;
-    moment
-        .timeline()
-        .viewAt(done)
-        .nodes()
-        .forEach((id, n) -> signs.put(id.name(), NodeSymbol.of(n)));
+    var nodes = moment.timeline().viewAt(done).nodes();
+    nodes.forEach((id, n) -> signs.put(id.name(), NodeSymbol.of(n)));
     for (int y = 0; y < body.height(); y++) {
       if (y < shown.size()) {
         long upTo = shown.get(y);
@@ -66,15 +65,13 @@ record LaneLines(Moment moment, Diagram.Grid grid, Map<Long, LabEvent> points) {
       case NODE_SPAWNED -> signs.put(e.getNodeSpawned().getNode(), NodeSymbol.STARTS);
       case ELECTION_STARTED -> signs.put(e.getNode(), NodeSymbol.CAMPAIGNS);
       case LEADER_STEPPED -> signs.put(e.getNode(), NodeSymbol.FOLLOWS);
-      case ROLE_CHANGED ->
-          signs.put(
-              e.getNode(),
-              switch (e.getRoleChanged().getRole()) {
-                case LEADER, PRIMARY, SINGLE -> NodeSymbol.LEADS;
-                case CANDIDATE -> NodeSymbol.CAMPAIGNS;
-                default -> NodeSymbol.FOLLOWS;
-              });
+      case ROLE_CHANGED -> signs.put(e.getNode(), symbol(e.getRoleChanged().getRole()));
       default -> {}
     }
+  }
+
+  private static NodeSymbol symbol(Role role) {
+    NodeSymbol other = role == Role.CANDIDATE ? NodeSymbol.CAMPAIGNS : NodeSymbol.FOLLOWS;
+    return ClusterView.leads(role) ? NodeSymbol.LEADS : other;
   }
 }

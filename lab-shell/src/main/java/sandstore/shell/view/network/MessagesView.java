@@ -22,10 +22,7 @@ public final class MessagesView implements View {
   @Override
   public Info info() {
     return new Info(
-        "messages",
-        3,
-        "who sent which message to whom, and when it arrived",
-        "up down: scroll  b: heartbeats");
+        "messages", 3, "each message, from sender to receiver", "up down: scroll  b: heartbeats");
   }
 
   @Override

@@ -38,20 +38,19 @@ final class Network {
   /** In a partition: the region of each node's side. */
   private final Map<NodeId, Place> regions = new LinkedHashMap<>();
 
-  private Network(Canvas canvas, Moment moment, HeartbeatAges ages) {
+  Network(Canvas canvas, Moment moment, HeartbeatAges ages) {
     this.canvas = canvas;
     this.moment = moment;
     this.view = moment.view();
     this.ages = ages;
   }
 
-  static void draw(Canvas canvas, Moment moment, HeartbeatAges ages, boolean routine) {
-    Network network = new Network(canvas, moment, ages);
-    network.placeNodes();
-    network.links();
-    network.calls(routine);
-    network.nodes();
-    HeldMarks.draw(canvas, moment.view().heldMessagesView(), network.places);
+  void draw(boolean routine) {
+    placeNodes();
+    links();
+    calls(routine);
+    places.forEach((id, place) -> view.node(id).ifPresent(n -> node(n, place)));
+    HeldMarks.draw(canvas, view.heldMessagesView(), places);
   }
 
   /** One ring; in a partition one region with a ring for each side. */
@@ -208,10 +207,6 @@ final class Network {
 
   private String arrow(NodeId from, NodeId to) {
     return place(from).arrowTo(place(to));
-  }
-
-  private void nodes() {
-    places.forEach((id, place) -> view.node(id).ifPresent(n -> node(n, place)));
   }
 
   private void node(NodeView node, Place place) {

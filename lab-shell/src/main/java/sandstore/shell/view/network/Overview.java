@@ -1,9 +1,10 @@
 package sandstore.shell.view.network;
 
 import com.google.auto.service.AutoService;
+import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.view.ClusterView;
@@ -82,7 +83,7 @@ public final class Overview implements View {
     if (inside.height() >= 10) {
       canvas.footer("H heartbeat A append V vote P pre-vote ? more");
     }
-    Network.draw(inside, moment, ages, options.has(Flag.ROUTINE));
+    new Network(inside, moment, ages).draw(options.has(Flag.ROUTINE));
   }
 
   private static void side(Canvas canvas, Moment moment, HeartbeatAges ages, ViewOptions options) {
@@ -132,17 +133,13 @@ public final class Overview implements View {
   public List<String> describe(Moment moment) {
     ClusterView view = moment.view();
     List<String> lines = new ArrayList<>();
-    String leader =
-        view.leaders().isEmpty()
-            ? "no node leads"
-            : view.leaders().stream()
-                .map(n -> n.id() + " leads in term " + n.term())
-                .collect(Collectors.joining(", and "));
+    StringJoiner leader = new StringJoiner(", and ").setEmptyValue("no node leads");
+    view.leaders().forEach(n -> leader.add(n.id() + " leads in term " + n.term()));
     lines.add(view.topology() + " with " + view.nodes().size() + " nodes: " + leader + ".");
     List<List<NodeId>> sides = PartitionSides.of(view);
     if (sides.size() > 1) {
       for (List<NodeId> side : sides) {
-        String names = side.stream().map(NodeId::name).collect(Collectors.joining(", "));
+        String names = Joiner.on(", ").join(side);
         lines.add("On one side: " + names + ", " + PartitionSides.votes(view, side) + ".");
       }
     }

@@ -1,6 +1,6 @@
 package sandstore.shell.view.network;
 
-import com.google.common.collect.Iterables;
+import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -24,10 +24,11 @@ record VoteTally(
 
   /** A tally for each candidate of the latest election. */
   static List<VoteTally> latest(Moment moment) {
-    if (moment.view().elections().isEmpty()) {
+    List<Election> elections = moment.view().elections();
+    if (elections.isEmpty()) {
       return List.of();
     }
-    Election election = Iterables.getLast(moment.view().elections());
+    Election election = elections.get(elections.size() - 1);
     List<NodeId> voters = moment.view().voters();
     List<LabEvent> asked = new ArrayList<>();
     if (election.term() >= moment.view().term() - 1) {
@@ -69,7 +70,7 @@ record VoteTally(
       canvas.text(0, 0, "no election yet", Ink.DIM);
       return;
     }
-    Election election = Iterables.getLast(view.elections());
+    Election election = view.elections().get(view.elections().size() - 1);
     int needed = PartitionSides.majority(view.voters());
     boolean open = !election.outcome().equals("none");
     String how = election.leader().map(l -> "won by " + l).orElse(open ? "open" : "no winner");
@@ -99,8 +100,6 @@ record VoteTally(
   }
 
   private static String names(List<NodeId> nodes) {
-    return nodes.isEmpty()
-        ? "no node"
-        : nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
+    return nodes.isEmpty() ? "no node" : Joiner.on(", ").join(nodes);
   }
 }

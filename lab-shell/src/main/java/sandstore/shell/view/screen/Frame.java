@@ -77,8 +77,8 @@ public final class Frame {
         "This terminal is %sx%s; a view needs %sx%s. Make it larger, or press q."
             .formatted(width, height, LEAST_WIDTH, LEAST_HEIGHT);
     int y = 0;
-    for (int i = 0; i < says.length() && y < height; i += Math.max(1, width)) {
-      canvas.text(0, y++, says.substring(i, Math.min(says.length(), i + width)), Ink.WARN);
+    for (String line : Canvas.wrap(says, Math.max(2, width))) {
+      canvas.text(0, y++, line, Ink.WARN);
     }
   }
 

@@ -92,10 +92,8 @@ final class ChunkMap {
   }
 
   private void removed(String path) {
-    List<String> ids = current.remove(path);
-    if (ids != null) {
-      ids.forEach(this::markRemoved);
-    }
+    current.getOrDefault(path, List.of()).forEach(this::markRemoved);
+    current.remove(path);
   }
 
   private void markRemoved(String id) {

@@ -19,10 +19,8 @@ final class EntryText {
   /** What the entries do that no user has asked for. */
   private static final Map<String, String> PURPOSES =
       Map.of(
-          "RegisterNode",
-          ": the leader records the chunks of a node",
-          "configuration",
-          ": the leader records which nodes vote");
+          "RegisterNode", ": the leader records the chunks of a node",
+          "configuration", ": the leader records which nodes vote");
 
   private EntryText() {}
 
@@ -57,14 +55,11 @@ final class EntryText {
    * The client operation that the entry answers; empty if it is no operation of the lab's clients.
    */
   static Optional<String> client(Moment moment, long index) {
-    return newest(moment, e -> wrote(e.getOperationOk(), index))
-        .map(
-            e ->
-                e.getNode()
-                    + "'s "
-                    + e.getOperationOk().getKind()
-                    + " "
-                    + e.getOperationOk().getPath());
+    return newest(moment, e -> wrote(e.getOperationOk(), index)).map(EntryText::operation);
+  }
+
+  private static String operation(Event e) {
+    return e.getNode() + "'s " + e.getOperationOk().getKind() + " " + e.getOperationOk().getPath();
   }
 
   /** A read has an index, too: that of the last entry that it saw. */

@@ -7,8 +7,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.LogTerms;
@@ -45,8 +46,9 @@ public final class LogView implements View {
 
   @Override
   public ViewOptions press(ViewOptions options, KeyPress key, Moment moment) {
-    int by = key.is(Key.LEFT) || key.is('h') ? 1 : key.is(Key.RIGHT) || key.is('l') ? -1 : 0;
-    by = key.is(Key.PAGE_UP) ? 20 : key.is(Key.PAGE_DOWN) ? -20 : by;
+    int older = key.is(Key.LEFT) || key.is('h') ? 1 : 0;
+    int newer = key.is(Key.RIGHT) || key.is('l') ? 1 : 0;
+    int by = older - newer + key.rowsUp(0, 20);
     if (key.is(Key.HOME)) {
       return options.at(Integer.MAX_VALUE / 2, 0);
     }
@@ -86,15 +88,15 @@ public final class LogView implements View {
     long chosen = Math.max(1, last - Math.min(options.across(), Math.max(0, last - 1)));
     long end = Math.max(Math.min(chosen + columns / 3, last + 1), Math.min(last + 1, columns));
     long begin = Math.max(1, end - columns + 1);
-    Grid grid = new Grid(inside, moment, truncated, begin, end, cell, digits, chosen);
+    Grid grid = new Grid(inside, moment, begin, end, cell, digits);
     int nodes = Math.max(1, view.nodes().size());
     int room = inside.height() - 2 - EXPLANATION;
     int pitch = Math.max(1, Math.min(4, room / nodes));
-    grid.head();
+    grid.head(chosen);
     int y = 1 + (pitch > 2 ? 1 : 0);
     for (NodeView node : view.nodes().values()) {
       if (y < inside.height() - EXPLANATION) {
-        grid.row(y, node, pitch > 1);
+        grid.row(y, node, truncated.get(node.id()), pitch > 1);
       }
       y += pitch;
     }
@@ -124,17 +126,9 @@ public final class LogView implements View {
   }
 
   /** The rows of the logs, for the shown range of indexes. */
-  private record Grid(
-      Canvas canvas,
-      Moment moment,
-      Map<NodeId, EntriesTruncated> truncated,
-      long begin,
-      long end,
-      int cell,
-      int digits,
-      long chosen) {
+  private record Grid(Canvas canvas, Moment moment, long begin, long end, int cell, int digits) {
 
-    void head() {
+    void head(long chosen) {
       canvas.text(0, 0, "index", Ink.DIM);
       for (long i = begin; i <= end; i++) {
         boolean here = i == chosen;
@@ -146,7 +140,7 @@ public final class LogView implements View {
       return LABEL + (int) (index - begin) * cell + cell - digits - 3;
     }
 
-    void row(int y, NodeView n, boolean marks) {
+    void row(int y, NodeView n, @Nullable EntriesTruncated gone, boolean marks) {
       NodeSymbol symbol = NodeSymbol.of(n);
       canvas.text(0, y, symbol.glyph + " " + n.id(), symbol.ink);
       canvas.fitted(9, y, NodeSymbol.word(n), LABEL - 10, symbol.ink);
@@ -154,7 +148,7 @@ public final class LogView implements View {
         canvas.text(2, y + 1, "term ", Ink.DIM);
         canvas.text(7, y + 1, String.valueOf(n.term()), Ink.term(n.term()));
       }
-      EntriesTruncated gone = truncated.get(n.id());
+
       for (long i = begin; i <= end; i++) {
         if (i < n.firstIndex() && i <= n.snapshotIndex()) {
           canvas.text(at(i), y, "░".repeat(digits + 2), Ink.DIM);
@@ -275,10 +269,8 @@ public final class LogView implements View {
     ClusterView view = moment.view();
     List<String> lines = new ArrayList<>();
     for (NodeView n : view.nodes().values()) {
-      String runs =
-          n.terms().stream()
-              .map(r -> "from " + r.getFirst() + " on of term " + r.getTerm())
-              .collect(Collectors.joining(", "));
+      StringJoiner runs = new StringJoiner(", ");
+      n.terms().forEach(r -> runs.add("term " + r.getTerm() + " from entry " + r.getFirst()));
       String log =
           n.lastIndex() < n.firstIndex()
               ? "an empty log after " + (n.firstIndex() - 1)

@@ -264,10 +264,7 @@ public final class Watch {
   /** Whether the key is a choice of a question that the screen shows. */
   private boolean answersQuestion(KeyPress key) {
     boolean visible = options.mode() == Mode.LOOKING && (!either || options.has(Flag.SWAPPED));
-    return visible
-        && panel.where().endsWith("?")
-        && key.character() >= 'a'
-        && key.character() <= 'f';
+    return visible && panel.where().endsWith("?") && "abcdef".indexOf(key.character()) >= 0;
   }
 
   /** JLine makes a signal of Ctrl-C even if the terminal does not. */

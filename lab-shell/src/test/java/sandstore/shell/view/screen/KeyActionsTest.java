@@ -59,7 +59,7 @@ class KeyActionsTest {
   }
 
   @Test
-  void aThemeThatIsSetWronglyIsSaidAndTheDarkOneShown() {
+  void anUnknownThemeIsReportedAndTheDarkOneUsed() {
     Map<String, String> wrong = Map.of("SANDSTORE_LAB_THEME", "pink");
     assertThat(ViewSettings.theme("", wrong)).isEqualTo(Theme.DARK);
     assertThat(ViewSettings.themeError(wrong))
@@ -71,7 +71,7 @@ class KeyActionsTest {
   }
 
   @Test
-  void timeStandsStepsAndGoesOn() {
+  void aViewFreezesStepsAndResumes() {
     press(KeyPress.of(' '));
     long last = scene.log().last();
     assertThat(options.frozenAt()).isEqualTo(last);
@@ -89,7 +89,7 @@ class KeyActionsTest {
   }
 
   @Test
-  void whatIsSteppedToIsWhatWasThen() {
+  void anEarlierMomentHasTheEarlierState() {
     Moment now = scene.now();
     assertThat(now.view().leaders()).hasSize(1);
     long beforeHeal = Stories.partition().log().last();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 final class CommandBarTest {
   @Test
-  void whoeverAsksWhyInAFrozenPictureAsksOfThatMoment() {
+  void whyInAFrozenViewAsksAboutThatMoment() {
     assertThat(CommandBar.asOf("why leader", 812)).isEqualTo("why leader --at e812");
     assertThat(CommandBar.asOf("why leader", 0)).isEqualTo("why leader");
     assertThat(CommandBar.asOf("why leader --at e3", 812)).isEqualTo("why leader --at e3");

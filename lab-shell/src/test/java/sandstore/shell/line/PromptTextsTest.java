@@ -11,7 +11,7 @@ import sandstore.proto.Role;
 import sandstore.shell.Views;
 
 /** What the prompt draws, as text. */
-class PicturesTest {
+class PromptTextsTest {
   private static final ClusterView TWO_LEADERS =
       Views.raft().node(1, Role.LEADER, 3).node(2, Role.LEADER, 4).fault().fault().view();
 
@@ -20,7 +20,7 @@ class PicturesTest {
   }
 
   @Test
-  void thePromptTellsTheState() {
+  void thePromptShowsTheState() {
     assertThat(prompt(Views.none())).isEqualTo("lab > ");
     assertThat(prompt(Views.five())).isEqualTo("raft node2 t3 (1 bad link) > ");
     assertThat(prompt(TWO_LEADERS)).isEqualTo("raft node1+node2 t4 (2 bad links) > ");
@@ -47,7 +47,7 @@ class PicturesTest {
   }
 
   @Test
-  void theAlarmIsForWhatMustNeverBe() {
+  void theAlarmIsForSafetyViolations() {
     assertThat(prompt(Views.raft().node(1, Role.LEADER, 3).node(2, Role.LEADER, 3).view()))
         .isEqualTo("raft node1+node2 t3 ! > ");
     assertThat(prompt(Views.raft().node(1, Role.LEADER, 3).damaged(2, 3).view()))
@@ -55,7 +55,7 @@ class PicturesTest {
   }
 
   @Test
-  void theStatusLineHasAChipANode() {
+  void theStatusLineHasASymbolForEachNode() {
     assertThat(StatusText.of(Views.five(), 80).toString())
         .isEqualTo("node1● node2★ node3‖ node4✖ node5◇   term 3  commit 120  1 bad link");
     assertThat(StatusText.of(Views.five(), 20).toString()).isEqualTo("node1● node2★ node3");
@@ -63,7 +63,7 @@ class PicturesTest {
   }
 
   @Test
-  void whatMustAlwaysHoldHasAStripThatNamesTheEventWhenItDoesNot() {
+  void theStatusLineNamesTheEventThatBrokeAnInvariant() {
     Views watched =
         Views.raft().node(1, Role.LEADER, 3).invariant("I1", false).invariant("I9", false);
     assertThat(StatusText.of(watched.view(), 80).toString()).contains("  I1-I9 \u2714");
@@ -102,7 +102,7 @@ class PicturesTest {
   }
 
   @Test
-  void whatSaysNothingIsSeenToRun() {
+  void aSilentCommandShowsItsTime() {
     assertThat(Style.strip(ProgressBar.waiting("wait leader != ''", 12.3, 60)))
         .isEqualTo("wait leader != ''  12 s  Ctrl-C stops it");
     assertThat(Style.strip(ProgressBar.waiting("wait leader != ''", 12.3, 40)))

@@ -14,8 +14,8 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.ScreenTerminal;
 import sandstore.lab.LabSession;
 
-/** Somebody at a screen of 80x24, who types and looks. */
-final class Person implements AutoCloseable {
+/** Types at a prompt of 80x24, and reads its screen. */
+final class PromptDriver implements AutoCloseable {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
   }
@@ -24,28 +24,29 @@ final class Person implements AutoCloseable {
   private final Terminal terminal;
   private final Thread thread;
 
-  /** Sits down before the prompt of this lab. */
-  Person(LabSession lab, Path home) throws IOException {
+  /** Opens the prompt of this lab. */
+  PromptDriver(LabSession lab, Path home) throws IOException {
     this(lab, home, FullScreen.NONE);
   }
 
   /** The same, with something that takes the whole terminal. */
-  Person(LabSession lab, Path home, FullScreen views) throws IOException {
+  PromptDriver(LabSession lab, Path home, FullScreen views) throws IOException {
     this(lab, home, Optional.empty(), views);
     sees("lab >");
   }
 
-  /** The same, with a question to whoever is new. */
-  Person(LabSession lab, Path home, Invitation invitation) throws IOException {
+  /** The same, with a question for a new user. */
+  PromptDriver(LabSession lab, Path home, Invitation invitation) throws IOException {
     this(lab, home, Optional.of(invitation), FullScreen.NONE);
   }
 
-  private Person(LabSession lab, Path home, Optional<Invitation> invitation, FullScreen views)
+  private PromptDriver(LabSession lab, Path home, Optional<Invitation> invitation, FullScreen views)
       throws IOException {
     virtual = ScreenTerminal.withTerminal("test", "xterm-256color", 80, 24);
     terminal = virtual.terminal();
     terminal.setSize(Size.of(80, 24));
-    Prompt prompt = new Prompt(lab, terminal, new TerminalAbilities(true, true), home, home, views);
+    Prompt prompt =
+        new Prompt(lab, terminal, new TerminalAbilities(true, true, false), home, home, views);
     invitation.ifPresent(prompt::invite);
     thread =
         new Thread(
@@ -69,7 +70,7 @@ final class Person implements AutoCloseable {
     types("\033[200~" + text + "\033[201~");
   }
 
-  /** The terminal cuts or pads its rows and wraps none anew, as xterm does. */
+  /** The terminal cuts or pads its rows and does not wrap them again, as xterm does. */
   void resizes(int columns, int rows) {
     virtual.screen().setSize(Size.of(columns, rows));
     terminal.setSize(Size.of(columns, rows));

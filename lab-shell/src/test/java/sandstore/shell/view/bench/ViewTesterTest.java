@@ -1,0 +1,24 @@
+package sandstore.shell.view.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sandstore.lab.Lab;
+import sandstore.lab.LabSettings;
+
+class ViewTesterTest {
+  @Test
+  void framesAndKeysAreMeasured(@TempDir Path home) throws Exception {
+    try (Lab lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+        ViewTester tester = new ViewTester(lab, "overview")) {
+      ViewTester.Usage before = tester.usage();
+      assertThat(tester.firstFrameMillis()).isPositive();
+      assertThat(tester.toggleHelp(true)).isPositive();
+      assertThat(tester.toggleHelp(false)).isPositive();
+      assertThat(tester.perSecondSince(before).bytes()).isPositive();
+    }
+  }
+}
