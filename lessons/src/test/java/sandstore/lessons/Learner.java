@@ -8,7 +8,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 
-/** Someone who types at a lab, and hears what it says; without colours. */
+/** Types commands into a lab, and collects the replies without colours. */
 public final class Learner {
   private final Lab lab;
   private final List<String> said = Collections.synchronizedList(new ArrayList<>());
@@ -20,21 +20,21 @@ public final class Learner {
   /** What was said meanwhile, and at its end why it did not succeed, if so. */
   public String types(String line) {
     said.clear();
-    CommandResult ending = lab.run(line, this::hear);
+    CommandResult ending = lab.run(line, this::collect);
     if (ending.status() != 0) {
       said.add(ending.message());
     }
-    return heard();
+    return output();
   }
 
   /** Everything since the last line was begun. */
-  public String heard() {
+  public String output() {
     synchronized (said) {
       return String.join("\n", said);
     }
   }
 
-  public void hear(Reply reply) {
+  public void collect(Reply reply) {
     if (reply instanceof Reply.Result result) {
       result.text().forEach(l -> said.add(Style.strip(l)));
     } else if (reply instanceof Reply.Note note) {

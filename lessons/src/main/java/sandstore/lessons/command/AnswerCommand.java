@@ -26,7 +26,7 @@ public final class AnswerCommand implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    LessonSession.in(commandContext.lab()).answer(commandContext, words);
+  public void run(CommandContext context) throws InterruptedException {
+    LessonSession.in(context.lab()).answer(context, words);
   }
 }

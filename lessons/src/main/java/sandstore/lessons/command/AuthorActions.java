@@ -1,7 +1,9 @@
 package sandstore.lessons.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.io.Resources;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -13,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
@@ -29,34 +32,29 @@ import sandstore.lessons.script.LintError;
 import sandstore.lessons.script.Linter;
 
 /** The actions of {@code lesson} for authors. */
-record AuthorActions(CommandContext commandContext, LessonCatalog lessonCatalog) {
+record AuthorActions(CommandContext context, LessonCatalog catalog) {
   private static final int MOST_AT_ONCE = 8;
   private static final int MOST_TIMES = 1_000;
   private static final String SKELETON = "/sandstore/lessons/skeleton.md";
 
   /** Writes a small complete lesson, for the author to change. */
-  static void skeleton(CommandContext commandContext, String id) throws IOException {
+  static void skeleton(CommandContext context, String id) throws IOException {
     if (!id.matches("[a-z0-9][a-z0-9-]{0,39}")) {
       throw new UsageException(
           "a lesson's id has only small letters, digits and -", "lesson new my-lesson");
     }
-    try (var in = AuthorActions.class.getResourceAsStream(SKELETON)) {
-      if (in == null) {
-        throw new IOException("the skeleton is not on the class path");
-      }
-      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      Path file = commandContext.local(id + ".md");
-      Files.writeString(file, text.replace("my-lesson", id), StandardOpenOption.CREATE_NEW);
-      commandContext.result(
-          "lesson",
-          Map.of("file", file.toString()),
-          "wrote " + id + ".md, a small complete lesson: change it",
-          "  lesson start " + id + ".md   plays it; lesson lint and lesson test check it");
-    }
+    String text = Resources.toString(Resources.getResource(AuthorActions.class, SKELETON), UTF_8);
+    Path file = context.local(id + ".md");
+    Files.writeString(file, text.replace("my-lesson", id), StandardOpenOption.CREATE_NEW);
+    context.result(
+        "lesson",
+        Map.of("file", file.toString()),
+        "wrote " + id + ".md, a small complete lesson: change it",
+        "  lesson start " + id + ".md   plays it; lesson lint and lesson test check it");
   }
 
   private Lesson find(String word) throws IOException, LessonException {
-    return lessonCatalog.find(word, commandContext.local(word));
+    return catalog.find(word, context.local(word));
   }
 
   /**
@@ -64,52 +62,31 @@ record AuthorActions(CommandContext commandContext, LessonCatalog lessonCatalog)
    *
    * @param others the lesson does not come with the lab, so it must be checked
    */
-  Lesson checked(String word, boolean others) throws IOException {
-    try {
-      Lesson lesson = find(word);
-      List<LintError> mistakes =
-          others || LessonCatalog.isFile(word)
-              ? Linter.toBePlayed(lesson, commandContext.lab()::mistakeIn, knownIds())
-              : List.of();
-      if (!mistakes.isEmpty()) {
-        throw refuse(mistakes);
-      }
-      return lesson;
-    } catch (LessonException e) {
-      throw refuse(e.mistakes());
+  Lesson checked(String word, boolean others) throws IOException, LessonException {
+    Lesson lesson = find(word);
+    if (others || LessonCatalog.isFile(word)) {
+      Linter.requirePlayable(lesson, context.lab()::mistakeIn, knownIds());
     }
-  }
-
-  static UsageException refuse(List<LintError> mistakes) {
-    return new UsageException(
-        mistakes.get(0).toString(),
-        mistakes.size() == 1
-            ? "nothing was run"
-            : "nothing was run; lesson lint lists all " + mistakes.size());
+    return lesson;
   }
 
   private List<LintError> mistakes(Lesson lesson) {
-    return Linter.lint(lesson, commandContext.lab()::mistakeIn, knownIds());
+    return Linter.lint(lesson, context.lab()::mistakeIn, knownIds());
   }
 
   private Set<String> knownIds() {
     Set<String> ids = new HashSet<>(LessonCatalog.ids());
-    ids.addAll(lessonCatalog.lessonIds());
+    ids.addAll(catalog.lessonIds());
     return ids;
   }
 
   /** Shows a lesson as learners read it, with its errors first. */
-  void preview(String word) throws IOException {
-    try {
-      Lesson lesson = find(word);
-      List<String> text = new ArrayList<>();
-      mistakes(lesson).forEach(m -> text.add(Style.WARN.of(m)));
-      text.addAll(Preview.lines(lesson, commandContext.lab()::columns));
-      commandContext.result(
-          "preview", Map.of("text", text.stream().map(Style::strip).toList()), text);
-    } catch (LessonException e) {
-      throw refuse(e.mistakes());
-    }
+  void preview(String word) throws IOException, LessonException {
+    Lesson lesson = find(word);
+    List<String> text = new ArrayList<>();
+    mistakes(lesson).forEach(m -> text.add(Style.WARN.of(m)));
+    text.addAll(Preview.lines(lesson, context.lab()::columns));
+    context.result("preview", Map.of("text", text.stream().map(Style::strip).toList()), text);
   }
 
   void lint(List<String> words) throws IOException {
@@ -122,7 +99,7 @@ record AuthorActions(CommandContext commandContext, LessonCatalog lessonCatalog)
       }
     }
     List<String> text = all.stream().map(LintError::toString).toList();
-    commandContext.result(
+    context.result(
         "lint",
         Map.of("mistakes", text),
         all.isEmpty() ? List.of(Style.GOOD.of("no mistakes")) : text);
@@ -147,7 +124,8 @@ record AuthorActions(CommandContext commandContext, LessonCatalog lessonCatalog)
       @Nullable String report,
       @Nullable String transcript) {}
 
-  void test(List<String> words, TestOptions options) throws InterruptedException, IOException {
+  void test(List<String> words, TestOptions options)
+      throws InterruptedException, IOException, LessonException {
     int times = options.times();
     if (options.atOnce() < 1 || options.atOnce() > MOST_AT_ONCE) {
       throw new UsageException("--at-once is from 1 to " + MOST_AT_ONCE, "--at-once 2");
@@ -160,25 +138,19 @@ record AuthorActions(CommandContext commandContext, LessonCatalog lessonCatalog)
       lessons.add(checked(word, true));
     }
     String report = options.report();
-    Path file = report == null ? null : TeacherActions.report(commandContext, report);
+    Path file = report == null ? null : TeacherActions.report(context, report);
     String transcript = options.transcript();
     Optional<Path> transcripts =
         transcript == null
             ? Optional.empty()
-            : Optional.of(TeacherActions.folder(commandContext, transcript));
+            : Optional.of(TeacherActions.folder(context, transcript));
     List<LessonTrial.Result> results = new ArrayList<>();
     Instant started = Instant.now();
     long startNanos = System.nanoTime();
     try {
-      new LessonTrials(commandContext.lab().settings(), options.wrongPaths(), transcripts)
-          .play(
-              lessons,
-              times,
-              options.atOnce(),
-              result -> {
-                commandContext.result("trial", fields(result), line(result));
-                results.add(result);
-              });
+      Consumer<LessonTrial.Result> print = r -> context.result("trial", fields(r), line(r));
+      new LessonTrials(context.lab().settings(), options.wrongPaths(), transcripts)
+          .play(lessons, times, options.atOnce(), print.andThen(results::add));
       summary(lessons.size(), results, (System.nanoTime() - startNanos) / 1_000_000_000);
     } finally {
       if (file != null) {
@@ -194,17 +166,12 @@ record AuthorActions(CommandContext commandContext, LessonCatalog lessonCatalog)
 
   private void summary(int lessons, List<LessonTrial.Result> results, long seconds) {
     long passed = results.stream().filter(LessonTrial.Result::passed).count();
-    commandContext.result(
+    String time = String.format(Locale.ROOT, "%d min %02d s", seconds / 60, seconds % 60);
+    context.result(
         "trials",
         Map.of("lessons", lessons, "paths", results.size(), "passed", passed, "seconds", seconds),
-        String.format(
-            Locale.ROOT,
-            "%d of %d paths of %d lessons passed, in %d min %02d s",
-            passed,
-            results.size(),
-            lessons,
-            seconds / 60,
-            seconds % 60));
+        "%s of %s paths of %s lessons passed, in %s"
+            .formatted(passed, results.size(), lessons, time));
   }
 
   private static Map<String, Object> fields(LessonTrial.Result r) {

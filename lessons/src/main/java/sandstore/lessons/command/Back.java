@@ -14,7 +14,7 @@ import sandstore.lessons.engine.LessonSession;
     footer = {"  back", "  next"})
 public final class Back implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) {
-    LessonSession.in(commandContext.lab()).back(commandContext);
+  public void run(CommandContext context) {
+    LessonSession.in(context.lab()).back(context);
   }
 }

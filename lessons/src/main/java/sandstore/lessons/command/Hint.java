@@ -14,7 +14,7 @@ import sandstore.lessons.engine.LessonSession;
     footer = {"  hint"})
 public final class Hint implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) {
-    LessonSession.in(commandContext.lab()).hint(commandContext);
+  public void run(CommandContext context) {
+    LessonSession.in(context.lab()).hint(context);
   }
 }

@@ -25,6 +25,10 @@ import sandstore.lessons.grade.Grading;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonException;
 
+/**
+ * The action is a parameter and no subcommand: options may stand before it, and the prompt
+ * completes a subcommand only directly after the command's name.
+ */
 @AutoService(LabCommand.class)
 @Command(
     name = "lesson",
@@ -79,7 +83,6 @@ public final class LessonCommand implements LabCommand {
       index = "0",
       arity = "0..1",
       paramLabel = "ACTION",
-      defaultValue = "list",
       completionCandidates = Actions.class,
       description = "list (the default), start, check ..; for authors new, lint, preview, test")
   private String action = "list";
@@ -99,11 +102,7 @@ public final class LessonCommand implements LabCommand {
   @Option(names = "--all", description = "lint and test: all lessons that list shows")
   private boolean all;
 
-  @Option(
-      names = "--times",
-      paramLabel = "N",
-      defaultValue = "1",
-      description = "test: runs of each")
+  @Option(names = "--times", paramLabel = "N", description = "test: runs of each")
   private int times = 1;
 
   @Option(names = "--at-once", paramLabel = "N", description = "test: lessons at a time (2)")
@@ -134,35 +133,38 @@ public final class LessonCommand implements LabCommand {
   private @Nullable String source;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    try {
+      runAction(context);
+    } catch (LessonException e) {
+      int count = e.mistakes().size();
+      String more = count == 1 ? "" : "; lesson lint lists all " + count;
+      throw new UsageException(e.mistakes().get(0).toString(), "nothing was run" + more);
+    }
+  }
+
+  private void runAction(CommandContext context)
+      throws InterruptedException, IOException, LessonException {
     switch (action) {
-      case "list" -> list(commandContext);
-      case "start" -> start(commandContext);
-      case "check" -> LessonSession.in(commandContext.lab()).check(commandContext);
-      case "reset" -> LessonSession.in(commandContext.lab()).reset(commandContext);
-      case "quit" -> LessonSession.in(commandContext.lab()).quit(commandContext);
-      case "export" -> export(commandContext);
-      case "submit" -> SubmissionActions.submit(commandContext, lessons);
-      case "grade" -> {
-        Grading grading = new Grading(catalog(commandContext).all());
-        SubmissionActions.grade(commandContext, grading, lessons, report);
+      case "list" -> list(context);
+      case "start" -> start(context);
+      case "check" -> LessonSession.in(context.lab()).check(context);
+      case "reset" -> LessonSession.in(context.lab()).reset(context);
+      case "quit" -> LessonSession.in(context.lab()).quit(context);
+      case "export" -> export(context);
+      case "submit" -> SubmissionActions.submit(context, lessons);
+      case "grade" ->
+          SubmissionActions.grade(context, new Grading(catalog(context).all()), lessons, report);
+      case "handout" ->
+          TeacherActions.handout(context, catalog(context), one("lesson handout class.md"));
+      case "pack" -> TeacherActions.pack(context, catalog(context), one("lesson pack class.zip"));
+      case "new" -> AuthorActions.skeleton(context, one("lesson new my-lesson"));
+      case "lint" -> author(context).lint(words(context));
+      case "preview" -> author(context).preview(one("lesson preview my-lesson.md"));
+      case "test" -> {
+        var options = new AuthorActions.TestOptions(times, atOnce, !solutions, report, transcript);
+        author(context).test(words(context), options);
       }
-      case "handout" -> {
-        String file = one("lesson handout class.md");
-        TeacherActions.handout(commandContext, catalog(commandContext), file);
-      }
-      case "pack" -> {
-        String file = one("lesson pack class.zip");
-        TeacherActions.pack(commandContext, catalog(commandContext), file);
-      }
-      case "new" -> AuthorActions.skeleton(commandContext, one("lesson new my-lesson"));
-      case "lint" -> author(commandContext).lint(words(commandContext));
-      case "preview" -> author(commandContext).preview(one("lesson preview my-lesson.md"));
-      case "test" ->
-          author(commandContext)
-              .test(
-                  words(commandContext),
-                  new AuthorActions.TestOptions(times, atOnce, !solutions, report, transcript));
       default ->
           throw new UsageException(
               "lesson does not know " + Style.harmless(action),
@@ -170,65 +172,53 @@ public final class LessonCommand implements LabCommand {
     }
   }
 
-  private AuthorActions author(CommandContext commandContext) throws IOException {
-    return new AuthorActions(commandContext, catalog(commandContext));
+  private AuthorActions author(CommandContext context) throws IOException, LessonException {
+    return new AuthorActions(context, catalog(context));
   }
 
-  private LessonCatalog catalog(CommandContext commandContext) throws IOException {
-    String named = source;
-    if (named == null) {
-      return LessonCatalog.own();
-    }
-    try {
-      return LessonCatalog.at(commandContext.local(named), named);
-    } catch (LessonException e) {
-      throw AuthorActions.refuse(e.mistakes());
-    }
+  private LessonCatalog catalog(CommandContext context) throws IOException, LessonException {
+    return source == null ? LessonCatalog.own() : LessonCatalog.at(context.local(source), source);
   }
 
-  private void list(CommandContext commandContext) throws IOException {
-    List<Lesson> catalog = catalog(commandContext).all();
-    LearnerProgress learnerProgress = LearnerProgress.in(commandContext.lab().home());
-    commandContext.result(
+  private void list(CommandContext context) throws IOException, LessonException {
+    List<Lesson> catalog = catalog(context).all();
+    LearnerProgress progress = LearnerProgress.in(context.lab().home());
+    context.result(
         "lessons",
-        Map.of("lessons", Course.fields(catalog, learnerProgress)),
-        Course.lines(catalog, learnerProgress));
+        Map.of("lessons", Course.fields(catalog, progress)),
+        Course.lines(catalog, progress));
   }
 
-  private void start(CommandContext commandContext) throws InterruptedException, IOException {
-    LessonCatalog catalog = catalog(commandContext);
-    LearnerProgress learnerProgress = LearnerProgress.in(commandContext.lab().home());
+  private void start(CommandContext context)
+      throws InterruptedException, IOException, LessonException {
+    LessonCatalog catalog = catalog(context);
+    LearnerProgress progress = LearnerProgress.in(context.lab().home());
     String id =
         lessons.isEmpty()
-            ? Course.next(catalog.all(), learnerProgress).map(Lesson::id).orElse("")
+            ? Course.next(catalog.all(), progress).map(Lesson::id).orElse("")
             : one("lesson start elections");
     if (id.isEmpty()) {
       throw new UsageException("all lessons are done", "lesson start ID --again plays one again");
     }
-    LessonSession.start(
-        commandContext,
-        new AuthorActions(commandContext, catalog).checked(id, source != null),
-        again,
-        present,
-        Optional.ofNullable(leader));
+    Lesson lesson = new AuthorActions(context, catalog).checked(id, source != null);
+    LessonSession.start(context, lesson, again, present, Optional.ofNullable(leader));
   }
 
-  private void export(CommandContext commandContext) throws IOException {
+  private void export(CommandContext context) throws IOException, LessonException {
     List<String> page =
-        CourseTranscript.lines(
-            catalog(commandContext).all(), LearnerProgress.in(commandContext.lab().home()));
+        CourseTranscript.lines(catalog(context).all(), LearnerProgress.in(context.lab().home()));
     if (lessons.isEmpty()) {
-      commandContext.result("transcript", Map.of("text", page), page);
+      context.result("transcript", Map.of("text", page), page);
       return;
     }
     String named = one("lesson export course.md");
-    Path file = commandContext.local(named);
+    Path file = context.local(named);
     if (!named.endsWith(".md")) {
       throw new UsageException(
           "the page is Markdown: name a file that ends in .md", "lesson export course.md");
     }
     Files.write(file, page);
-    commandContext.result("transcript", Map.of("file", file.toString()), "wrote " + file);
+    context.result("transcript", Map.of("file", file.toString()), "wrote " + file);
   }
 
   private String one(String example) {
@@ -238,9 +228,9 @@ public final class LessonCommand implements LabCommand {
     return lessons.get(0);
   }
 
-  private List<String> words(CommandContext commandContext) throws IOException {
+  private List<String> words(CommandContext context) throws IOException, LessonException {
     if (all == lessons.isEmpty()) {
-      return all ? catalog(commandContext).all().stream().map(Lesson::id).toList() : lessons;
+      return all ? catalog(context).all().stream().map(Lesson::id).toList() : lessons;
     }
     throw new UsageException(
         all ? "give either lessons or --all" : "name a lesson", "lesson " + action + " elections");

@@ -14,7 +14,7 @@ import sandstore.lessons.engine.LessonSession;
     footer = {"  next"})
 public final class Next implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    LessonSession.in(commandContext.lab()).next(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    LessonSession.in(context.lab()).next(context);
   }
 }

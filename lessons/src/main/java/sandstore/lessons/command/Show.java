@@ -14,7 +14,7 @@ import sandstore.lessons.engine.LessonSession;
     footer = {"Only in a lesson that was started with --present.", "", "  show"})
 public final class Show implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    LessonSession.in(commandContext.lab()).show(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    LessonSession.in(context.lab()).show(context);
   }
 }

@@ -14,7 +14,7 @@ import sandstore.lessons.engine.LessonSession;
     footer = {"  skip"})
 public final class Skip implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    LessonSession.in(commandContext.lab()).skip(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    LessonSession.in(context.lab()).skip(context);
   }
 }

@@ -14,7 +14,7 @@ import sandstore.lessons.engine.LessonSession;
     footer = {"  task"})
 public final class Task implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) {
-    LessonSession.in(commandContext.lab()).task(commandContext);
+  public void run(CommandContext context) {
+    LessonSession.in(context.lab()).task(context);
   }
 }

@@ -26,30 +26,29 @@ final class TeacherActions {
   private TeacherActions() {}
 
   /** Writes all lessons without answers, for printing. */
-  static void handout(CommandContext commandContext, LessonCatalog lessonCatalog, String named)
+  static void handout(CommandContext context, LessonCatalog catalog, String named)
       throws IOException {
-    Path file = newFile(commandContext, named, MARKDOWN, "lesson handout class.md");
-    Files.write(file, Handout.lines(lessonCatalog.all()), StandardOpenOption.CREATE_NEW);
-    commandContext.result(
+    Path file = newFile(context, named, MARKDOWN, "lesson handout class.md");
+    Files.write(file, Handout.lines(catalog.all()), StandardOpenOption.CREATE_NEW);
+    context.result(
         "handout",
-        Map.of("file", file.toString(), "lessons", lessonCatalog.all().size()),
-        "wrote " + file + ": " + count(lessonCatalog) + ", without answers");
+        Map.of("file", file.toString(), "lessons", catalog.all().size()),
+        "wrote " + file + ": " + count(catalog) + ", without answers");
   }
 
   /** Writes all lessons without solutions, for a class. */
-  static void pack(CommandContext commandContext, LessonCatalog lessonCatalog, String named)
-      throws IOException {
-    Path file = newFile(commandContext, named, ".zip", "lesson pack class.zip");
-    ClassPack.write(lessonCatalog.texts(), file);
-    commandContext.result(
+  static void pack(CommandContext context, LessonCatalog catalog, String named) throws IOException {
+    Path file = newFile(context, named, ".zip", "lesson pack class.zip");
+    ClassPack.write(catalog.all(), file);
+    context.result(
         "pack",
-        Map.of("file", file.toString(), "lessons", lessonCatalog.all().size()),
-        "wrote " + file + ": " + count(lessonCatalog) + ", without solutions",
+        Map.of("file", file.toString(), "lessons", catalog.all().size()),
+        "wrote " + file + ": " + count(catalog) + ", without solutions",
         "  lesson list --lessons " + named);
   }
 
-  private static String count(LessonCatalog lessonCatalog) {
-    return EventSentence.count(lessonCatalog.all().size(), "lesson");
+  private static String count(LessonCatalog catalog) {
+    return EventSentence.count(catalog.all().size(), "lesson");
   }
 
   /**
@@ -57,13 +56,13 @@ final class TeacherActions {
    *
    * @throws UsageException if it cannot be written there
    */
-  static Path report(CommandContext commandContext, String named) {
+  static Path report(CommandContext context, String named) {
     if (!named.endsWith(JUNIT) && !named.endsWith(MARKDOWN)) {
       throw new UsageException(
           "a report is JUnit's XML or Markdown: name a file that ends in .xml or .md",
           "lesson test --all --report lessons.xml");
     }
-    Path file = commandContext.local(named);
+    Path file = context.local(named);
     Path folder = file.getParent();
     if (folder == null || !Files.isDirectory(folder)) {
       throw new UsageException(
@@ -77,12 +76,12 @@ final class TeacherActions {
    *
    * @throws UsageException if it cannot be written there
    */
-  static Path markdown(CommandContext commandContext, String named) {
+  static Path markdown(CommandContext context, String named) {
     if (!named.endsWith(MARKDOWN)) {
       throw new UsageException(
           "the report is Markdown: name a file that ends in .md", "--report class.md");
     }
-    return report(commandContext, named);
+    return report(context, named);
   }
 
   /**
@@ -100,8 +99,8 @@ final class TeacherActions {
   }
 
   /** A folder for several files. It is made if it is missing. */
-  static Path folder(CommandContext commandContext, String named) throws IOException {
-    Path folder = commandContext.local(named);
+  static Path folder(CommandContext context, String named) throws IOException {
+    Path folder = context.local(named);
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new UsageException(
           Style.harmless(named) + " is a file", "name a folder: --transcript runs");
@@ -110,12 +109,12 @@ final class TeacherActions {
   }
 
   /** A file that does not exist yet. */
-  static Path newFile(CommandContext commandContext, String named, String extension, String example)
+  static Path newFile(CommandContext context, String named, String extension, String example)
       throws IOException {
     if (!named.endsWith(extension)) {
       throw new UsageException("name a file that ends in " + extension, example);
     }
-    Path file = commandContext.local(named);
+    Path file = context.local(named);
     if (Files.exists(file)) {
       throw new FileAlreadyExistsException(Style.harmless(named));
     }

@@ -67,14 +67,11 @@ final class Audience {
           "show works only in a lesson that a class watches",
           "hint helps, step by step; lesson start --present is for a class");
     }
-    List<TypedLine> lines =
-        lesson
-            .solutionOf(task.id())
-            .map(Lesson.Way::lines)
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        "this task has no solution", "lesson pack leaves solutions out"));
+    Optional<Lesson.Way> solution = lesson.solutionOf(task.id());
+    if (solution.isEmpty()) {
+      throw new UsageException("this task has no solution", "lesson pack leaves solutions out");
+    }
+    List<TypedLine> lines = solution.get().lines();
     int next = linesShown.getOrDefault(task.id(), 0);
     if (next == lines.size()) {
       throw new UsageException(

@@ -1,10 +1,13 @@
 package sandstore.lessons.engine;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.JobState;
@@ -29,8 +32,8 @@ public final class CheckEvaluator {
   /** The expressions in the screen's prose. */
   private final Map<String, ValueWatch> values = new LinkedHashMap<>();
 
-  private final JobStates jobStates;
-  private final PassWriter passWriter;
+  private final JobStates jobs;
+  private final PassWriter writer;
   private ClusterView latest;
   private long order;
 
@@ -38,21 +41,20 @@ public final class CheckEvaluator {
   private long evaluated;
 
   /**
-   * @param passWriter gets the same calls as this object, and the job states that conditions read
+   * @param writer gets the same calls as this object, and the job states that conditions read
    * @throws ConditionException if a condition of the screen does not compile
    */
-  public CheckEvaluator(
-      Lesson.Screen screen, ClusterView begin, JobStates jobStates, PassWriter passWriter)
+  public CheckEvaluator(Lesson.Screen screen, ClusterView begin, JobStates jobs, PassWriter writer)
       throws ConditionException {
-    this.jobStates = n -> recorded(n, jobStates.job(n));
-    this.passWriter = passWriter;
+    this.jobs = n -> recorded(n, jobs.job(n));
+    this.writer = writer;
     this.latest = begin;
     this.order = begin.order();
     this.evaluated = order;
-    for (ScreenPart screenPart : screen.parts()) {
-      if (screenPart instanceof ScreenPart.Task task) {
+    for (ScreenPart part : screen.parts()) {
+      if (part instanceof ScreenPart.Task task) {
         tasks.put(task.id(), new TaskWatch(task, begin));
-      } else if (screenPart instanceof ScreenPart.Question question) {
+      } else if (part instanceof ScreenPart.Question question) {
         questions.put(question.id(), new QuestionWatch(question, begin));
       }
     }
@@ -66,23 +68,23 @@ public final class CheckEvaluator {
   }
 
   private JobState recorded(long number, JobState state) {
-    passWriter.job(evaluated, number, state);
+    writer.job(evaluated, number, state);
     return state;
   }
 
   /** The learner has reached this task or question. */
-  public synchronized List<CheckEvent> reach(ScreenPart screenPart, ClusterView now) {
+  public synchronized List<CheckEvent> reach(ScreenPart part, ClusterView now) {
     latest = now;
     values.values().forEach(v -> v.startsAt(now));
-    if (screenPart instanceof ScreenPart.Task task) {
+    if (part instanceof ScreenPart.Task task) {
       TaskWatch watch = task(task.id());
-      passWriter.reached(order, task.id(), now);
+      writer.reached(order, task.id(), now);
       watch.reach(now);
-      return publish(watch.judge(now, jobStates, order));
+      return publish(watch.judge(now, jobs, order));
     }
-    if (screenPart instanceof ScreenPart.Question question) {
+    if (part instanceof ScreenPart.Question question) {
       question(question.id()).reach(now);
-      passWriter.reached(order, question.id(), now);
+      writer.reached(order, question.id(), now);
     }
     return List.of();
   }
@@ -94,9 +96,9 @@ public final class CheckEvaluator {
    */
   public synchronized List<CheckEvent> answer(String question, Optional<String> choice) {
     QuestionWatch watch = question(question);
-    passWriter.answered(order, question, choice);
+    writer.answered(order, question, choice);
     watch.answered(choice);
-    return publish(watch.judge(latest, jobStates));
+    return publish(watch.judge(latest, jobs));
   }
 
   /** Takes the next event. Events from before the screen began are ignored. */
@@ -109,15 +111,15 @@ public final class CheckEvaluator {
       return List.of();
     }
     order = event.order();
-    passWriter.onEvent(event, after);
+    writer.onEvent(event, after);
     values.values().forEach(v -> v.hears(event.event()));
     tasks.values().forEach(t -> t.onEvent(event.event()));
     questions.values().forEach(q -> q.onEvent(event.event()));
     latest = after;
     List<CheckEvent> results = new ArrayList<>();
     // Questions first: the learner reads the prediction's result before "done".
-    questions.values().forEach(q -> results.addAll(q.judge(after, jobStates)));
-    tasks.values().forEach(t -> results.addAll(t.judge(after, jobStates, order)));
+    questions.values().forEach(q -> results.addAll(q.judge(after, jobs)));
+    tasks.values().forEach(t -> results.addAll(t.judge(after, jobs, order)));
     evaluated = order;
     return publish(results);
   }
@@ -156,19 +158,17 @@ public final class CheckEvaluator {
   }
 
   /**
-   * Waits for the next event, at most this many milliseconds.
+   * Waits until the condition is true; returns false after the timeout.
    *
-   * @return false if no event came
+   * @param condition reads only this object; it is tested again after each event and answer
    */
-  synchronized boolean awaitNews(long afterOrder, long millis) throws InterruptedException {
-    if (order == afterOrder && millis > 0) {
-      wait(millis);
+  synchronized boolean await(BooleanSupplier condition, Duration timeout)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (!condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
     }
-    return order != afterOrder;
-  }
-
-  synchronized long order() {
-    return order;
+    return condition.getAsBoolean();
   }
 
   private TaskWatch task(String id) {

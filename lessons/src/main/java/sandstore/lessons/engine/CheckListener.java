@@ -14,7 +14,7 @@ import sandstore.lessons.script.Lesson;
 import sandstore.lessons.work.PassWriter;
 
 /** Passes the events of a lab's cluster to a {@link CheckEvaluator} until it is closed. */
-record CheckListener(CheckEvaluator checkEvaluator, AutoCloseable subscription)
+record CheckListener(CheckEvaluator evaluator, AutoCloseable subscription)
     implements AutoCloseable {
   /**
    * @param passWriters makes the writer that records this screen, from the view at its beginning
@@ -29,16 +29,13 @@ record CheckListener(CheckEvaluator checkEvaluator, AutoCloseable subscription)
       throws ConditionException {
     CompletableFuture<CheckEvaluator> future = new CompletableFuture<>();
     AutoCloseable subscription =
-        lab.listen(
-            (event, view) -> {
-              onResults.accept(future.join().onEvent(event, view), view);
-            });
+        lab.listen((event, view) -> onResults.accept(future.join().onEvent(event, view), view));
     // Subscribe first, then take the view: so no event is missed.
     ClusterView begin = lab.view();
-    CheckEvaluator checkEvaluator =
+    CheckEvaluator evaluator =
         new CheckEvaluator(screen, begin, jobs(lab), passWriters.apply(begin));
-    future.complete(checkEvaluator);
-    return new CheckListener(checkEvaluator, subscription);
+    future.complete(evaluator);
+    return new CheckListener(evaluator, subscription);
   }
 
   private static JobStates jobs(Lab lab) {

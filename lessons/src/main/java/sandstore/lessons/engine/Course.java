@@ -15,50 +15,42 @@ public final class Course {
    * The first lesson that is not done and whose prerequisites are done; else the first that is not
    * done.
    */
-  public static Optional<Lesson> next(List<Lesson> all, LearnerProgress learnerProgress) {
-    List<Lesson> left = all.stream().filter(l -> !learnerProgress.done(l.id())).toList();
+  public static Optional<Lesson> next(List<Lesson> all, LearnerProgress progress) {
+    List<Lesson> left = all.stream().filter(l -> !progress.done(l.id())).toList();
     return left.stream()
-        .filter(l -> l.prerequisites().stream().allMatch(learnerProgress::done))
+        .filter(l -> missing(l, progress).isEmpty())
         .findFirst()
         .or(() -> left.stream().findFirst());
   }
 
   /** Lessons that only wait for this one. */
-  static List<String> unlocks(Lesson lesson, List<Lesson> all, LearnerProgress learnerProgress) {
+  static List<String> unlocks(Lesson lesson, List<Lesson> all, LearnerProgress progress) {
     return all.stream()
-        .filter(l -> l.prerequisites().contains(lesson.id()) && !learnerProgress.done(l.id()))
-        .filter(
-            l ->
-                l.prerequisites().stream()
-                    .allMatch(p -> p.equals(lesson.id()) || learnerProgress.done(p)))
+        .filter(l -> l.prerequisites().contains(lesson.id()) && !progress.done(l.id()))
+        .filter(l -> missing(l, progress).stream().allMatch(lesson.id()::equals))
         .map(Lesson::id)
         .toList();
-  }
-
-  /** Whether all prerequisites are done. */
-  static boolean open(Lesson lesson, LearnerProgress learnerProgress) {
-    return lesson.prerequisites().stream().allMatch(learnerProgress::done);
   }
 
   /**
    * The course for the terminal: one line for each lesson, and below it the lessons that it opens.
    */
-  public static List<String> lines(List<Lesson> all, LearnerProgress learnerProgress) {
-    String next = next(all, learnerProgress).map(Lesson::id).orElse("");
+  public static List<String> lines(List<Lesson> all, LearnerProgress progress) {
+    String next = next(all, progress).map(Lesson::id).orElse("");
     int widest = all.stream().mapToInt(l -> l.id().length()).max().orElse(0);
     List<String> lines = new ArrayList<>();
     for (Lesson lesson : all) {
-      lines.add(line(lesson, widest, next, learnerProgress));
-      List<String> opens = unlocks(lesson, all, learnerProgress);
-      if (!opens.isEmpty() && !learnerProgress.done(lesson.id())) {
+      lines.add(line(lesson, widest, next, progress));
+      List<String> opens = unlocks(lesson, all, progress);
+      if (!opens.isEmpty() && !progress.done(lesson.id())) {
         String indent = " ".repeat(widest + 4);
         lines.add(Style.DIM.of(indent + "└ opens " + String.join(", ", opens)));
       }
     }
-    PredictionScores predictionScores = PredictionScores.of(all, learnerProgress);
-    if (predictionScores.made() > 0) {
+    PredictionScores scores = PredictionScores.of(all, progress);
+    if (scores.made() > 0) {
       lines.add("");
-      lines.addAll(predictionScores.lines());
+      lines.addAll(scores.lines());
     }
     if (!next.isEmpty()) {
       lines.add("");
@@ -70,23 +62,15 @@ public final class Course {
   private static String line(Lesson lesson, int widest, String next, LearnerProgress progress) {
     String id = lesson.id();
     boolean done = progress.done(id);
-    boolean open = open(lesson, progress);
-    String mark =
-        done
-            ? Style.GOOD.of("✓")
-            : progress.begun(id)
-                ? Style.WARN.of("▸")
-                : id.equals(next) ? Style.NODE.of("→") : open ? "·" : Style.DIM.of("∙");
     List<String> missing = missing(lesson, progress);
+    boolean open = done || missing.isEmpty();
     String name = String.format("%-" + widest + "s", id);
+    String unbegun = id.equals(next) ? Style.NODE.of("→") : open ? "·" : Style.DIM.of("∙");
+    String mark = done ? Style.GOOD.of("✓") : progress.begun(id) ? Style.WARN.of("▸") : unbegun;
     String state = state(lesson, progress) + (id.equals(next) ? ", next" : "");
-    String after = done || missing.isEmpty() ? "" : ", after " + String.join(", ", missing);
-    return "%s %s  %s  %s"
-        .formatted(
-            mark,
-            open || done ? Style.STRONG.of(name) : name,
-            lesson.title(),
-            Style.DIM.of(state + after));
+    String after = open ? "" : ", after " + String.join(", ", missing);
+    String head = mark + " " + (open ? Style.STRONG.of(name) : name);
+    return String.join("  ", head, lesson.title(), Style.DIM.of(state + after));
   }
 
   /** Prerequisites that are not done. */
@@ -108,9 +92,8 @@ public final class Course {
   }
 
   /** The course for programs. */
-  public static List<Map<String, Object>> fields(
-      List<Lesson> all, LearnerProgress learnerProgress) {
-    String next = next(all, learnerProgress).map(Lesson::id).orElse("");
+  public static List<Map<String, Object>> fields(List<Lesson> all, LearnerProgress progress) {
+    String next = next(all, progress).map(Lesson::id).orElse("");
     return all.stream()
         .<Map<String, Object>>map(
             l ->
@@ -118,10 +101,10 @@ public final class Course {
                     "id", l.id(),
                     "title", l.title(),
                     "minutes", l.minutes(),
-                    "done", learnerProgress.done(l.id()),
-                    "begun", learnerProgress.begun(l.id()),
+                    "done", progress.done(l.id()),
+                    "begun", progress.begun(l.id()),
                     "next", l.id().equals(next),
-                    "opens", unlocks(l, all, learnerProgress),
+                    "opens", unlocks(l, all, progress),
                     "prerequisites", l.prerequisites()))
         .toList();
   }

@@ -2,7 +2,6 @@ package sandstore.lessons.engine;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import sandstore.lessons.engine.LearnerProgress.Prediction;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
@@ -31,9 +30,7 @@ public final class CourseTranscript {
       scores.forEach(
           (concept, score) -> page.append("| %s | %s |\n".formatted(cell(concept), score.words())));
       page.append("\n## Each prediction\n");
-      all.stream()
-          .map(LessonTexts::withoutRun)
-          .forEach(lesson -> predictions(lesson, progress).forEach(page::append));
+      all.forEach(lesson -> appendPredictions(page, LessonTexts.withoutRun(lesson), progress));
     }
     return page.toString().lines().toList();
   }
@@ -46,35 +43,24 @@ public final class CourseTranscript {
         progress.done(id)
             ? ("done " + progress.day(id)).strip()
             : progress.begun(id) ? Course.position(lesson, progress) : "";
-    return "| %s | %s | %s | %s |\n"
-        .formatted(
-            cell(lesson.title()),
-            state,
-            progress.hints(id) < 0 ? "" : progress.hints(id),
-            predictions.isEmpty() ? "" : right + " of " + predictions.size());
+    String hints = progress.hints(id) < 0 ? "" : String.valueOf(progress.hints(id));
+    String score = predictions.isEmpty() ? "" : right + " of " + predictions.size();
+    return "| %s | %s | %s | %s |\n".formatted(cell(lesson.title()), state, hints, score);
   }
 
-  private static Stream<String> predictions(Lesson lesson, LearnerProgress progress) {
-    return progress.predictions(lesson.id()).stream()
-        .flatMap(
-            prediction ->
-                lesson
-                    .questions()
-                    .filter(q -> prediction.of().equals(lesson.id() + "/" + q.id()))
-                    .map(q -> prediction(lesson, q, prediction)));
+  private static void appendPredictions(
+      StringBuilder page, Lesson lesson, LearnerProgress progress) {
+    for (Prediction made : progress.predictions(lesson.id())) {
+      lesson.question(made.question()).ifPresent(q -> page.append(prediction(lesson, q, made)));
+    }
   }
 
   private static String prediction(
       Lesson lesson, ScreenPart.Question question, Prediction prediction) {
-    String was = prediction.was() + ") " + question.choices().getOrDefault(prediction.was(), "");
-    return "\n**%s.** %s\n\n- said %s) %s\n%s- %s\n"
-        .formatted(
-            lesson.title(),
-            oneLine(question.text()),
-            prediction.said(),
-            question.choices().getOrDefault(prediction.said(), ""),
-            prediction.right() ? "" : "- it was " + was + "\n",
-            question.because());
+    String said = question.choice(prediction.said());
+    String was = prediction.right() ? "" : "- it was " + question.choice(prediction.was()) + "\n";
+    return "\n**%s.** %s\n\n- said %s\n%s- %s\n"
+        .formatted(lesson.title(), oneLine(question.text()), said, was, question.because());
   }
 
   private static String cell(String text) {

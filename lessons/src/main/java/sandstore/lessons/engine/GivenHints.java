@@ -14,12 +14,7 @@ final class GivenHints {
    * Returns the number of the next hint, from 0. After the last hint it returns the last one again.
    */
   int next(String task, List<String> steps) {
-    int shown = hintsShown.getOrDefault(task, 0);
-    if (shown == steps.size()) {
-      return shown - 1;
-    }
-    hintsShown.put(task, shown + 1);
-    return shown;
+    return hintsShown.merge(task, 1, (shown, one) -> Math.min(shown + one, steps.size())) - 1;
   }
 
   int shown(String task) {

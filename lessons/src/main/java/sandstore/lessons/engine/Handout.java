@@ -19,29 +19,28 @@ public final class Handout {
             """
             # Sandstore Lab: the lessons
 
-            Each is begun by `lesson start ID`. Write your predictions down before you type.
+            `lesson start ID` starts a lesson. Write your predictions down before you type.
             """);
     for (Lesson lesson : lessons.stream().map(LessonTexts::withoutRun).toList()) {
-      page.append(
-          "\n## %s\n\n`lesson start %s`, %s minutes%s%s\n"
-              .formatted(
-                  lesson.title(),
-                  lesson.id(),
-                  lesson.minutes(),
-                  lesson.lessonSetup().up().map(up -> ", on `" + up + "`").orElse(""),
-                  lesson.prerequisites().isEmpty()
-                      ? ""
-                      : ", after " + String.join(", ", lesson.prerequisites())));
+      String cluster = lesson.setup().up().map(up -> ", on `" + up + "`").orElse("");
+      String before = String.join(", ", lesson.prerequisites());
+      page.append("\n## %s\n\n".formatted(lesson.title()));
+      page.append("`lesson start %s`, %s minutes".formatted(lesson.id(), lesson.minutes()));
+      page.append(cluster).append(before.isEmpty() ? "" : ", after " + before).append("\n");
       for (Lesson.Screen screen : lesson.screens()) {
+        boolean asks = screen.parts(ScreenPart.Question.class).findAny().isPresent();
         page.append("\n### ").append(screen.title()).append("\n");
-        screen.parts().forEach(part -> page.append("\n").append(text(part)).append("\n"));
+        screen.parts().forEach(part -> page.append("\n").append(text(part, asks)).append("\n"));
       }
       page.append("\n*Sources: ").append(String.join("; ", lesson.sources())).append("*\n");
     }
     return page.toString().lines().toList();
   }
 
-  private static String text(ScreenPart part) {
+  /**
+   * @param asks the screen has a question. The names of checks would give its answer away.
+   */
+  private static String text(ScreenPart part, boolean asks) {
     if (part instanceof ScreenPart.Prose prose) {
       return prose.markdown().strip();
     }
@@ -57,15 +56,12 @@ public final class Handout {
           .collect(joining("", "**What do you think?** " + question.text().strip() + "\n", ""));
     }
     ScreenPart.Task task = (ScreenPart.Task) part;
-    return task.checks().stream()
-        .filter(c -> c.kind() == NamedCondition.Kind.CHECK)
-        .map(c -> LessonText.words(c.name()))
-        .collect(
-            joining(
-                "; ",
-                (task.byLearner() ? "**Your turn.** " : "")
-                    + task.text().strip()
-                    + "\n\n*Is it so?* ",
-                ""));
+    String text = (task.byLearner() ? "**Your turn.** " : "") + task.text().strip();
+    String checks =
+        task.checks().stream()
+            .filter(c -> c.kind() == NamedCondition.Kind.CHECK)
+            .map(c -> LessonText.words(c.name()))
+            .collect(joining("; "));
+    return asks ? text : text + "\n\n*Check:* " + checks;
   }
 }

@@ -42,6 +42,10 @@ public final class LearnerProgress {
     public boolean right() {
       return said.equals(was);
     }
+
+    String question() {
+      return of.substring(of.indexOf('/') + 1);
+    }
   }
 
   private static final int MOST_BYTES = 1 << 20;
@@ -54,37 +58,28 @@ public final class LearnerProgress {
   /** Each line by its first words: {@code at elections}. */
   private final Map<String, String> lines = new LinkedHashMap<>();
 
-  private LearnerProgress(Path file, boolean presented) {
-    this.file = file;
-    this.presented = presented;
-  }
-
-  /** Reads the file in the lab's home; it may be missing. */
-  public static LearnerProgress in(Path home) {
-    return read(home, false);
-  }
-
   /**
-   * The progress in a lesson that is presented to a class. The lesson starts at its first screen,
-   * and only the cluster's id is saved.
+   * @param presented the lesson is shown to a class: it starts at its first screen, and only the
+   *     cluster's id is saved
    */
-  static LearnerProgress presented(Path home) {
-    return read(home, true);
-  }
-
-  private static LearnerProgress read(Path home, boolean presented) {
-    LearnerProgress learnerProgress = new LearnerProgress(home.resolve(FILE), presented);
+  LearnerProgress(Path home, boolean presented) {
+    this.file = home.resolve(FILE);
+    this.presented = presented;
     try {
-      if (Files.exists(learnerProgress.file)) {
-        TextFile.read(learnerProgress.file, MOST_BYTES).lines().stream()
+      if (Files.exists(file)) {
+        TextFile.read(file, MOST_BYTES).lines().stream()
             .map(String::strip)
             .filter(l -> !l.isBlank() && !l.startsWith("#"))
-            .forEach(l -> learnerProgress.lines.put(key(l), l));
+            .forEach(l -> lines.put(key(l), l));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return learnerProgress;
+  }
+
+  /** Reads the file in the lab's home; it may be missing. */
+  public static LearnerProgress in(Path home) {
+    return new LearnerProgress(home, false);
   }
 
   private static String key(String line) {
@@ -94,12 +89,7 @@ public final class LearnerProgress {
 
   /** The screen at which the lesson goes on, from 0; 0 if it was never started. */
   public synchronized int screen(String lesson) {
-    if (presented) {
-      return 0;
-    }
-    String line = lines.get("at " + lesson);
-    String number = line == null ? "" : line.substring(line.lastIndexOf(' ') + 1);
-    return number.matches("[0-9]{1,3}") ? Math.max(0, Integer.parseInt(number) - 1) : 0;
+    return presented ? 0 : Math.max(0, lastNumber("at " + lesson) - 1);
   }
 
   public synchronized boolean begun(String lesson) {
@@ -120,7 +110,12 @@ public final class LearnerProgress {
 
   /** The smallest number of hints in a finished run; -1 if it was never finished. */
   public synchronized int hints(String lesson) {
-    String line = lines.getOrDefault("done " + lesson, "");
+    return lastNumber("done " + lesson);
+  }
+
+  /** The number at the end of a line; -1 if there is none. */
+  private int lastNumber(String key) {
+    String line = lines.getOrDefault(key, "");
     String number = line.substring(line.lastIndexOf(' ') + 1);
     return number.matches("[0-9]{1,4}") ? Integer.parseInt(number) : -1;
   }
@@ -162,13 +157,8 @@ public final class LearnerProgress {
       lines.keySet().removeIf(k -> k.startsWith(VALUE + lesson + "/"));
     }
     int before = hints(lesson);
-    keep(
-        "done "
-            + lesson
-            + " "
-            + today
-            + " hints "
-            + (before < 0 ? hints : Math.min(before, hints)));
+    int fewest = before < 0 ? hints : Math.min(before, hints);
+    keep("done %s %s hints %s".formatted(lesson, today, fewest));
   }
 
   /** Saves a graded prediction. Only the first answer to a question counts. */
@@ -183,12 +173,10 @@ public final class LearnerProgress {
   synchronized Map<String, String> values(String lesson) {
     Map<String, String> values = new LinkedHashMap<>();
     String begin = VALUE + lesson + "/";
-    for (Map.Entry<String, String> line :
-        presented ? Map.<String, String>of().entrySet() : lines.entrySet()) {
-      if (line.getKey().startsWith(begin)) {
-        values.put(
-            line.getKey().substring(begin.length()),
-            line.getValue().substring(line.getKey().length()).strip());
+    for (Map.Entry<String, String> line : lines.entrySet()) {
+      String key = line.getKey();
+      if (!presented && key.startsWith(begin)) {
+        values.put(key.substring(begin.length()), line.getValue().substring(key.length()).strip());
       }
     }
     return values;

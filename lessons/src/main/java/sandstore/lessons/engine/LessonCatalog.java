@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -21,16 +19,8 @@ import sandstore.lessons.script.LessonException;
 import sandstore.lessons.script.LessonReader;
 
 /** Lessons in the order of their file names: those of the lab, or those of a folder or zip file. */
-public final class LessonCatalog {
+public record LessonCatalog(List<Lesson> all) {
   private static final int MOST_BYTES = 1 << 20;
-
-  private final List<Lesson> lessons;
-  private final Map<String, String> texts;
-
-  private LessonCatalog(List<Lesson> lessons, Map<String, String> texts) {
-    this.lessons = List.copyOf(lessons);
-    this.texts = new TreeMap<>(texts);
-  }
 
   /** The lessons of the lab. */
   public static LessonCatalog own() {
@@ -64,7 +54,7 @@ public final class LessonCatalog {
       }
       all.add(lesson);
     }
-    return new LessonCatalog(all, files);
+    return new LessonCatalog(List.copyOf(all));
   }
 
   /** The lessons of the lab. */
@@ -77,17 +67,8 @@ public final class LessonCatalog {
     return own().lessonIds();
   }
 
-  public List<Lesson> all() {
-    return lessons;
-  }
-
-  /** The text of each file, by file name. */
-  public Map<String, String> texts() {
-    return Collections.unmodifiableMap(texts);
-  }
-
   public Set<String> lessonIds() {
-    return lessons.stream().map(Lesson::id).collect(Collectors.toSet());
+    return all.stream().map(Lesson::id).collect(Collectors.toSet());
   }
 
   /** Whether the word is a file name, and not a lesson's id. */
@@ -106,12 +87,10 @@ public final class LessonCatalog {
     if (isFile(word)) {
       return read(word, file);
     }
-    Optional<Lesson> one = lessons.stream().filter(l -> l.id().equals(word)).findFirst();
-    return one.orElseThrow(
-        () ->
-            new UsageException(
-                "there is no lesson " + Style.harmless(word),
-                "lessons are " + String.join(", ", lessons.stream().map(Lesson::id).toList())));
+    Optional<Lesson> found = all.stream().filter(l -> l.id().equals(word)).findFirst();
+    String known = "lessons are " + String.join(", ", all.stream().map(Lesson::id).toList());
+    return found.orElseThrow(
+        () -> new UsageException("there is no lesson " + Style.harmless(word), known));
   }
 
   private static Lesson read(String word, Path file) throws IOException, LessonException {

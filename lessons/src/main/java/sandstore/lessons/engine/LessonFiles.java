@@ -9,7 +9,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Enumeration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -103,9 +103,7 @@ final class LessonFiles {
       if (zip.size() > MOST_ENTRIES) {
         throw new UsageException(shown + " has " + zip.size() + " files: too many for lessons", "");
       }
-      Enumeration<? extends ZipEntry> entries = zip.entries();
-      while (entries.hasMoreElements()) {
-        ZipEntry entry = entries.nextElement();
+      for (ZipEntry entry : Collections.list(zip.entries())) {
         String name = entry.getName().replaceFirst("^.*/", "");
         if (!entry.isDirectory() && name.matches(NAME)) {
           try (InputStream in = zip.getInputStream(entry)) {

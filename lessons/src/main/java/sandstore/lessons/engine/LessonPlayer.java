@@ -15,67 +15,62 @@ import sandstore.lessons.script.TypedLine;
 /** Shows the parts of a lesson and types its lines, up to the next question or task. */
 record LessonPlayer(
     Lab lab,
-    LessonPosition lessonPosition,
-    LearnerProgress learnerProgress,
-    LessonText lessonText,
+    LessonPosition position,
+    LearnerProgress progress,
+    LessonText texts,
     RunValues values,
-    ScreenChecks screenChecks,
-    LessonFolder lessonFolder,
-    GivenHints givenHints) {
+    ScreenChecks checks,
+    LessonFolder folder,
+    GivenHints hints) {
   private static final String WAIT = "wait ";
   private static final String UP = "up ";
 
   /** Begins a screen, and plays it up to the first question or task. */
-  void begin(CommandContext commandContext, int screen) throws InterruptedException {
-    lessonPosition.begin(screen);
+  void begin(CommandContext context, int screen) throws InterruptedException {
+    position.begin(screen);
     values.begin(screen);
-    screenChecks.begin(screen);
-    lessonText.say(commandContext, lessonText.heading(lessonPosition.lesson(), screen));
-    go(commandContext);
+    checks.begin(screen);
+    texts.print(context, texts.heading(position.lesson(), screen));
+    go(context);
   }
 
   /** Shows parts up to the next one that the learner must answer or do. */
-  void go(CommandContext commandContext) throws InterruptedException {
-    while (!lessonPosition.atTheEndOfTheScreen()) {
-      if (show(commandContext, lessonPosition.now().parts().get(lessonPosition.part()))) {
+  void go(CommandContext context) throws InterruptedException {
+    while (!position.atTheEndOfTheScreen()) {
+      if (show(context, position.now().parts().get(position.part()))) {
         return;
       }
-      lessonPosition.onward();
+      position.nextPart();
     }
-    atTheEndOfTheScreen(commandContext);
+    atTheEndOfTheScreen(context);
   }
 
   /** Returns true if the learner must act now. */
-  private boolean show(CommandContext commandContext, ScreenPart current)
-      throws InterruptedException {
+  private boolean show(CommandContext context, ScreenPart current) throws InterruptedException {
     if (current instanceof ScreenPart.Typing typing) {
-      type(commandContext, typing);
+      type(context, typing);
       return false;
     }
-    ScreenPart read =
-        values.show(lessonPosition.screen(), lessonPosition.part(), screenChecks::value);
-    lessonText.say(commandContext, lessonText.part(read, watchable()));
+    ScreenPart read = values.show(position.screen(), position.part(), checks::value);
+    texts.print(context, texts.part(read, watchable()));
     if (current instanceof ScreenPart.Question question) {
-      screenChecks.report(
-          commandContext, screenChecks.checkEvaluator().reach(question, lab.view()));
+      checks.report(context, checks.evaluator().reach(question, lab.view()));
       return true;
     }
-    return current instanceof ScreenPart.Task task && !await(commandContext, task);
+    return current instanceof ScreenPart.Task task && !await(context, task);
   }
 
   /** Returns true if the task is done. Only a task that needs no action can be done at once. */
-  private boolean await(CommandContext commandContext, ScreenPart.Task task)
-      throws InterruptedException {
-    CheckEvaluator checkEvaluator = screenChecks.checkEvaluator();
-    screenChecks.report(commandContext, checkEvaluator.reach(task, lab.view()));
+  private boolean await(CommandContext context, ScreenPart.Task task) throws InterruptedException {
+    CheckEvaluator evaluator = checks.evaluator();
+    checks.report(context, evaluator.reach(task, lab.view()));
     if (task.byLearner()) {
       return false;
     }
-    int percent = lessonPosition.lesson().lessonSetup().percentOfReal();
-    Duration timeout = task.within().multipliedBy(2L * percent).dividedBy(100);
-    boolean done = SolutionRun.await(checkEvaluator, () -> checkEvaluator.done(task.id()), timeout);
+    Duration timeout = position.lesson().setup().atPace(task.within()).multipliedBy(2);
+    boolean done = evaluator.await(() -> evaluator.done(task.id()), timeout);
     if (!done) {
-      lessonText.say(commandContext, lessonText.notYet(checkEvaluator.statuses(task.id())));
+      texts.print(context, texts.notYet(evaluator.statuses(task.id())));
     }
     return done;
   }
@@ -88,37 +83,34 @@ record LessonPlayer(
   }
 
   /** Whether the line only waits. Such lines are not shown. */
-  static boolean onlyWaits(TypedLine typedLine) {
-    return typedLine.text().startsWith(WAIT);
+  static boolean onlyWaits(TypedLine line) {
+    return line.text().startsWith(WAIT);
   }
 
   /** Types one line, and reports it if it fails. */
-  CommandResult type(CommandContext commandContext, TypedLine typedLine)
-      throws InterruptedException {
-    boolean onlyWaits = onlyWaits(typedLine);
+  CommandResult type(CommandContext context, TypedLine line) throws InterruptedException {
+    boolean onlyWaits = onlyWaits(line);
     if (!onlyWaits) {
-      lessonText.say(commandContext, lessonText.typed(typedLine));
+      texts.print(context, texts.typed(line));
     }
-    CommandResult outcome =
-        lessonFolder.run(typedLine.text(), onlyWaits ? reply -> {} : commandContext::reply);
+    CommandResult outcome = folder.run(line.text(), onlyWaits ? reply -> {} : context::reply);
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    if (typedLine.text().startsWith(UP)) {
-      lab.storedId().ifPresent(learnerProgress::ownsCluster); // so that quit removes it
+    if (line.text().startsWith(UP)) {
+      lab.storedId().ifPresent(progress::ownsCluster); // so that quit removes it
     }
     if (outcome.status() != 0) {
-      lessonText.reportFailure(commandContext, typedLine, outcome);
+      texts.reportFailure(context, line, outcome);
     }
     return outcome;
   }
 
   /** Types the lines of a block. After a failure it goes on with the line that failed. */
-  private void type(CommandContext commandContext, ScreenPart.Typing typing)
-      throws InterruptedException {
-    for (; lessonPosition.line() < typing.lines().size(); lessonPosition.nextLine()) {
-      TypedLine line = typing.lines().get(lessonPosition.line());
-      CommandResult outcome = type(commandContext, line);
+  private void type(CommandContext context, ScreenPart.Typing typing) throws InterruptedException {
+    for (; position.line() < typing.lines().size(); position.nextLine()) {
+      TypedLine line = typing.lines().get(position.line());
+      CommandResult outcome = type(context, line);
       if (outcome.status() != 0 && !(line.fails() && SolutionRun.failedAsExpected(outcome))) {
         throw new UsageException(
             "the lesson cannot go on from here",
@@ -126,22 +118,21 @@ record LessonPlayer(
       }
     }
     if (typing.lines().stream().anyMatch(t -> !onlyWaits(t))) {
-      lessonText.say(commandContext, List.of("")); // between the replies and the next text
+      texts.print(context, List.of("")); // between the replies and the next text
     }
   }
 
-  private void atTheEndOfTheScreen(CommandContext commandContext) {
-    Lesson lesson = lessonPosition.lesson();
-    if (!lessonPosition.onTheLastScreen()) {
-      int next = lessonPosition.screen() + 1;
-      learnerProgress.at(lesson.id(), next);
-      lessonText.say(commandContext, lessonText.more(lesson.screens().get(next).title()));
+  private void atTheEndOfTheScreen(CommandContext context) {
+    Lesson lesson = position.lesson();
+    if (!position.onTheLastScreen()) {
+      int next = position.screen() + 1;
+      progress.at(lesson.id(), next);
+      texts.print(context, texts.more(lesson.screens().get(next).title()));
       return;
     }
-    lessonPosition.finish();
-    screenChecks.finish();
-    learnerProgress.finished(
-        lesson.id(), givenHints.hints(), LocalDate.now(Clock.systemDefaultZone()));
-    lessonText.say(commandContext, lessonText.end(lesson, learnerProgress));
+    position.finish();
+    checks.finish();
+    progress.finished(lesson.id(), hints.hints(), LocalDate.now(Clock.systemDefaultZone()));
+    texts.print(context, texts.end(lesson, progress));
   }
 }

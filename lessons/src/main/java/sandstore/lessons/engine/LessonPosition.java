@@ -83,7 +83,7 @@ final class LessonPosition {
     back = 0;
   }
 
-  void onward() {
+  void nextPart() {
     part++;
     line = 0;
   }

@@ -25,45 +25,32 @@ import sandstore.lessons.script.ScreenPart;
 public final class LessonSession implements SessionExtension {
   private final Lab lab;
   private final Lesson lesson;
-  private final LearnerProgress learnerProgress;
-  private final LessonText lessonText;
+  private final LearnerProgress progress;
+  private final LessonText texts;
   private final RunValues values;
-  private final LessonCluster lessonCluster;
-  private final LessonFolder lessonFolder;
-  private final LessonPosition lessonPosition;
-  private final GivenHints givenHints = new GivenHints();
+  private final LessonCluster cluster;
+  private final LessonFolder folder;
+  private final LessonPosition position;
+  private final GivenHints hints = new GivenHints();
   private final Audience audience;
-  private final ScreenChecks screenChecks;
-  private final LessonPlayer lessonPlayer;
+  private final ScreenChecks checks;
+  private final LessonPlayer player;
 
-  private LessonSession(
-      Lab lab,
-      Lesson lesson,
-      LearnerProgress learnerProgress,
-      LessonCluster lessonCluster,
-      int screen,
-      Audience audience) {
-    this.lab = lab;
-    this.lesson = lesson;
-    this.learnerProgress = learnerProgress;
-    this.lessonCluster = lessonCluster;
+  /** Whether the learner has opened a live view during this lesson. */
+  private volatile boolean watched;
+
+  private LessonSession(LessonCluster cluster, int screen, Audience audience) throws IOException {
+    this.lab = cluster.lab();
+    this.lesson = cluster.lesson();
+    this.progress = cluster.progress();
+    this.cluster = cluster;
     this.audience = audience;
-    this.lessonText = new LessonText(lab::columns, audience);
-    this.lessonFolder = LessonFolder.create(lab, lesson);
-    this.lessonPosition = new LessonPosition(lesson, screen);
-    this.values = new RunValues(lesson, learnerProgress);
-    this.screenChecks =
-        new ScreenChecks(lab, lesson, learnerProgress, lessonText, values, !audience.isPresent());
-    this.lessonPlayer =
-        new LessonPlayer(
-            lab,
-            lessonPosition,
-            learnerProgress,
-            lessonText,
-            values,
-            screenChecks,
-            lessonFolder,
-            givenHints);
+    this.texts = new LessonText(lab::columns, audience);
+    this.folder = LessonFolder.create(lab, lesson);
+    this.position = new LessonPosition(lesson, screen);
+    this.values = new RunValues(lesson, progress);
+    this.checks = new ScreenChecks(lab, lesson, progress, texts, values, !audience.isPresent());
+    this.player = new LessonPlayer(lab, position, progress, texts, values, checks, folder, hints);
   }
 
   /**
@@ -72,12 +59,8 @@ public final class LessonSession implements SessionExtension {
    * @throws UsageException if there is none
    */
   public static LessonSession in(Lab lab) {
-    return present(lab)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "no lesson is being played",
-                    "lesson list shows them; lesson start first-hour"));
+    String hint = "lesson list shows them; lesson start first-hour";
+    return present(lab).orElseThrow(() -> new UsageException("no lesson is being played", hint));
   }
 
   private static Optional<LessonSession> present(Lab lab) {
@@ -91,7 +74,7 @@ public final class LessonSession implements SessionExtension {
 
   /** Whether all screens were played. The learner may go on to use the cluster. */
   public boolean isOver() {
-    return lessonPosition.over();
+    return position.over();
   }
 
   /**
@@ -103,92 +86,88 @@ public final class LessonSession implements SessionExtension {
    * @throws UsageException if the home holds a cluster that no lesson started
    */
   public static void start(
-      CommandContext commandContext,
+      CommandContext context,
       Lesson lesson,
       boolean fromTheBeginning,
       boolean presented,
       Optional<String> leader)
       throws InterruptedException, IOException {
-    Lab lab = commandContext.lab();
+    Lab lab = context.lab();
     Optional<LessonSession> before = present(lab);
     if (before.isPresent()) {
-      before.get().quit(commandContext);
+      before.get().quit(context);
     }
-    LearnerProgress learnerProgress =
-        presented ? LearnerProgress.presented(lab.home()) : LearnerProgress.in(lab.home());
-    LessonCluster lessonCluster = new LessonCluster(lab, lesson, learnerProgress, leader);
-    lessonCluster.refuseOthersClusters();
-    int screen = fromTheBeginning ? 0 : learnerProgress.screen(lesson.id());
-    LessonSession lessonSession =
-        new LessonSession(
-            lab, lesson, learnerProgress, lessonCluster, screen, new Audience(presented));
-    commandContext.result("lesson", Map.of("lesson", lesson.id()), LessonText.title(lesson));
-    List<String> missing = Course.missing(lesson, learnerProgress);
+    LearnerProgress progress = new LearnerProgress(lab.home(), presented);
+    LessonCluster cluster = new LessonCluster(lab, lesson, progress, leader);
+    cluster.refuseOthersClusters();
+    int screen = fromTheBeginning ? 0 : progress.screen(lesson.id());
+    LessonSession session = new LessonSession(cluster, screen, new Audience(presented));
+    context.result("lesson", Map.of("lesson", lesson.id()), LessonText.title(lesson));
+    List<String> missing = Course.missing(lesson, progress);
     if (!missing.isEmpty()) {
-      commandContext.note(
+      context.note(
           "this lesson builds on " + String.join(", ", missing) + "; you can go on without it");
     }
-    lab.accompany(lessonSession);
+    lab.accompany(session);
     boolean started = false;
     try {
-      lessonSession.begin(commandContext, lessonSession.lessonPosition.screen());
+      session.begin(context, session.position.screen());
       started = true;
     } finally {
       if (!started) {
         lab.leaveAlone();
-        lessonCluster.clear();
+        cluster.clear();
       }
     }
   }
 
-  private void begin(CommandContext commandContext, int screen)
-      throws InterruptedException, IOException {
-    screenChecks.stop();
-    lessonPosition.begin(screen);
-    lessonText.say(commandContext, lessonText.started(lesson.lessonSetup()));
-    lessonCluster.start(commandContext, lessonFolder, screen);
-    learnerProgress.at(lesson.id(), screen);
-    lessonPlayer.begin(commandContext, screen);
+  private void begin(CommandContext context, int screen) throws InterruptedException, IOException {
+    checks.stop();
+    position.begin(screen);
+    texts.print(context, texts.started(lesson.setup()));
+    cluster.start(context, folder, screen);
+    progress.at(lesson.id(), screen);
+    player.begin(context, screen);
   }
 
   /** Goes on, unless a question or task is open. */
-  public synchronized void next(CommandContext commandContext) throws InterruptedException {
-    if (lessonPosition.back() > 0) {
-      forward(commandContext);
+  public synchronized void next(CommandContext context) throws InterruptedException {
+    if (position.back() > 0) {
+      forward(context);
       return;
     }
-    if (lessonPosition.over()) {
+    if (position.over()) {
       throw new UsageException(
           "this lesson is over", "lesson list shows the others; lesson quit ends it");
     }
-    if (lessonPosition.atTheEndOfTheScreen()) {
-      lessonPlayer.begin(commandContext, lessonPosition.screen() + 1);
+    if (position.atTheEndOfTheScreen()) {
+      player.begin(context, position.screen() + 1);
       return;
     }
-    if (lessonPosition.current(ScreenPart.Typing.class).isPresent()) {
-      lessonPlayer.go(commandContext); // from the line that failed
+    if (position.current(ScreenPart.Typing.class).isPresent()) {
+      player.go(context); // from the line that failed
       return;
     }
     refuseIfAsked();
     Optional<ScreenPart.Task> task =
-        lessonPosition.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t));
+        position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t));
     if (task.isEmpty()) {
-      goOn(commandContext);
+      goOn(context);
     } else if (task.get().byLearner()) {
       throw new UsageException(
           "this task is not done yet; still open: " + missing(task.get()),
           "task shows it again; hint helps");
     } else {
-      lessonPlayer.go(commandContext); // checks again
+      player.go(context); // checks again
     }
   }
 
-  private void forward(CommandContext commandContext) {
-    lessonPosition.turnPages(-1);
-    if (lessonPosition.back() > 0) {
-      again(commandContext);
+  private void forward(CommandContext context) {
+    position.turnPages(-1);
+    if (position.back() > 0) {
+      again(context);
     } else {
-      task(commandContext);
+      task(context);
     }
   }
 
@@ -200,22 +179,22 @@ public final class LessonSession implements SessionExtension {
   }
 
   /** Leaves the present part. After the last part, the next screen begins. */
-  private void goOn(CommandContext commandContext) throws InterruptedException {
-    lessonPosition.onward();
-    if (lessonPosition.atTheEndOfTheScreen() && !lessonPosition.onTheLastScreen()) {
-      learnerProgress.at(lesson.id(), lessonPosition.screen() + 1);
-      lessonPlayer.begin(commandContext, lessonPosition.screen() + 1);
+  private void goOn(CommandContext context) throws InterruptedException {
+    position.nextPart();
+    if (position.atTheEndOfTheScreen() && !position.onTheLastScreen()) {
+      progress.at(lesson.id(), position.screen() + 1);
+      player.begin(context, position.screen() + 1);
     } else {
-      lessonPlayer.go(commandContext);
+      player.go(context);
     }
   }
 
   private boolean doneOrSkipped(ScreenPart.Task task) {
-    return screenChecks.checkEvaluator().done(task.id()) || givenHints.skipped(task.id());
+    return checks.evaluator().done(task.id()) || hints.skipped(task.id());
   }
 
   private String missing(ScreenPart.Task task) {
-    return screenChecks.checkEvaluator().statuses(task.id()).stream()
+    return checks.evaluator().statuses(task.id()).stream()
         .filter(s -> !s.met())
         .map(s -> LessonText.words(s.check().name()))
         .collect(Collectors.joining(", "));
@@ -226,90 +205,84 @@ public final class LessonSession implements SessionExtension {
   }
 
   /** Shows the previous screen again. Nothing runs. */
-  public synchronized void back(CommandContext commandContext) {
-    if (lessonPosition.back() == lessonPosition.screen()) {
+  public synchronized void back(CommandContext context) {
+    if (position.back() == position.screen()) {
       throw new UsageException("this is the first screen", "next goes on");
     }
-    lessonPosition.turnPages(1);
-    again(commandContext);
+    position.turnPages(1);
+    again(context);
   }
 
-  private void again(CommandContext commandContext) {
-    int screen = lessonPosition.screen() - lessonPosition.back();
-    lessonText.say(commandContext, lessonText.again(lesson, screen, values.shown(screen)));
+  private void again(CommandContext context) {
+    int screen = position.screen() - position.back();
+    texts.print(context, texts.again(lesson, screen, values.shown(screen)));
   }
 
   /** Shows the present task or question again. */
-  public synchronized void task(CommandContext commandContext) {
-    lessonPosition.returnToPresent();
-    if (lessonPosition.over()) {
-      lessonText.say(commandContext, lessonText.end(lesson, learnerProgress));
-    } else if (lessonPosition.atTheEndOfTheScreen()) {
-      lessonText.say(
-          commandContext,
-          lessonText.more(lesson.screens().get(lessonPosition.screen() + 1).title()));
+  public synchronized void task(CommandContext context) {
+    position.returnToPresent();
+    if (position.over()) {
+      texts.print(context, texts.end(lesson, progress));
+    } else if (position.atTheEndOfTheScreen()) {
+      texts.print(context, texts.more(lesson.screens().get(position.screen() + 1).title()));
     } else {
-      ScreenPart current = values.shown(lessonPosition.screen(), lessonPosition.part());
-      lessonText.say(commandContext, lessonText.part(current, lessonPlayer.watchable()));
+      ScreenPart current = values.shown(position.screen(), position.part());
+      texts.print(context, texts.part(current, player.watchable()));
       if (current instanceof ScreenPart.Task task) {
-        lessonText.say(
-            commandContext, lessonText.statuses(screenChecks.checkEvaluator().statuses(task.id())));
+        texts.print(context, texts.statuses(checks.evaluator().statuses(task.id())));
       }
     }
   }
 
   /** Shows each check, and what an open one sees. */
-  public synchronized void check(CommandContext commandContext) {
+  public synchronized void check(CommandContext context) {
     ScreenPart.Task task =
-        lessonPosition
+        position
             .current(ScreenPart.Task.class)
             .orElseThrow(
                 () -> new UsageException("nothing is checked here", "task shows what to do"));
-    List<CheckStatus> statuses = screenChecks.checkEvaluator().statuses(task.id());
-    List<String> text = lessonText.checked(statuses);
-    commandContext.result("standing", Map.of("text", LessonText.plain(text)), text);
+    List<CheckStatus> statuses = checks.evaluator().statuses(task.id());
+    List<String> text = texts.checked(statuses);
+    context.result("standing", Map.of("text", LessonText.plain(text)), text);
     if (statuses.stream().anyMatch(CheckStatus::broken)) {
       throw new ExpectationFailedException(
           "something happened that must not happen: lesson reset starts the screen again");
     }
-    if (!screenChecks.checkEvaluator().done(task.id())) {
+    if (!checks.evaluator().done(task.id())) {
       throw new ExpectationFailedException("not yet: " + missing(task));
     }
   }
 
   /** Shows the next hint. */
-  public synchronized void hint(CommandContext commandContext) {
+  public synchronized void hint(CommandContext context) {
     Optional<ScreenPart.Question> question = openQuestion();
     if (question.isPresent()) {
       throw new UsageException(
           "a question has no hints: choose an answer", "answer " + letters(question.get()));
     }
     ScreenPart.Task task = learnersTask();
-    List<String> steps = lesson.hintsFor(task.id()).map(Lesson.Hints::steps).orElse(List.of());
+    List<String> steps = lesson.hintSteps(task.id());
     if (steps.isEmpty()) {
       throw new UsageException("there is no hint for this", "skip goes on without it");
     }
-    int step = givenHints.next(task.id(), steps);
+    int step = hints.next(task.id(), steps);
     List<String> read =
-        values.hints(
-            lessonPosition.screen(), task.id(), steps.subList(0, step + 1), screenChecks::value);
-    lessonText.say(commandContext, lessonText.hint(read.get(step), step, steps.size()));
+        values.hints(position.screen(), task.id(), steps.subList(0, step + 1), checks::value);
+    texts.print(context, texts.hint(read.get(step), step, steps.size()));
   }
 
   /** Goes on without an answer, or without doing the task. */
-  public synchronized void skip(CommandContext commandContext) throws InterruptedException {
-    if (lessonPosition.over() || lessonPosition.atTheEndOfTheScreen()) {
+  public synchronized void skip(CommandContext context) throws InterruptedException {
+    if (position.over() || position.atTheEndOfTheScreen()) {
       throw new UsageException(
-          "there is nothing to skip", lessonPosition.over() ? "lesson list" : "next goes on");
+          "there is nothing to skip", position.over() ? "lesson list" : "next goes on");
     }
-    Optional<ScreenPart.Question> question = lessonPosition.current(ScreenPart.Question.class);
+    Optional<ScreenPart.Question> question = position.current(ScreenPart.Question.class);
     if (question.isPresent()) {
-      screenChecks.report(
-          commandContext,
-          screenChecks.checkEvaluator().answer(question.get().id(), Optional.empty()));
+      checks.report(context, checks.evaluator().answer(question.get().id(), Optional.empty()));
     }
-    lessonPosition.current(ScreenPart.Task.class).ifPresent(t -> givenHints.skip(t.id()));
-    goOn(commandContext);
+    position.current(ScreenPart.Task.class).ifPresent(t -> hints.skip(t.id()));
+    goOn(context);
   }
 
   /**
@@ -317,12 +290,12 @@ public final class LessonSession implements SessionExtension {
    *
    * @throws UsageException if there is no class, or no such line
    */
-  public synchronized void show(CommandContext commandContext) throws InterruptedException {
-    lessonPlayer.type(commandContext, audience.nextSolutionLine(lesson, learnersTask()));
+  public synchronized void show(CommandContext context) throws InterruptedException {
+    player.type(context, audience.nextSolutionLine(lesson, learnersTask()));
   }
 
   private ScreenPart.Task learnersTask() {
-    return lessonPosition
+    return position
         .current(ScreenPart.Task.class)
         .filter(ScreenPart.Task::byLearner)
         .orElseThrow(() -> new UsageException("there is no task here", "task shows what to do"));
@@ -333,101 +306,96 @@ public final class LessonSession implements SessionExtension {
    *
    * @param typed a letter; in front of a class, letters and the number of votes for each
    */
-  public synchronized void answer(CommandContext commandContext, List<String> typed)
+  public synchronized void answer(CommandContext context, List<String> typed)
       throws InterruptedException {
     ScreenPart.Question question =
         openQuestion()
             .orElseThrow(
                 () -> new UsageException("there is no question here", "task shows what to do"));
     String choice = audience.readAnswer(question, RaisedHands.words(typed));
-    List<CheckEvent> results =
-        screenChecks.checkEvaluator().answer(question.id(), Optional.of(choice));
+    List<CheckEvent> results = checks.evaluator().answer(question.id(), Optional.of(choice));
     if (question.when().isPresent()) {
-      lessonText.say(commandContext, lessonText.noted(shown(question), choice));
+      texts.print(context, texts.noted(shown(question), choice));
     }
-    screenChecks.report(commandContext, results);
+    checks.report(context, results);
     if (!results.isEmpty()) {
-      lessonText.say(commandContext, List.of("")); // between the verdict and the next part
+      texts.print(context, List.of("")); // between the verdict and the next part
     }
-    lessonPosition.returnToPresent();
-    lessonPosition.onward();
-    lessonPlayer.go(commandContext);
+    position.returnToPresent();
+    position.nextPart();
+    player.go(context);
   }
 
   /** Starts this screen again, on a new cluster in the state in which the screen begins. */
-  public synchronized void reset(CommandContext commandContext)
-      throws InterruptedException, IOException {
-    int screen = lessonPosition.over() ? 0 : lessonPosition.screen();
-    givenHints.reset();
+  public synchronized void reset(CommandContext context) throws InterruptedException, IOException {
+    int screen = position.over() ? 0 : position.screen();
+    hints.reset();
     audience.reset();
-    begin(commandContext, screen);
+    begin(context, screen);
   }
 
   /** Ends the lesson and removes its cluster. The progress is kept. */
-  public synchronized void quit(CommandContext commandContext)
-      throws InterruptedException, IOException {
-    screenChecks.stop();
+  public synchronized void quit(CommandContext context) throws InterruptedException, IOException {
+    checks.stop();
     lab.leaveAlone();
-    lessonCluster.clear();
-    lessonFolder.clear();
+    cluster.clear();
+    folder.clear();
     String id = lesson.id();
     String resume =
-        lessonPosition.over() ? "" : ", your place is kept: lesson start " + id + " goes on there";
-    lessonText.say(commandContext, List.of("left " + id + "; its cluster is gone" + resume));
+        position.over() ? "" : ", your place is kept: lesson start " + id + " goes on there";
+    String removed = lesson.setup().up().isPresent() ? "; its cluster is gone" : "";
+    texts.print(context, List.of("left " + id + removed + resume));
   }
 
   // ---- methods of SessionExtension, and for tests
 
   /** The question that is open, if there is one. */
   private Optional<ScreenPart.Question> openQuestion() {
-    return lessonPosition
+    return position
         .current(ScreenPart.Question.class)
-        .filter(q -> screenChecks.present().filter(e -> e.open(q.id())).isPresent());
+        .filter(q -> checks.present().filter(e -> e.open(q.id())).isPresent());
   }
 
   /** The question or task that is open; empty at the end of a screen. */
   Optional<ScreenPart> wanted() {
-    Optional<ScreenPart.Question> question = openQuestion();
-    return question.isPresent()
-        ? question.map(q -> q)
-        : lessonPosition.current(ScreenPart.Task.class).map(task -> task);
+    return openQuestion()
+        .map(ScreenPart.class::cast)
+        .or(() -> position.current(ScreenPart.Task.class));
   }
 
   /** Ids of this screen's questions that were answered. */
   List<String> answered() {
-    return lessonPosition.now().parts().stream()
-        .filter(ScreenPart.Question.class::isInstance)
-        .map(p -> ((ScreenPart.Question) p).id())
-        .filter(id -> !screenChecks.checkEvaluator().open(id))
+    return position
+        .now()
+        .parts(ScreenPart.Question.class)
+        .map(ScreenPart.Question::id)
+        .filter(id -> !checks.evaluator().open(id))
         .toList();
   }
 
-  CheckEvaluator checkEvaluator() {
-    return screenChecks.checkEvaluator();
+  CheckEvaluator evaluator() {
+    return checks.evaluator();
   }
 
   /** The question with the values that it was shown with. */
   private ScreenPart.Question shown(ScreenPart.Question question) {
-    int part = lessonPosition.now().parts().indexOf(question);
-    return (ScreenPart.Question) values.shown(lessonPosition.screen(), part);
+    int part = position.now().parts().indexOf(question);
+    return (ScreenPart.Question) values.shown(position.screen(), part);
   }
 
   @Override
   public String where() {
-    return lessonPosition.words(openQuestion().isPresent());
+    return position.words(openQuestion().isPresent());
   }
 
   @Override
   public SidePanel sidePanel() {
-    List<String> ending =
-        lessonPosition.over() ? LessonText.summary(lesson, learnerProgress) : List.of();
-    return new SidePanelWriter(lessonPosition, screenChecks, givenHints, lessonText, values, ending)
-        .write(where());
+    return new SidePanelWriter(player, watched).write(where());
   }
 
   @Override
   public Optional<Path> file(String name) {
-    return lessonFolder.file(name);
+    return folder.file(name);
   }
 
   @Override
@@ -442,17 +410,20 @@ public final class LessonSession implements SessionExtension {
 
   @Override
   public Optional<UsageException> objects(CommandSpec command) {
+    if (command.name().equals("watch")) {
+      watched = true;
+    }
     return openQuestion()
         .filter(q -> FaultCommands.changes(command))
+        .map(q -> "answer " + letters(q) + "; task shows the question again")
         .map(
-            q ->
+            hint ->
                 new UsageException(
-                    "answer first, or skip: this command would show the answer",
-                    "answer " + letters(q) + "; task shows the question again"));
+                    "answer first, or skip: this command would show the answer", hint));
   }
 
   @Override
   public void close() {
-    screenChecks.stop();
+    checks.stop();
   }
 }

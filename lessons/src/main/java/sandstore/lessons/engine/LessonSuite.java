@@ -29,7 +29,7 @@ public final class LessonSuite implements BenchmarkSuite {
       | what | who |
       |---|---|
       | asks for votes | the candidate |
-      | gives one a term | everybody |
+      | gives one a term | each voter |
 
       """;
 

@@ -3,6 +3,7 @@ package sandstore.lessons.engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import sandstore.lab.CommandContext;
 import sandstore.lab.reply.CommandResult;
@@ -11,6 +12,7 @@ import sandstore.lessons.engine.TaskWatch.CheckStatus;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonSetup;
+import sandstore.lessons.script.NamedCondition;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
 
@@ -21,9 +23,9 @@ record LessonText(IntSupplier columns, Audience audience) {
       "no node is running. lesson reset starts this screen again, on a new cluster";
 
   /** Prints lines as the reply to a command. */
-  void say(CommandContext commandContext, List<String> text) {
+  void print(CommandContext context, List<String> text) {
     if (!text.isEmpty()) {
-      commandContext.result("lesson", Map.of("text", plain(text)), text);
+      context.result("lesson", Map.of("text", plain(text)), text);
     }
   }
 
@@ -62,32 +64,29 @@ record LessonText(IntSupplier columns, Audience audience) {
       long right = predictions.stream().filter(LearnerProgress.Prediction::right).count();
       text.add(right + " of " + predictions.size() + " predictions came true");
     }
-    text.add("you met: " + String.join(", ", lesson.concepts()));
-    text.add("read on: " + String.join(", ", lesson.sources()));
+    text.add("concepts: " + String.join(", ", lesson.concepts()));
+    text.add("further reading: " + String.join(", ", lesson.sources()));
     Course.next(LessonCatalog.lessons(), progress)
-        .ifPresent(l -> text.add("next lesson: `lesson start " + l.id() + "`  " + l.title()));
-    if (lesson.lessonSetup().up().isPresent()) {
+        .ifPresent(l -> text.add("next lesson: `lesson start " + l.id() + "` (" + l.title() + ")"));
+    if (lesson.setup().up().isPresent()) {
       text.add("you can go on using the cluster until `lesson quit`");
     }
     return text;
   }
 
-  List<String> part(ScreenPart screenPart, boolean watch) {
+  List<String> part(ScreenPart part, boolean watch) {
     List<String> lines = new ArrayList<>();
-    if (screenPart instanceof ScreenPart.Prose prose) {
+    if (part instanceof ScreenPart.Prose prose) {
       lines.addAll(page(prose.markdown()));
       lines.add("");
-    } else if (screenPart instanceof ScreenPart.Look look) {
+    } else if (part instanceof ScreenPart.Look look) {
       lines.addAll(barred(Style.NODE, "look", page(look.text(), 2)));
-      lines.add(
-          Style.DIM.of(
-              watch
-                  ? "  watch " + look.view() + " shows it as it happens, q leaves it"
-                  : "  status, votes, log and events show it as text"));
+      String live = "  watch " + look.view() + " shows it as it happens, q leaves it";
+      lines.add(Style.DIM.of(watch ? live : "  status, votes, log and events show it as text"));
       lines.add("");
-    } else if (screenPart instanceof ScreenPart.Question question) {
+    } else if (part instanceof ScreenPart.Question question) {
       lines.addAll(question(question));
-    } else if (screenPart instanceof ScreenPart.Task task) {
+    } else if (part instanceof ScreenPart.Task task) {
       lines.addAll(task(task));
     }
     return lines;
@@ -103,11 +102,9 @@ record LessonText(IntSupplier columns, Audience audience) {
       }
     }
     List<String> lines = barred(Style.WARN, "what do you think?", text);
-    lines.add(
-        Style.DIM.of(
-            (audience.isPresent() ? "  votes, as a 12 b 7, or " : "  type ")
-                + choices(question)
-                + (question.when().isPresent() ? "; the answer comes afterwards" : "")));
+    String how = audience.isPresent() ? "  votes, as a 12 b 7, or " : "  type ";
+    String later = question.when().isPresent() ? "; the answer comes afterwards" : "";
+    lines.add(Style.DIM.of(how + choices(question) + later));
     return lines;
   }
 
@@ -118,18 +115,11 @@ record LessonText(IntSupplier columns, Audience audience) {
 
   private List<String> task(ScreenPart.Task task) {
     if (!task.byLearner()) {
-      List<String> lines = new ArrayList<>();
-      if (!task.text().isEmpty()) {
-        lines.addAll(page(task.text()));
-      }
-      return lines;
+      return page(task.text());
     }
     List<String> lines = barred(Style.GOOD, "your turn", page(task.text(), 2));
-    lines.add(
-        Style.DIM.of(
-            audience.isPresent()
-                ? "  hint helps, step by step; show types the next line of the solution"
-                : "  hint helps, step by step"));
+    String show = audience.isPresent() ? "; show types the next line of the solution" : "";
+    lines.add(Style.DIM.of("  hint helps, step by step" + show));
     return lines;
   }
 
@@ -141,70 +131,62 @@ record LessonText(IntSupplier columns, Audience audience) {
     return lines;
   }
 
-  List<String> typed(TypedLine typedLine) {
-    return List.of(Style.DIM.of("  the lesson types  ") + Style.NODE.of(typedLine.text()));
+  List<String> typed(TypedLine line) {
+    return List.of(Style.DIM.of("  the lesson types  ") + Style.NODE.of(line.text()));
   }
 
   /** The line that starts the lesson's cluster. */
-  List<String> started(LessonSetup lessonSetup) {
-    return lessonSetup.up().map(line -> typed(new TypedLine(line, false, 0))).orElse(List.of());
+  List<String> started(LessonSetup setup) {
+    return setup.up().map(line -> typed(new TypedLine(line, false, 0))).orElse(List.of());
   }
 
   /**
    * Reports that a line of the lesson did not succeed. Views show this even if they show the
    * lesson.
    */
-  void reportFailure(CommandContext commandContext, TypedLine typedLine, CommandResult outcome) {
+  void reportFailure(CommandContext context, TypedLine line, CommandResult outcome) {
     Style style = outcome.status() == 3 ? Style.WARN : Style.BAD;
-    commandContext.result(
+    context.result(
         "typed",
         Map.of(
-            "line", typedLine.text(),
+            "line", line.text(),
             "outcome", outcome.outcome(),
             "message", Style.strip(outcome.message())),
         "  " + style.of(outcome.outcome()) + ": " + outcome.message());
   }
 
-  List<String> result(CheckEvent checkEvent) {
-    if (checkEvent instanceof CheckEvent.Ticked ticked) {
+  List<String> result(CheckEvent event) {
+    if (event instanceof CheckEvent.Ticked ticked) {
       return List.of(Style.GOOD.of("  ✓ " + words(ticked.check())));
     }
-    if (checkEvent instanceof CheckEvent.Broken broken) {
-      return List.of(
-          Style.BAD.of("  ✗ " + words(broken.check()))
-              + ": that must not happen (event e"
-              + broken.order()
-              + "); lesson reset starts this screen again");
+    if (event instanceof CheckEvent.Broken broken) {
+      String why = ": that must not happen (event e%s); lesson reset starts this screen again";
+      return List.of(Style.BAD.of("  ✗ " + words(broken.check())) + why.formatted(broken.order()));
     }
-    if (checkEvent instanceof CheckEvent.Done done) {
+    if (event instanceof CheckEvent.Done done) {
       return done.task().byLearner()
           ? List.of(Style.GOOD.of(DONE) + Style.DIM.of("   next goes on"))
           : List.of();
     }
-    return graded((CheckEvent.Graded) checkEvent);
+    return graded((CheckEvent.Graded) event);
   }
 
-  Map<String, Object> fields(CheckEvent checkEvent) {
-    return Map.of("text", plain(result(checkEvent)));
+  Map<String, Object> fields(CheckEvent event) {
+    return Map.of("text", plain(result(event)));
   }
 
   /** The result of a prediction, in Markdown. */
   String verdict(CheckEvent.Graded graded) {
     String right = graded.right();
-    String inWords = graded.question().choices().getOrDefault(right, "").replace("*", "");
-    return audience
-        .votes(graded.question())
-        .map(raisedHands -> raisedHands.verdict(right, inWords))
-        .orElseGet(() -> verdict(graded, right + ") " + inWords));
-  }
-
-  private static String verdict(CheckEvent.Graded graded, String was) {
-    String right = graded.right();
-    return graded.answer().isEmpty()
-        ? "You did not say. It was **" + right + "**."
-        : graded.answer().get().equals(right)
-            ? "You said " + right + ", and so it was: **" + was + "**"
-            : "You said " + graded.answer().get() + ". It was **" + was + "**";
+    String was = "**" + graded.question().choice(right).replace("*", "") + "**";
+    Optional<RaisedHands> votes = audience.votes(graded.question());
+    if (votes.isPresent()) {
+      return votes.get().share(right) + " said so: it was " + was;
+    }
+    String said = graded.answer().map(a -> "You said " + a).orElse("You skipped the question");
+    return said
+        + (graded.answer().equals(Optional.of(right)) ? ", and so it was: " : ". It was ")
+        + was;
   }
 
   private List<String> graded(CheckEvent.Graded graded) {
@@ -221,36 +203,37 @@ record LessonText(IntSupplier columns, Audience audience) {
     return check.replace('-', ' ');
   }
 
+  /** The text beside a check's mark. A tick beside a {@code never} means that it is not true. */
+  static String label(CheckStatus status) {
+    boolean avoided = status.check().kind() == NamedCondition.Kind.NEVER && !status.broken();
+    return (avoided ? "never: " : "") + words(status.check().name());
+  }
+
   List<String> noted(ScreenPart.Question question, String choice) {
-    String answer =
-        audience
-            .votes(question)
-            .map(RaisedHands::toString)
-            .orElseGet(
-                () -> choice + Style.DIM.of(") " + question.choices().getOrDefault(choice, "")));
+    String alone = choice + Style.DIM.of(") " + question.choices().getOrDefault(choice, ""));
+    String answer = audience.votes(question).map(RaisedHands::toString).orElse(alone);
     return List.of(Style.DIM.of("  noted: ") + answer, "");
   }
 
   /** One line for each check. */
   List<String> statuses(List<CheckStatus> statuses) {
-    return statuses.stream()
-        .map(
-            s ->
-                s.met()
-                    ? Style.GOOD.of("  ✓ " + words(s.check().name()))
-                    : s.broken()
-                        ? Style.BAD.of("  ✗ " + words(s.check().name()))
-                        : Style.DIM.of("  · " + words(s.check().name())))
-        .toList();
+    return statuses.stream().map(LessonText::status).toList();
+  }
+
+  private static String status(CheckStatus status) {
+    if (status.met()) {
+      return Style.GOOD.of("  ✓ " + label(status));
+    }
+    return status.broken()
+        ? Style.BAD.of("  ✗ " + label(status))
+        : Style.DIM.of("  · " + label(status));
   }
 
   /** One line for each check, and below each open one the values that it sees. */
   List<String> checked(List<CheckStatus> statuses) {
     List<String> lines = new ArrayList<>();
-    List<String> marks = statuses(statuses);
-    for (int i = 0; i < marks.size(); i++) {
-      lines.add(marks.get(i));
-      CheckStatus status = statuses.get(i);
+    for (CheckStatus status : statuses) {
+      lines.add(status(status));
       if (!status.met() && !status.saw().isEmpty()) {
         lines.add(Style.DIM.of("      saw " + status.saw()));
       }
@@ -260,7 +243,7 @@ record LessonText(IntSupplier columns, Audience audience) {
 
   List<String> notYet(List<CheckStatus> statuses) {
     List<String> lines = new ArrayList<>(statuses(statuses));
-    lines.add(Style.DIM.of("  not yet; next looks again, lesson check says what is seen"));
+    lines.add(Style.DIM.of("  not yet; next checks again, lesson check shows the values"));
     return lines;
   }
 
@@ -284,23 +267,23 @@ record LessonText(IntSupplier columns, Audience audience) {
    */
   List<String> again(Lesson lesson, int screen, List<ScreenPart> parts) {
     List<String> lines = new ArrayList<>(heading(lesson, screen));
-    for (ScreenPart screenPart : parts) {
-      if (screenPart instanceof ScreenPart.Typing typing) {
+    for (ScreenPart part : parts) {
+      if (part instanceof ScreenPart.Typing typing) {
         typing.lines().stream()
             .filter(t -> !LessonPlayer.onlyWaits(t))
             .forEach(t -> lines.addAll(typed(t)));
         lines.add("");
-      } else if (screenPart instanceof ScreenPart.Prose || screenPart instanceof ScreenPart.Look) {
-        lines.addAll(part(screenPart, false));
-      } else if (screenPart instanceof ScreenPart.Question question) {
+      } else if (part instanceof ScreenPart.Prose || part instanceof ScreenPart.Look) {
+        lines.addAll(part(part, false));
+      } else if (part instanceof ScreenPart.Question question) {
         lines.addAll(page(question.text() + "\n\n" + question.because()));
         lines.add("");
-      } else if (screenPart instanceof ScreenPart.Task task) {
+      } else if (part instanceof ScreenPart.Task task) {
         lines.addAll(page(task.text()));
         lines.add("");
       }
     }
-    lines.add(Style.DIM.of("  only to read again; next goes forward, task to where you are"));
+    lines.add(Style.DIM.of("  an earlier screen; next goes forward, task returns to your place"));
     return lines;
   }
 

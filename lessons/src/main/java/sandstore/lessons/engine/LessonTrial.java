@@ -61,11 +61,12 @@ public final class LessonTrial {
     this.freeNodes = new Semaphore(nodesAtOnce, true);
   }
 
-  /** One path through a lesson that can be played. */
-  public interface Walk extends Callable<Result> {
-    /** {@code solutions}, or {@code wrong TASK:LINE}. */
-    String name();
-  }
+  /**
+   * One path through a lesson that can be played.
+   *
+   * @param name {@code solutions}, or {@code wrong TASK:LINE}
+   */
+  public record Walk(String name, Callable<Result> play) {}
 
   private interface Steps {
     /**
@@ -73,28 +74,22 @@ public final class LessonTrial {
      * @param onIdle runs when the cluster only has to wait
      */
     void play(Path home, Lab lab, Runnable onIdle)
-        throws SolutionRun.Failed, InterruptedException, IOException;
+        throws TrialException, InterruptedException, IOException;
   }
 
   /** The solutions, then each wrong path if they are wanted. Several threads may play them. */
   public List<Walk> walks(Lesson lesson, boolean wrongPaths) {
-    List<Walk> walks = new ArrayList<>();
-    walks.add(
-        walk(
-            lesson,
-            "solutions",
-            (home, lab, onIdle) -> {
-              SolutionRun run = start(lab, lesson);
-              run.screens(lesson.screens().size());
-              requireSameAnswers(lesson, run.answers());
-            }));
+    Steps solutions =
+        (home, lab, onIdle) -> {
+          SolutionRun run = start(lab, lesson);
+          run.screens(lesson.screens().size());
+          requireSameAnswers(lesson, run.answers());
+        };
+    List<Walk> walks = new ArrayList<>(List.of(walk(lesson, "solutions", solutions)));
     for (Lesson.Way way : lesson.ways()) {
       if (wrongPaths && !way.right()) {
-        walks.add(
-            walk(
-                lesson,
-                "wrong " + way.of() + ":" + way.line(),
-                (home, lab, onIdle) -> start(lab, lesson).wrong(way, onIdle)));
+        Steps steps = (home, lab, onIdle) -> start(lab, lesson).wrong(way, onIdle);
+        walks.add(walk(lesson, "wrong " + way.of() + ":" + way.line(), steps));
       }
     }
     return walks;
@@ -121,44 +116,38 @@ public final class LessonTrial {
         });
   }
 
-  private void requireSameAnswers(Lesson lesson, Map<String, String> now)
-      throws SolutionRun.Failed {
+  private void requireSameAnswers(Lesson lesson, Map<String, String> now) throws TrialException {
     for (Map.Entry<String, String> answer : now.entrySet()) {
       String before = answers.putIfAbsent(lesson.id() + "/" + answer.getKey(), answer.getValue());
       if (before != null && !before.equals(answer.getValue())) {
-        throw new SolutionRun.Failed(
+        throw new TrialException(
             answer.getKey() + " was " + before + " before and is " + answer.getValue() + " now");
       }
     }
   }
 
   private Walk walk(Lesson lesson, String name, Steps steps) {
-    return new Walk() {
-      @Override
-      public String name() {
-        return name;
-      }
+    return new Walk(name, () -> playWhenNodesAreFree(lesson, name, steps));
+  }
 
-      @Override
-      public Result call() throws InterruptedException, IOException {
-        int nodes = Math.min(Math.max(USUAL_NODES, lesson.lessonSetup().nodes()), mostNodes);
-        freeNodes.acquire(nodes);
-        AtomicBoolean active = new AtomicBoolean(true);
-        Runnable release =
-            () -> {
-              if (active.compareAndSet(true, false)) {
-                freeNodes.release(nodes);
-              }
-            };
-        long started = System.nanoTime();
-        try {
-          String problem = play(steps, release);
-          return new Result(lesson.id(), name, (System.nanoTime() - started) / 1e9, problem);
-        } finally {
-          release.run();
-        }
-      }
-    };
+  private Result playWhenNodesAreFree(Lesson lesson, String name, Steps steps)
+      throws InterruptedException, IOException {
+    int nodes = Math.min(Math.max(USUAL_NODES, lesson.setup().nodes()), mostNodes);
+    freeNodes.acquire(nodes);
+    AtomicBoolean active = new AtomicBoolean(true);
+    Runnable release =
+        () -> {
+          if (active.compareAndSet(true, false)) {
+            freeNodes.release(nodes);
+          }
+        };
+    long started = System.nanoTime();
+    try {
+      String problem = play(steps, release);
+      return new Result(lesson.id(), name, (System.nanoTime() - started) / 1e9, problem);
+    } finally {
+      release.run();
+    }
   }
 
   /** Plays the steps in a lab of their own; returns the problem, or an empty text. */
@@ -167,12 +156,12 @@ public final class LessonTrial {
     Path home = Files.createTempDirectory(trials, "lesson");
     List<String> flags = new ArrayList<>(like.nodeFlags());
     flags.addAll(NODE_FLAGS);
-    try (Lab lab =
-        new Lab(
-            new LabSettings(home.resolve("home"), like.java(), like.classPath(), flags, home))) {
+    var settings =
+        new LabSettings(home.resolve("home"), like.java(), like.classPath(), flags, home);
+    try (Lab lab = new Lab(settings)) {
       steps.play(home, lab, onIdle);
       return "";
-    } catch (SolutionRun.Failed e) {
+    } catch (TrialException e) {
       return String.valueOf(e.getMessage());
     } finally {
       MoreFiles.deleteRecursively(home, RecursiveDeleteOption.ALLOW_INSECURE);
@@ -180,11 +169,11 @@ public final class LessonTrial {
   }
 
   /** Starts the lesson's cluster. */
-  private static SolutionRun start(Lab lab, Lesson lesson) throws SolutionRun.Failed {
-    Optional<String> up = lesson.lessonSetup().up();
+  private static SolutionRun start(Lab lab, Lesson lesson) throws TrialException, IOException {
+    Optional<String> up = lesson.setup().up();
     CommandResult outcome = up.isEmpty() ? CommandResult.OK : lab.run(up.get(), reply -> {});
     if (outcome.status() != 0) {
-      throw new SolutionRun.Failed("its cluster did not start: " + outcome.message());
+      throw new TrialException("its cluster did not start: " + outcome.message());
     }
     return new SolutionRun(lab, lesson, LessonFolder.create(lab, lesson));
   }

@@ -38,19 +38,14 @@ public record LessonTrials(LabSettings like, boolean wrongPaths, Optional<Path> 
    */
   public void play(List<Lesson> lessons, int times, int atOnce, Consumer<LessonTrial.Result> each)
       throws InterruptedException, IOException {
-    LessonTrial lessonTrial = new LessonTrial(like, NODES * atOnce);
+    LessonTrial trial = new LessonTrial(like, NODES * atOnce);
     ExecutorService players = Executors.newFixedThreadPool(CLUSTERS * atOnce);
     try {
       List<Future<?>> all = new ArrayList<>();
       for (int run = 1; run <= times; run++) {
         for (Lesson lesson : lessons) {
-          for (LessonTrial.Walk walk : walks(lessonTrial, lesson, run)) {
-            all.add(
-                players.submit(
-                    () -> {
-                      report(each, walk.call());
-                      return lesson;
-                    }));
+          for (LessonTrial.Walk walk : walks(trial, lesson, run)) {
+            all.add(players.submit(() -> report(each, walk.play().call())));
           }
         }
       }
@@ -68,13 +63,15 @@ public record LessonTrials(LabSettings like, boolean wrongPaths, Optional<Path> 
     }
   }
 
-  private List<LessonTrial.Walk> walks(LessonTrial lessonTrial, Lesson lesson, int run) {
-    List<LessonTrial.Walk> walks = lessonTrial.walks(lesson, wrongPaths);
-    transcripts.ifPresent(folder -> walks.set(0, lessonTrial.recorded(lesson, run, folder)));
+  private List<LessonTrial.Walk> walks(LessonTrial trial, Lesson lesson, int run) {
+    List<LessonTrial.Walk> walks = trial.walks(lesson, wrongPaths);
+    transcripts.ifPresent(folder -> walks.set(0, trial.recorded(lesson, run, folder)));
     return walks;
   }
 
-  private synchronized void report(Consumer<LessonTrial.Result> each, LessonTrial.Result result) {
+  private synchronized LessonTrial.Result report(
+      Consumer<LessonTrial.Result> each, LessonTrial.Result result) {
     each.accept(result);
+    return result;
   }
 }

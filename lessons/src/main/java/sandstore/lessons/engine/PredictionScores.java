@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -26,32 +25,20 @@ record PredictionScores(Map<String, Score> byConcept) {
     }
   }
 
-  static PredictionScores of(List<Lesson> all, LearnerProgress learnerProgress) {
+  static PredictionScores of(List<Lesson> all, LearnerProgress progress) {
     Map<String, Score> scores = new LinkedHashMap<>();
-    for (LearnerProgress.Prediction p : learnerProgress.predictions()) {
-      concept(all, p.of())
-          .ifPresent(c -> scores.put(c, scores.getOrDefault(c, new Score(0, 0)).plus(p.right())));
+    for (LearnerProgress.Prediction p : progress.predictions()) {
+      all.stream()
+          .filter(lesson -> p.of().startsWith(lesson.id() + "/"))
+          .map(lesson -> concept(lesson, p.question()))
+          .forEach(c -> scores.put(c, scores.getOrDefault(c, new Score(0, 0)).plus(p.right())));
     }
     return new PredictionScores(scores);
   }
 
   /** The concept that a question is about; the lesson's title if the question names none. */
-  private static Optional<String> concept(List<Lesson> all, String of) {
-    String[] names = of.split("/", 2);
-    return all.stream()
-        .filter(l -> names.length == 2 && l.id().equals(names[0]))
-        .findFirst()
-        .map(l -> concept(l, names[1]));
-  }
-
-  static String concept(Lesson lesson, String question) {
-    String about =
-        lesson
-            .questions()
-            .filter(q -> q.id().equals(question))
-            .map(ScreenPart.Question::about)
-            .findFirst()
-            .orElse("");
+  private static String concept(Lesson lesson, String question) {
+    String about = lesson.question(question).map(ScreenPart.Question::about).orElse("");
     return lesson.concepts().stream()
         .filter(c -> Lesson.slug(c).equals(about))
         .findFirst()

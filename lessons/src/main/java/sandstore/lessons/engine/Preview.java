@@ -11,51 +11,39 @@ import sandstore.lessons.script.ScreenPart;
 
 /** A whole lesson as its learners read it, for the author. Nothing runs. */
 public final class Preview {
-  private final Lesson lesson;
-  private final LessonText lessonText;
-
-  private Preview(Lesson lesson, IntSupplier columns) {
-    this.lesson = lesson;
-    this.lessonText = new LessonText(columns, new Audience(false));
-  }
+  private Preview() {}
 
   /** All screens, including hints, reasons and checks. */
-  public static List<String> lines(Lesson lesson, IntSupplier columns) {
-    return new Preview(LessonTexts.withoutRun(lesson), columns).all();
-  }
-
-  private List<String> all() {
+  public static List<String> lines(Lesson source, IntSupplier columns) {
+    Lesson lesson = LessonTexts.withoutRun(source);
+    LessonText texts = new LessonText(columns, new Audience(false));
     List<String> lines = new ArrayList<>(LessonText.title(lesson));
-    lines.addAll(lessonText.started(lesson.lessonSetup()));
+    lines.addAll(texts.started(lesson.setup()));
     for (int i = 0; i < lesson.screens().size(); i++) {
-      lines.addAll(lessonText.heading(lesson, i));
-      lesson.screens().get(i).parts().forEach(p -> part(p, lines));
+      lines.addAll(texts.heading(lesson, i));
+      lesson.screens().get(i).parts().forEach(part -> add(lesson, part, texts, lines));
     }
     return lines;
   }
 
-  private void part(ScreenPart screenPart, List<String> lines) {
-    if (screenPart instanceof ScreenPart.Typing typing) {
-      typing.lines().forEach(t -> lines.addAll(lessonText.typed(t)));
+  private static void add(Lesson lesson, ScreenPart part, LessonText texts, List<String> lines) {
+    if (part instanceof ScreenPart.Typing typing) {
+      typing.lines().forEach(t -> lines.addAll(texts.typed(t)));
       lines.add("");
       return;
     }
-    lines.addAll(lessonText.part(screenPart, true));
-    if (screenPart instanceof ScreenPart.Question question) {
-      lines.addAll(lessonText.aside("afterwards", question.because()));
+    lines.addAll(texts.part(part, true));
+    if (part instanceof ScreenPart.Question question) {
+      lines.addAll(texts.aside("afterwards", question.because()));
       lines.add("");
-    } else if (screenPart instanceof ScreenPart.Task task) {
+    } else if (part instanceof ScreenPart.Task task) {
       for (NamedCondition check : task.checks()) {
         lines.add(Style.DIM.of("  " + check.kind() + " " + LessonText.words(check.name())));
       }
-      lesson
-          .hintsFor(task.id())
-          .ifPresent(
-              h -> {
-                for (int i = 0; i < h.steps().size(); i++) {
-                  lines.addAll(lessonText.hint(h.steps().get(i), i, h.steps().size()));
-                }
-              });
+      List<String> steps = lesson.hintSteps(task.id());
+      for (int i = 0; i < steps.size(); i++) {
+        lines.addAll(texts.hint(steps.get(i), i, steps.size()));
+      }
       lines.add("");
     }
   }

@@ -39,9 +39,9 @@ final class QuestionWatch {
     }
   }
 
-  private static ConditionWatch watch(NamedCondition namedCondition, ClusterView begin)
+  private static ConditionWatch watch(NamedCondition clause, ClusterView begin)
       throws ConditionException {
-    return new ConditionWatch(Condition.compileWatched(namedCondition.condition()), begin);
+    return new ConditionWatch(Condition.compileWatched(clause.condition()), begin);
   }
 
   boolean open() {
@@ -76,17 +76,17 @@ final class QuestionWatch {
     right.values().forEach(w -> w.hears(event));
   }
 
-  List<CheckEvent> judge(ClusterView view, JobStates jobStates) {
-    if (open || view.order() < reachedAt || graded.isPresent() || !canBeGraded(view, jobStates)) {
+  List<CheckEvent> judge(ClusterView view, JobStates jobs) {
+    if (open || view.order() < reachedAt || graded.isPresent() || !canBeGraded(view, jobs)) {
       return List.of();
     }
     List<String> rightChoices = new ArrayList<>();
     for (Map.Entry<String, ConditionWatch> choice : right.entrySet()) {
-      ConditionResult conditionResult = choice.getValue().judge(view, jobStates);
-      if (conditionResult.truth() == ConditionResult.Truth.UNKNOWN) {
+      ConditionResult result = choice.getValue().judge(view, jobs);
+      if (result.truth() == ConditionResult.Truth.UNKNOWN) {
         return List.of();
       }
-      if (conditionResult.isTrue()) {
+      if (result.isTrue()) {
         rightChoices.add(choice.getKey());
       }
     }
@@ -97,7 +97,7 @@ final class QuestionWatch {
     return List.of(new CheckEvent.Graded(question, answer, rightChoices.get(0)));
   }
 
-  private boolean canBeGraded(ClusterView view, JobStates jobStates) {
-    return when.isEmpty() || when.get().judge(view, jobStates).isTrue();
+  private boolean canBeGraded(ClusterView view, JobStates jobs) {
+    return when.isEmpty() || when.get().judge(view, jobs).isTrue();
   }
 }

@@ -1,6 +1,6 @@
 package sandstore.lessons.engine;
 
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,22 +51,16 @@ record RaisedHands(Map<String, Integer> byChoice) {
 
   /** The choice with most votes; the first of them if several have as many. */
   String most() {
-    return byChoice.entrySet().stream()
-        .max(
-            Map.Entry.<String, Integer>comparingByValue()
-                .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
-        .map(Map.Entry::getKey)
-        .orElseThrow();
+    return Collections.max(byChoice.entrySet(), Map.Entry.comparingByValue()).getKey();
   }
 
   int all() {
     return byChoice.values().stream().mapToInt(Integer::intValue).sum();
   }
 
-  /** How many votes were right, in Markdown. */
-  String verdict(String right, String inWords) {
-    int knew = byChoice.getOrDefault(right, 0);
-    return knew + " of " + all() + " said so: it was **" + right + ") " + inWords + "**";
+  /** The votes for a choice: {@code 12 of 21}. */
+  String share(String choice) {
+    return byChoice.getOrDefault(choice, 0) + " of " + all();
   }
 
   @Override

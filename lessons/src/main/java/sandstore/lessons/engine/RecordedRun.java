@@ -15,7 +15,6 @@ import sandstore.lab.Lab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
-import sandstore.lessons.engine.SolutionRun.Failed;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
@@ -25,7 +24,6 @@ import sandstore.lessons.script.TypedLine;
  * solutions and answers the questions.
  */
 final class RecordedRun {
-  private static final Duration GRADED = Duration.ofSeconds(15);
   private static final Duration GRADED_WITH_TASK = Duration.ofSeconds(1);
   private static final int USUAL_NODES = 3;
   private static final int MOST_POLLS = 100;
@@ -48,9 +46,7 @@ final class RecordedRun {
 
   /** The terminal's text so far. */
   List<String> shown() {
-    synchronized (shown) {
-      return List.copyOf(shown);
-    }
+    return List.copyOf(shown);
   }
 
   /** The right choice of each question. */
@@ -63,88 +59,77 @@ final class RecordedRun {
    *
    * @param folder the lab's working folder
    */
-  void play(Path folder) throws Failed, InterruptedException, IOException {
+  void play(Path folder) throws TrialException, InterruptedException, IOException {
     String file = lesson.id() + ".md";
     // The lessons that come before this one are not needed, and may be missing.
     Files.writeString(
         folder.resolve(file), lesson.source().replaceFirst("(?m)^prerequisites:.*\\R", ""));
     shown.add(lesson.id() + ", run " + run + ": " + firstLeader());
-    AutoCloseable subscription = lab.hear(this::hear);
-    try {
-      type(
-          new TypedLine(
-              "lesson start " + file + leader().map(l -> " --leader " + l).orElse(""), false, 0));
-      LessonSession lessonSession = LessonSession.in(lab);
-      while (!lessonSession.isOver()) {
-        step(lessonSession);
-      }
-      graded(lessonSession, GRADED);
-      type(new TypedLine("quit", false, 0));
-    } finally {
-      close(subscription);
+    var untilTheLabCloses = lab.hear(this::show);
+    type("lesson start " + file + leader().map(l -> " --leader " + l).orElse(""));
+    LessonSession session = LessonSession.in(lab);
+    while (!session.isOver()) {
+      step(session);
     }
-  }
-
-  private static void close(AutoCloseable subscription) {
-    try {
-      subscription.close();
-    } catch (Exception e) {
-      throw new IllegalStateException("failed to close a subscription", e);
-    }
+    awaitGrades(session);
+    type("quit");
   }
 
   /** The node that leads when the lesson begins; empty where that cannot be chosen. */
   private Optional<String> leader() {
     boolean chosen =
-        lesson.lessonSetup().topology().equals("raft")
-            && !lesson.lessonSetup().pace().equals("manual");
-    int nodes = lesson.lessonSetup().nodes() == 0 ? USUAL_NODES : lesson.lessonSetup().nodes();
+        lesson.setup().topology().equals("raft") && !lesson.setup().pace().equals("manual");
+    int nodes = lesson.setup().nodes() == 0 ? USUAL_NODES : lesson.setup().nodes();
     return chosen ? Optional.of("node" + (run % nodes + 1)) : Optional.empty();
   }
 
   private String firstLeader() {
     boolean lessonChooses =
-        lesson.screens().get(0).parts().stream()
-            .filter(ScreenPart.Typing.class::isInstance)
-            .flatMap(p -> ((ScreenPart.Typing) p).lines().stream())
+        lesson
+            .screens()
+            .get(0)
+            .parts(ScreenPart.Typing.class)
+            .flatMap(typing -> typing.lines().stream())
             .anyMatch(t -> t.text().matches("(transfer|elect) .*"));
     return lessonChooses
         ? "the lesson itself chooses the first leader"
         : leader()
             .map(l -> l + " leads first")
-            .orElse("another leader could not be chosen on " + lesson.lessonSetup().topology());
+            .orElse("another leader could not be chosen on " + lesson.setup().topology());
   }
 
-  private void step(LessonSession lessonSession) throws Failed, InterruptedException {
-    Optional<ScreenPart> wanted = lessonSession.wanted();
+  private void step(LessonSession session) throws TrialException, InterruptedException {
+    Optional<ScreenPart> wanted = session.wanted();
     if (wanted.isEmpty()) {
-      graded(lessonSession, GRADED);
-      type(new TypedLine("next", false, 0));
+      awaitGrades(session);
+      type("next");
     } else if (wanted.get() instanceof ScreenPart.Question question) {
       List<String> letters = List.copyOf(question.choices().keySet());
       type(new TypedLine(letters.get((run - 1) % letters.size()), false, question.line()));
     } else {
-      task(lessonSession, (ScreenPart.Task) wanted.get());
+      task(session, (ScreenPart.Task) wanted.get());
     }
   }
 
-  private void task(LessonSession lessonSession, ScreenPart.Task task)
-      throws Failed, InterruptedException {
-    CheckEvaluator checkEvaluator = lessonSession.checkEvaluator();
+  private void task(LessonSession session, ScreenPart.Task task)
+      throws TrialException, InterruptedException {
+    CheckEvaluator evaluator = session.evaluator();
     long tasks = tasksDone();
     if (!task.byLearner()) {
-      throw new Failed(
-          task.id()
-              + " did not become true by itself: "
-              + SolutionRun.openChecks(task, checkEvaluator));
+      String open = SolutionRun.openChecks(task, evaluator);
+      throw new TrialException(task.id() + " did not become true by itself: " + open);
     }
-    for (TypedLine line : SolutionRun.solution(lesson, task, checkEvaluator)) {
+    for (TypedLine line : SolutionRun.solution(lesson, task, evaluator)) {
       type(line);
     }
-    SolutionRun.awaitDone(lesson, task, checkEvaluator);
-    var graded = allGraded(checkEvaluator, lessonSession.answered(), GRADED_WITH_TASK);
+    SolutionRun.awaitDone(lesson, task, evaluator);
     awaitShown(tasks);
-    type(new TypedLine("next", false, 0));
+    List<String> questions = session.answered();
+    var graded =
+        evaluator.await(
+            () -> questions.stream().allMatch(q -> evaluator.graded(q).isPresent()),
+            GRADED_WITH_TASK);
+    type("next");
   }
 
   /** Waits until another thread has shown that the task is done. */
@@ -159,33 +144,23 @@ final class RecordedRun {
   }
 
   /** Waits until the answers of this screen are graded. */
-  private void graded(LessonSession lessonSession, Duration within)
-      throws Failed, InterruptedException {
-    CheckEvaluator checkEvaluator = lessonSession.checkEvaluator();
-    List<String> questions = lessonSession.answered();
-    if (!allGraded(checkEvaluator, questions, within)) {
-      throw new Failed(
-          questions + " cannot all be graded: none or several of the choices are right");
+  private void awaitGrades(LessonSession session) throws TrialException, InterruptedException {
+    for (String question : session.answered()) {
+      answers.put(question, SolutionRun.awaitGrade(lesson, question, session.evaluator()));
     }
-    questions.forEach(q -> answers.put(q, checkEvaluator.graded(q).orElseThrow()));
   }
 
-  private static boolean allGraded(
-      CheckEvaluator checkEvaluator, List<String> questions, Duration within)
-      throws InterruptedException {
-    return SolutionRun.await(
-        checkEvaluator,
-        () -> questions.stream().allMatch(q -> checkEvaluator.graded(q).isPresent()),
-        within);
+  private void type(String line) throws TrialException, InterruptedException {
+    type(new TypedLine(line, false, 0));
   }
 
-  private void type(TypedLine typedLine) throws Failed, InterruptedException {
-    boolean onlyWaits = LessonPlayer.onlyWaits(typedLine);
+  private void type(TypedLine line) throws TrialException, InterruptedException {
+    boolean onlyWaits = LessonPlayer.onlyWaits(line);
     if (!onlyWaits) {
       shown.add("");
-      shown.add((lab.where().isEmpty() ? "lab" : lab.where()) + "> " + typedLine.text());
+      shown.add((lab.where().isEmpty() ? "lab" : lab.where()) + "> " + line.text());
     }
-    CommandResult outcome = lab.run(typedLine.text(), onlyWaits ? reply -> {} : this::hear);
+    CommandResult outcome = lab.run(line.text(), onlyWaits ? reply -> {} : this::show);
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
@@ -195,10 +170,10 @@ final class RecordedRun {
         shown.add(Style.strip("  " + outcome.hint()));
       }
     }
-    SolutionRun.requireExpectedOutcome(lesson, typedLine, outcome);
+    SolutionRun.requireExpectedOutcome(lesson, line, outcome);
   }
 
-  private void hear(Reply reply) {
+  private void show(Reply reply) {
     if (reply instanceof Reply.Result result) {
       result.text().forEach(line -> shown.add(Style.strip(line)));
     } else if (reply instanceof Reply.Note note) {

@@ -25,26 +25,27 @@ final class RunValues {
   private static final int LONGEST = 200;
 
   private final Lesson lesson;
-  private final LearnerProgress learnerProgress;
+  private final LearnerProgress progress;
 
   /** By place and expression: {@code 3.2{leader}}. An empty text means that there was no value. */
   private final Map<String, String> values = new ConcurrentHashMap<>();
 
-  RunValues(Lesson lesson, LearnerProgress learnerProgress) {
+  RunValues(Lesson lesson, LearnerProgress progress) {
     this.lesson = lesson;
-    this.learnerProgress = learnerProgress;
-    values.putAll(learnerProgress.values(lesson.id()));
+    this.progress = progress;
+    values.putAll(progress.values(lesson.id()));
   }
 
   /** Forgets the values of a screen that starts again, since its cluster may be another one. */
   void begin(int screen) {
     values.keySet().removeIf(key -> key.startsWith(place(screen)));
-    learnerProgress.forgetValues(lesson.id(), place(screen));
+    progress.forgetValues(lesson.id(), place(screen));
   }
 
   /** The part with its values; those that it has not shown before are computed by {@code now}. */
   ScreenPart show(int screen, int part, Function<String, Optional<String>> now) {
-    return LessonTexts.map(raw(screen, part), filled(place(screen) + part, now));
+    ScreenPart raw = lesson.screens().get(screen).parts().get(part);
+    return LessonTexts.map(raw, filled(place(screen) + part, now));
   }
 
   /** The part as it was shown. */
@@ -82,10 +83,6 @@ final class RunValues {
     return hints(screen, task, steps, KEPT);
   }
 
-  private ScreenPart raw(int screen, int part) {
-    return lesson.screens().get(screen).parts().get(part);
-  }
-
   /** Screens count from 1, as learners see them. */
   private static String place(int screen) {
     return (screen + 1) + ".";
@@ -104,7 +101,7 @@ final class RunValues {
     if (brace.closed() && now != KEPT && !values.containsKey(key)) {
       known = now.apply(brace.expression()).map(RunValues::oneLine).orElse("");
       values.put(key, known);
-      learnerProgress.keepValue(lesson.id(), key, known);
+      progress.keepValue(lesson.id(), key, known);
     }
     return Optional.of(known).filter(value -> !value.isEmpty());
   }

@@ -24,18 +24,18 @@ import sandstore.lessons.work.StoredPasses;
 final class ScreenChecks {
   private final Lab lab;
   private final Lesson lesson;
-  private final LearnerProgress learnerProgress;
-  private final LessonText lessonText;
+  private final LearnerProgress progress;
+  private final LessonText texts;
   private final RunValues values;
 
   /** The graded predictions of this screen. */
   private final List<CheckEvent.Graded> graded = new CopyOnWriteArrayList<>();
 
-  private final StoredPasses storedPasses;
+  private final StoredPasses passes;
   private final boolean savesWork;
 
-  private volatile @Nullable CheckListener checkListener;
-  private volatile @Nullable PassRecorder passRecorder;
+  private volatile @Nullable CheckListener listener;
+  private volatile @Nullable PassRecorder recorder;
   private volatile int screen;
 
   /** Only the listener's thread uses it. */
@@ -47,16 +47,16 @@ final class ScreenChecks {
   ScreenChecks(
       Lab lab,
       Lesson lesson,
-      LearnerProgress learnerProgress,
-      LessonText lessonText,
+      LearnerProgress progress,
+      LessonText texts,
       RunValues values,
       boolean savesWork) {
     this.lab = lab;
     this.lesson = lesson;
-    this.learnerProgress = learnerProgress;
-    this.lessonText = lessonText;
+    this.progress = progress;
+    this.texts = texts;
     this.values = values;
-    this.storedPasses = StoredPasses.in(lab.home());
+    this.passes = StoredPasses.in(lab.home());
     this.savesWork = savesWork;
   }
 
@@ -70,46 +70,42 @@ final class ScreenChecks {
     graded.clear();
     screen = number;
     try {
-      checkListener =
-          CheckListener.at(
-              lab,
-              lesson.screens().get(number),
-              this::passWriter,
-              (results, view) -> onResults(number, results, view));
+      Lesson.Screen begun = lesson.screens().get(number);
+      listener =
+          CheckListener.at(lab, begun, this::writer, (all, view) -> onResults(number, all, view));
     } catch (ConditionException e) {
       throw new UsageException(
           lesson.file() + ": " + e.getMessage(), "lesson lint " + lesson.id() + " says where");
     }
   }
 
-  private PassWriter passWriter(ClusterView begin) {
+  private PassWriter writer(ClusterView begin) {
     if (!savesWork
         || lesson.screens().get(screen).parts().stream().noneMatch(ScreenChecks::isJudged)) {
       return PassWriter.NONE;
     }
-    Optional<PassRecorder> begun = storedPasses.begin(lesson, screen, begin, this::firstAnswer);
-    passRecorder = begun.orElse(null);
+    Optional<PassRecorder> begun = passes.begin(lesson, screen, begin, this::firstAnswer);
+    recorder = begun.orElse(null);
     return begun.isPresent() ? begun.get() : PassWriter.NONE;
   }
 
-  private static boolean isJudged(ScreenPart screenPart) {
-    return screenPart instanceof ScreenPart.Task || screenPart instanceof ScreenPart.Question;
+  private static boolean isJudged(ScreenPart part) {
+    return part instanceof ScreenPart.Task || part instanceof ScreenPart.Question;
   }
 
   private Optional<String> firstAnswer(String question) {
-    String of = lesson.id() + "/" + question;
-    return learnerProgress.predictions().stream()
-        .filter(p -> p.of().equals(of))
+    return progress.predictions(lesson.id()).stream()
+        .filter(p -> p.question().equals(question))
         .map(LearnerProgress.Prediction::said)
         .findFirst();
   }
 
   void stop() {
-    CheckListener there = checkListener;
-    checkListener = null;
+    CheckListener there = listener;
+    listener = null;
     if (there != null) {
       there.close();
-      keep(there.checkEvaluator());
+      keep(there.evaluator());
     }
   }
 
@@ -118,25 +114,23 @@ final class ScreenChecks {
     present().ifPresent(this::keep);
   }
 
-  private void keep(CheckEvaluator checkEvaluator) {
-    PassRecorder recorder = passRecorder;
-    passRecorder = null;
-    if (recorder != null) {
-      storedPasses.end(lesson, screen, recorder, checkEvaluator.completed());
+  private void keep(CheckEvaluator evaluator) {
+    PassRecorder open = recorder;
+    recorder = null;
+    if (open != null) {
+      passes.end(lesson, screen, open, evaluator.completed());
     }
   }
 
-  CheckEvaluator checkEvaluator() {
+  CheckEvaluator evaluator() {
+    String hint = "lesson reset starts it again";
     return present()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "the lesson's screen has not begun", "lesson reset starts it again"));
+        .orElseThrow(() -> new UsageException("the lesson's screen has not begun", hint));
   }
 
   /** Empty before the first screen has begun. */
   Optional<CheckEvaluator> present() {
-    return Optional.ofNullable(checkListener).map(CheckListener::checkEvaluator);
+    return Optional.ofNullable(listener).map(CheckListener::evaluator);
   }
 
   List<CheckEvent.Graded> graded() {
@@ -144,10 +138,10 @@ final class ScreenChecks {
   }
 
   /** Prints results as the reply to a command. */
-  void report(CommandContext commandContext, List<CheckEvent> results) {
+  void report(CommandContext context, List<CheckEvent> results) {
     List<CheckEvent> read = results.stream().map(event -> read(screen, event)).toList();
     read.forEach(event -> keep(screen, event));
-    read.forEach(event -> lessonText.say(commandContext, lessonText.result(event)));
+    read.forEach(event -> texts.print(context, texts.result(event)));
   }
 
   /**
@@ -155,10 +149,10 @@ final class ScreenChecks {
    * when the next screen has begun.
    */
   private void onResults(int number, List<CheckEvent> results, ClusterView view) {
-    for (CheckEvent checkEvent : results) {
-      CheckEvent event = read(number, checkEvent);
+    for (CheckEvent result : results) {
+      CheckEvent event = read(number, result);
       keep(number, event);
-      lab.tell(new Reply.Result("lesson", lessonText.fields(event), lessonText.result(event)));
+      lab.tell(new Reply.Result("lesson", texts.fields(event), texts.result(event)));
     }
     boolean noNodeRuns =
         view.nodes().size() > 1 // a lesson with one node kills it on purpose
@@ -173,24 +167,23 @@ final class ScreenChecks {
   Optional<String> value(String expression) {
     return lab.cluster()
         .flatMap(cluster -> present())
-        .flatMap(checkEvaluator -> checkEvaluator.value(expression, lab.view()));
+        .flatMap(evaluator -> evaluator.value(expression, lab.view()));
   }
 
   /** Fills in the values in the reason of a question. */
-  private CheckEvent read(int number, CheckEvent checkEvent) {
-    return checkEvent instanceof CheckEvent.Graded g
+  private CheckEvent read(int number, CheckEvent event) {
+    return event instanceof CheckEvent.Graded g
         ? new CheckEvent.Graded(
             values.grade(number, g.question(), this::value), g.answer(), g.right())
-        : checkEvent;
+        : event;
   }
 
-  private void keep(int number, CheckEvent checkEvent) {
-    if (checkEvent instanceof CheckEvent.Graded g) {
+  private void keep(int number, CheckEvent event) {
+    if (event instanceof CheckEvent.Graded g) {
       if (number == screen) {
         graded.add(g);
       }
-      g.answer()
-          .ifPresent(a -> learnerProgress.predicted(lesson.id(), g.question().id(), a, g.right()));
+      g.answer().ifPresent(a -> progress.predicted(lesson.id(), g.question().id(), a, g.right()));
     }
   }
 }

@@ -2,7 +2,6 @@ package sandstore.lessons.engine;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import sandstore.lab.SidePanel;
 import sandstore.lab.SidePanel.Kind;
@@ -17,52 +16,45 @@ import sandstore.lessons.script.ScreenPart;
  * checks.
  */
 final class SidePanelWriter {
-  private final LessonPosition lessonPosition;
+  private final LessonPlayer player;
+  private final LessonPosition position;
   private final Lesson lesson;
-  private final ScreenChecks screenChecks;
-  private final GivenHints givenHints;
-  private final LessonText lessonText;
-  private final RunValues values;
-  private final List<String> summary;
+  private final boolean watched;
   private final List<Piece> pieces = new ArrayList<>();
+
+  /** Verdicts of predictions. They follow the task, because a small panel shows only its end. */
+  private final List<Piece> verdicts = new ArrayList<>();
+
   private String view = "";
   private String suggests = "";
 
   /**
-   * @param summary the paragraphs at the end of a lesson; empty before the end
+   * @param watched whether the learner has opened a live view during this lesson
    */
-  SidePanelWriter(
-      LessonPosition lessonPosition,
-      ScreenChecks screenChecks,
-      GivenHints givenHints,
-      LessonText lessonText,
-      RunValues values,
-      List<String> summary) {
-    this.lessonPosition = lessonPosition;
-    this.lesson = lessonPosition.lesson();
-    this.screenChecks = screenChecks;
-    this.givenHints = givenHints;
-    this.lessonText = lessonText;
-    this.values = values;
-    this.summary = summary;
+  SidePanelWriter(LessonPlayer player, boolean watched) {
+    this.player = player;
+    this.position = player.position();
+    this.lesson = position.lesson();
+    this.watched = watched;
   }
 
   SidePanel write(String where) {
-    int back = lessonPosition.back();
+    int back = position.back();
     if (back > 0) {
-      int passed = Math.max(0, lessonPosition.screen() - back);
+      int passed = Math.max(0, position.screen() - back);
       Lesson.Screen screen = lesson.screens().get(passed);
-      values.shown(passed).forEach(this::addReadOnly);
-      add(Kind.ONWARD, "only to read again; `next` goes forward, `task` to where you are");
+      player.values().shown(passed).forEach(this::addReadOnly);
+      add(Kind.ONWARD, "an earlier screen; `next` goes forward, `task` returns to your place");
       return new SidePanel(where, screen.title(), view, "", pieces);
     }
-    List<ScreenPart> parts = values.shown(lessonPosition.screen());
-    int reached = Math.min(lessonPosition.part(), parts.size() - 1);
+    List<ScreenPart> parts = player.values().shown(position.screen());
+    int reached = Math.min(position.part(), parts.size() - 1);
     for (int i = 0; i <= reached; i++) {
-      part(parts.get(i), i < lessonPosition.part());
+      part(parts.get(i), i < position.part());
     }
+    addVerdicts();
     addNextStep();
-    return new SidePanel(where, lessonPosition.now().title(), view, suggests, pieces);
+    return new SidePanel(where, position.now().title(), view, suggests, pieces);
   }
 
   private void add(Kind kind, String text) {
@@ -71,31 +63,37 @@ final class SidePanelWriter {
     }
   }
 
-  private void part(ScreenPart screenPart, boolean passed) {
-    if (screenPart instanceof ScreenPart.Question question) {
+  private void addVerdicts() {
+    pieces.addAll(verdicts);
+    verdicts.clear();
+  }
+
+  private void part(ScreenPart part, boolean passed) {
+    if (part instanceof ScreenPart.Question question) {
       question(question, passed);
-    } else if (screenPart instanceof ScreenPart.Task task) {
+    } else if (part instanceof ScreenPart.Task task) {
       add(task.byLearner() ? Kind.TASK : Kind.PROSE, task.text());
       checks(task, !passed);
+      addVerdicts();
     } else {
-      addReadOnly(screenPart);
+      addReadOnly(part);
     }
   }
 
   /** Adds a part that is only read. */
-  private void addReadOnly(ScreenPart screenPart) {
-    if (screenPart instanceof ScreenPart.Prose prose) {
+  private void addReadOnly(ScreenPart part) {
+    if (part instanceof ScreenPart.Prose prose) {
       add(Kind.PROSE, prose.markdown());
-    } else if (screenPart instanceof ScreenPart.Look look) {
+    } else if (part instanceof ScreenPart.Look look) {
       view = look.view();
       add(Kind.LOOK, look.text());
-    } else if (screenPart instanceof ScreenPart.Typing typing) {
+    } else if (part instanceof ScreenPart.Typing typing) {
       typing.lines().stream()
           .filter(t -> !LessonPlayer.onlyWaits(t))
           .forEach(t -> add(Kind.TYPED, "`" + t.text() + "`"));
-    } else if (screenPart instanceof ScreenPart.Question question) {
+    } else if (part instanceof ScreenPart.Question question) {
       add(Kind.PROSE, question.text() + "\n\n" + question.because());
-    } else if (screenPart instanceof ScreenPart.Task task) {
+    } else if (part instanceof ScreenPart.Task task) {
       add(Kind.PROSE, task.text());
     }
   }
@@ -104,71 +102,72 @@ final class SidePanelWriter {
   private void question(ScreenPart.Question question, boolean answered) {
     StringBuilder text = new StringBuilder(question.text());
     if (!answered) {
-      for (Map.Entry<String, String> choice : question.choices().entrySet()) {
-        text.append("\n\n**").append(choice.getKey()).append("**  ").append(choice.getValue());
-      }
+      question
+          .choices()
+          .forEach((letter, choice) -> text.append("\n\n**" + letter + "**  " + choice));
     }
     add(Kind.QUESTION, text.toString());
-    screenChecks.graded().stream()
+    List<Piece> target = question.when().isPresent() ? verdicts : pieces;
+    player.checks().graded().stream()
         .filter(g -> g.question().id().equals(question.id()))
-        .findFirst()
-        .ifPresent(g -> add(Kind.GRADED, lessonText.verdict(g) + "\n\n" + g.question().because()));
+        .map(g -> player.texts().verdict(g) + "\n\n" + g.question().because())
+        .forEach(verdict -> target.add(new Piece(Kind.GRADED, verdict)));
   }
 
   private void checks(ScreenPart.Task task, boolean current) {
-    Optional<CheckEvaluator> checkEvaluator = screenChecks.present();
-    if (checkEvaluator.isEmpty()) {
+    Optional<CheckEvaluator> evaluator = player.checks().present();
+    if (evaluator.isEmpty()) {
       return;
     }
-    List<CheckStatus> statuses = checkEvaluator.get().statuses(task.id());
+    List<CheckStatus> statuses = evaluator.get().statuses(task.id());
     for (CheckStatus s : statuses) {
       Kind kind = s.met() ? Kind.TICKED : s.broken() ? Kind.BROKEN : Kind.OPEN;
       if (task.byLearner() || kind != Kind.OPEN) {
-        add(kind, LessonText.words(s.check().name()));
+        add(kind, LessonText.label(s));
       }
     }
     if (current) {
-      List<String> steps = lesson.hintsFor(task.id()).map(Lesson.Hints::steps).orElse(List.of());
-      List<String> given = steps.subList(0, Math.min(steps.size(), givenHints.shown(task.id())));
-      values.hints(lessonPosition.screen(), task.id(), given).forEach(step -> add(Kind.HINT, step));
-      suggests = suggestedLine(task, statuses);
+      List<String> given = lesson.hintSteps(task.id()).subList(0, player.hints().shown(task.id()));
+      player.values().hints(position.screen(), task.id(), given).forEach(h -> add(Kind.HINT, h));
+      boolean lookFirst = !view.isEmpty() && !watched && player.watchable();
+      suggests = lookFirst ? "watch " + view : suggestedLine(task, statuses);
     }
   }
 
-  /** The line that meets the first open check; empty if the lesson suggests none. */
-  private static String suggestedLine(ScreenPart.Task task, List<CheckStatus> statuses) {
-    List<String> open = statuses.stream().filter(s -> !s.met()).map(s -> s.check().name()).toList();
-    return task.offers().stream()
-        .filter(o -> open.contains(o.name()))
-        .map(NamedCondition::condition)
-        .findFirst()
-        .orElse("");
+  /**
+   * The line that meets the first open check; empty if the lesson suggests none. In format 2, an
+   * open check without a line means that the learner must wait.
+   */
+  private String suggestedLine(ScreenPart.Task task, List<CheckStatus> statuses) {
+    for (CheckStatus open : statuses.stream().filter(s -> !s.met()).toList()) {
+      NamedCondition check = open.check();
+      var offer = task.offers().stream().filter(o -> o.name().equals(check.name())).findFirst();
+      if (offer.isPresent() || (lesson.format() > 1 && check.kind() == NamedCondition.Kind.CHECK)) {
+        return offer.map(NamedCondition::condition).orElse("");
+      }
+    }
+    return "";
   }
 
   private void addNextStep() {
-    if (lessonPosition.over()) {
+    Optional<ScreenPart.Task> task = position.current(ScreenPart.Task.class);
+    if (position.over()) {
       add(Kind.PROSE, "**done: " + lesson.title() + "**");
-      summary.forEach(paragraph -> add(Kind.PROSE, paragraph));
-    } else if (lessonPosition.atTheEndOfTheScreen()) {
+      LessonText.summary(lesson, player.progress()).forEach(text -> add(Kind.PROSE, text));
+    } else if (position.atTheEndOfTheScreen()) {
       suggests = "next";
-      add(Kind.ONWARD, "`next`: " + lesson.screens().get(lessonPosition.screen() + 1).title());
-    } else if (lessonPosition.current(ScreenPart.Question.class).isPresent()) {
+      add(Kind.ONWARD, "`next`: " + lesson.screens().get(position.screen() + 1).title());
+    } else if (position.current(ScreenPart.Question.class).isPresent()) {
       add(Kind.ONWARD, "answer with its letter");
-    } else if (done()) {
+    } else if (task.filter(this::isDone).isPresent()) {
       suggests = "next";
       add(Kind.ONWARD, "done; `next` goes on");
-    } else if (lessonPosition
-        .current(ScreenPart.Task.class)
-        .filter(ScreenPart.Task::byLearner)
-        .isPresent()) {
+    } else if (task.filter(ScreenPart.Task::byLearner).isPresent()) {
       add(Kind.ONWARD, "`hint` helps, a step at a time");
     }
   }
 
-  private boolean done() {
-    return lessonPosition
-        .current(ScreenPart.Task.class)
-        .filter(t -> screenChecks.present().filter(e -> e.done(t.id())).isPresent())
-        .isPresent();
+  private boolean isDone(ScreenPart.Task task) {
+    return player.checks().present().filter(evaluator -> evaluator.done(task.id())).isPresent();
   }
 }

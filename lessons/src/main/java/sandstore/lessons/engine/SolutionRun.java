@@ -21,35 +21,23 @@ import sandstore.lessons.work.PassWriter;
 
 /** Plays a lesson by its solutions, without a learner, on the cluster that is up. */
 final class SolutionRun {
-  /** How often conditions are checked when no event comes. */
-  private static final long POLL_MILLIS = 200;
-
   /** Tests run on busy machines, so tasks may take this many times longer than the lesson says. */
   private static final int SLACK = 3;
 
   private static final Duration GRADED = Duration.ofSeconds(5 * SLACK);
 
-  /** The lesson did not go as it says. */
-  static final class Failed extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    Failed(String message) {
-      super(message);
-    }
-  }
-
   private final Lab lab;
   private final Lesson lesson;
-  private final LessonFolder lessonFolder;
+  private final LessonFolder folder;
   private final Map<String, String> answers = new LinkedHashMap<>();
 
   /**
-   * @param lessonFolder runs the lesson's lines
+   * @param folder runs the lesson's lines
    */
-  SolutionRun(Lab lab, Lesson lesson, LessonFolder lessonFolder) {
+  SolutionRun(Lab lab, Lesson lesson, LessonFolder folder) {
     this.lab = lab;
     this.lesson = lesson;
-    this.lessonFolder = lessonFolder;
+    this.folder = folder;
   }
 
   /** The right choice of each question that was played. */
@@ -58,20 +46,22 @@ final class SolutionRun {
   }
 
   /** Plays the first screens. */
-  void screens(int count) throws Failed, InterruptedException {
+  void screens(int count) throws TrialException, InterruptedException {
     for (Lesson.Screen screen : lesson.screens().subList(0, count)) {
       try (CheckListener listener = listen(screen)) {
-        parts(screen.parts(), listener.checkEvaluator());
-        awaitGrades(screen, listener.checkEvaluator());
+        parts(screen.parts(), listener.evaluator());
+        for (var question : screen.parts(ScreenPart.Question.class).toList()) {
+          answers.put(question.id(), awaitGrade(lesson, question.id(), listener.evaluator()));
+        }
       }
     }
   }
 
-  private CheckListener listen(Lesson.Screen screen) throws Failed {
+  private CheckListener listen(Lesson.Screen screen) throws TrialException {
     try {
       return CheckListener.at(lab, screen, begin -> PassWriter.NONE, (results, view) -> {});
     } catch (ConditionException e) {
-      throw new Failed(String.valueOf(e.getMessage()));
+      throw new TrialException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -80,7 +70,7 @@ final class SolutionRun {
    *
    * @param onIdle runs when all lines were typed and only time has to pass
    */
-  void wrong(Lesson.Way way, Runnable onIdle) throws Failed, InterruptedException {
+  void wrong(Lesson.Way way, Runnable onIdle) throws TrialException, InterruptedException {
     ScreenPart.Task task =
         lesson.tasks().filter(t -> t.id().equals(way.of())).findFirst().orElseThrow();
     int number = 0;
@@ -90,7 +80,7 @@ final class SolutionRun {
     screens(number);
     Lesson.Screen screen = lesson.screens().get(number);
     try (CheckListener listener = listen(screen)) {
-      CheckEvaluator evaluator = listener.checkEvaluator();
+      CheckEvaluator evaluator = listener.evaluator();
       parts(screen.parts().subList(0, screen.parts().indexOf(task)), evaluator);
       evaluator.reach(task, lab.view());
       type(way.lines());
@@ -100,7 +90,7 @@ final class SolutionRun {
   }
 
   private void parts(List<ScreenPart> parts, CheckEvaluator evaluator)
-      throws Failed, InterruptedException {
+      throws TrialException, InterruptedException {
     for (ScreenPart part : parts) {
       if (part instanceof ScreenPart.Typing typing) {
         type(typing.lines());
@@ -120,27 +110,28 @@ final class SolutionRun {
   /**
    * The lines that complete a task.
    *
-   * @throws Failed if there are none, or a check is met before they run
+   * @throws TrialException if there are none, or a check is met before they run
    */
   static List<TypedLine> solution(Lesson lesson, ScreenPart.Task task, CheckEvaluator evaluator)
-      throws Failed {
+      throws TrialException {
     for (CheckStatus s : evaluator.statuses(task.id())) {
       if (s.check().kind() == NamedCondition.Kind.CHECK && s.met()) {
-        throw new Failed(task.id() + ": " + s.check().name() + " is true before anything was done");
+        throw new TrialException(
+            task.id() + ": " + s.check().name() + " is true before anything was done");
       }
     }
     return lesson
         .solutionOf(task.id())
-        .orElseThrow(() -> new Failed(task.id() + " has no solution"))
+        .orElseThrow(() -> new TrialException(task.id() + " has no solution"))
         .lines();
   }
 
   /** Waits until the task is done. */
   static void awaitDone(Lesson lesson, ScreenPart.Task task, CheckEvaluator evaluator)
-      throws Failed, InterruptedException {
-    Duration timeout = scaled(lesson, task.within()).multipliedBy(SLACK);
-    if (!await(evaluator, () -> evaluator.done(task.id()), timeout)) {
-      throw new Failed(
+      throws TrialException, InterruptedException {
+    Duration timeout = lesson.setup().atPace(task.within()).multipliedBy(SLACK);
+    if (!evaluator.await(() -> evaluator.done(task.id()), timeout)) {
+      throw new TrialException(
           "%s was not met within %s ms: %s"
               .formatted(task.id(), timeout.toMillis(), openChecks(task, evaluator)));
     }
@@ -154,22 +145,18 @@ final class SolutionRun {
         .collect(Collectors.joining("; "));
   }
 
-  private void awaitGrades(Lesson.Screen screen, CheckEvaluator evaluator)
-      throws Failed, InterruptedException {
-    for (ScreenPart part : screen.parts()) {
-      if (part instanceof ScreenPart.Question question) {
-        String id = question.id();
-        if (!await(evaluator, () -> evaluator.graded(id).isPresent(), scaled(lesson, GRADED))) {
-          throw new Failed(id + " cannot be graded: none or several of its choices are right");
-        }
-        answers.put(id, evaluator.graded(id).orElseThrow());
-      }
+  /** Waits until the question is graded, and returns its right choice. */
+  static String awaitGrade(Lesson lesson, String id, CheckEvaluator evaluator)
+      throws TrialException, InterruptedException {
+    if (!evaluator.await(() -> evaluator.graded(id).isPresent(), lesson.setup().atPace(GRADED))) {
+      throw new TrialException(id + " cannot be graded: none or several of its choices are right");
     }
+    return evaluator.graded(id).orElseThrow();
   }
 
-  private void type(List<TypedLine> lines) throws Failed, InterruptedException {
+  private void type(List<TypedLine> lines) throws TrialException, InterruptedException {
     for (TypedLine line : lines) {
-      CommandResult outcome = lessonFolder.run(line.text(), reply -> {});
+      CommandResult outcome = folder.run(line.text(), reply -> {});
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
@@ -178,20 +165,14 @@ final class SolutionRun {
   }
 
   /**
-   * @throws Failed unless the line succeeded, or failed where the lesson says so
+   * @throws TrialException unless the line succeeded, or failed where the lesson says so
    */
   static void requireExpectedOutcome(Lesson lesson, TypedLine line, CommandResult outcome)
-      throws Failed {
+      throws TrialException {
     if (line.fails() ? !failedAsExpected(outcome) : outcome.status() != 0) {
-      throw new Failed(
-          "%s:%s: `%s`%s: %s %s"
-              .formatted(
-                  lesson.file(),
-                  line.line(),
-                  line.text(),
-                  line.fails() ? " was expected to fail" : "",
-                  outcome.outcome(),
-                  Style.strip(outcome.message())));
+      String where = "%s:%s: `%s`".formatted(lesson.file(), line.line(), line.text());
+      String result = outcome.outcome() + " " + Style.strip(outcome.message());
+      throw new TrialException(where + (line.fails() ? " was expected to fail: " : ": ") + result);
     }
   }
 
@@ -202,7 +183,7 @@ final class SolutionRun {
 
   /** Requires that exactly the checks fail that the wrong path names. */
   private void requireFailedChecks(ScreenPart.Task task, Lesson.Way way, CheckEvaluator evaluator)
-      throws Failed, InterruptedException {
+      throws TrialException, InterruptedException {
     Set<String> fails = Set.copyOf(way.fails());
     BooleanSupplier decided =
         () ->
@@ -213,41 +194,14 @@ final class SolutionRun {
             evaluator.statuses(task.id()).stream()
                 .filter(s -> s.check().kind() == NamedCondition.Kind.CHECK)
                 .anyMatch(s -> fails.contains(s.check().name()) && s.met());
-    var unused =
-        await(
-            evaluator,
-            () -> decided.getAsBoolean() || wrong.getAsBoolean(),
-            scaled(lesson, task.within()));
+    Duration timeout = lesson.setup().atPace(task.within());
+    var unused = evaluator.await(() -> decided.getAsBoolean() || wrong.getAsBoolean(), timeout);
     for (CheckStatus s : evaluator.statuses(task.id())) {
       String name = s.check().name();
       if (s.met() == fails.contains(name)) {
-        throw new Failed(
-            "the wrong path for "
-                + task.id()
-                + (s.met() ? " meets " + name : " fails " + name + " as well, saw " + s.saw()));
+        String what = s.met() ? " meets " + name : " fails " + name + " as well, saw " + s.saw();
+        throw new TrialException("the wrong path for " + task.id() + what);
       }
-    }
-  }
-
-  /** A duration at pace real, as long as it is at the lesson's pace. */
-  private static Duration scaled(Lesson lesson, Duration real) {
-    return real.multipliedBy(lesson.lessonSetup().percentOfReal()).dividedBy(100);
-  }
-
-  /** Waits for a condition; returns false if it was not true in time. */
-  static boolean await(CheckEvaluator evaluator, BooleanSupplier condition, Duration timeout)
-      throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
-    while (true) {
-      long order = evaluator.order();
-      if (condition.getAsBoolean()) {
-        return true;
-      }
-      long left = (deadline - System.nanoTime()) / 1_000_000;
-      if (left <= 0) {
-        return false;
-      }
-      var unused = evaluator.awaitNews(order, Math.min(left, POLL_MILLIS));
     }
   }
 }

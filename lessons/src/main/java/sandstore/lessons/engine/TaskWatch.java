@@ -1,9 +1,7 @@
 package sandstore.lessons.engine;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ConditionResult;
@@ -25,33 +23,32 @@ final class TaskWatch {
   record CheckStatus(NamedCondition check, boolean met, boolean broken, String saw) {}
 
   private static final class Line {
-    final NamedCondition namedCondition;
-    final ConditionWatch conditionWatch;
+    final NamedCondition clause;
+    final ConditionWatch watch;
     boolean ticked;
     boolean broken;
     String saw = "";
 
-    Line(NamedCondition namedCondition, ConditionWatch conditionWatch) {
-      this.namedCondition = namedCondition;
-      this.conditionWatch = conditionWatch;
+    Line(NamedCondition clause, ConditionWatch watch) {
+      this.clause = clause;
+      this.watch = watch;
     }
 
     boolean met() {
-      return namedCondition.kind() == NamedCondition.Kind.NEVER ? !broken : ticked;
+      return clause.kind() == NamedCondition.Kind.NEVER ? !broken : ticked;
     }
   }
 
   private final ScreenPart.Task task;
-  private final Map<String, Line> lines = new LinkedHashMap<>();
+  private final List<Line> lines = new ArrayList<>();
   private long reachedAt = Long.MAX_VALUE;
   private boolean done;
 
   TaskWatch(ScreenPart.Task task, ClusterView begin) throws ConditionException {
     this.task = task;
-    for (NamedCondition namedCondition : task.checks()) {
-      Condition condition = Condition.compileWatched(namedCondition.condition());
-      lines.put(
-          namedCondition.name(), new Line(namedCondition, new ConditionWatch(condition, begin)));
+    for (NamedCondition clause : task.checks()) {
+      Condition condition = Condition.compileWatched(clause.condition());
+      lines.add(new Line(clause, new ConditionWatch(condition, begin)));
     }
   }
 
@@ -61,7 +58,7 @@ final class TaskWatch {
 
   void reach(ClusterView now) {
     reachedAt = now.order();
-    lines.values().forEach(l -> l.conditionWatch.startsAt(now));
+    lines.forEach(l -> l.watch.startsAt(now));
   }
 
   /** A lesson may replace its cluster: then events are counted from 1 again. */
@@ -72,21 +69,19 @@ final class TaskWatch {
   }
 
   void onEvent(Event event) {
-    lines.values().forEach(l -> l.conditionWatch.hears(event));
+    lines.forEach(l -> l.watch.hears(event));
   }
 
   /**
    * @param order of the event that led to this view
    */
-  List<CheckEvent> judge(ClusterView view, JobStates jobStates, long order) {
+  List<CheckEvent> judge(ClusterView view, JobStates jobs, long order) {
     List<CheckEvent> results = new ArrayList<>();
     if (view.order() < reachedAt || done) {
       return results;
     }
-    for (Line line : lines.values()) {
-      judge(line, view, jobStates, order, results);
-    }
-    if (lines.values().stream().allMatch(Line::met)) {
+    lines.forEach(line -> judge(line, view, jobs, order, results));
+    if (lines.stream().allMatch(Line::met)) {
       done = true;
       results.add(new CheckEvent.Done(task));
     }
@@ -94,32 +89,24 @@ final class TaskWatch {
   }
 
   private void judge(
-      Line line, ClusterView view, JobStates jobStates, long order, List<CheckEvent> results) {
-    if (line.broken || (line.ticked && line.namedCondition.kind() == NamedCondition.Kind.CHECK)) {
+      Line line, ClusterView view, JobStates jobs, long order, List<CheckEvent> results) {
+    if (line.broken || (line.ticked && line.clause.kind() == NamedCondition.Kind.CHECK)) {
       return; // does not change any more
     }
-    ConditionResult conditionResult = line.conditionWatch.judge(view, jobStates);
-    line.saw = conditionResult.saw();
-    switch (line.namedCondition.kind()) {
-      case NEVER -> {
-        if (conditionResult.isTrue()) {
-          line.broken = true;
-          results.add(new CheckEvent.Broken(task, line.namedCondition.name(), order));
-        }
-      }
-      case HOLD -> line.ticked = conditionResult.isTrue();
-      default -> {
-        if (conditionResult.isTrue()) {
-          line.ticked = true;
-          results.add(new CheckEvent.Ticked(task, line.namedCondition.name()));
-        }
-      }
+    ConditionResult result = line.watch.judge(view, jobs);
+    line.saw = result.saw();
+    if (line.clause.kind() == NamedCondition.Kind.HOLD) {
+      line.ticked = result.isTrue();
+    } else if (result.isTrue() && line.clause.kind() == NamedCondition.Kind.NEVER) {
+      line.broken = true;
+      results.add(new CheckEvent.Broken(task, line.clause.name(), order));
+    } else if (result.isTrue()) {
+      line.ticked = true;
+      results.add(new CheckEvent.Ticked(task, line.clause.name()));
     }
   }
 
   List<CheckStatus> statuses() {
-    return lines.values().stream()
-        .map(l -> new CheckStatus(l.namedCondition, l.met(), l.broken, l.saw))
-        .toList();
+    return lines.stream().map(l -> new CheckStatus(l.clause, l.met(), l.broken, l.saw)).toList();
   }
 }

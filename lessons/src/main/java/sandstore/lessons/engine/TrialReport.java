@@ -4,6 +4,7 @@ import com.google.common.escape.Escaper;
 import com.google.common.xml.XmlEscapers;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,44 +31,29 @@ public final class TrialReport {
 
   /** As Markdown: a table of lessons, and the paths that failed. */
   public static List<String> markdown(List<Result> results) {
-    StringBuilder page =
-        new StringBuilder(
-            String.format(
-                Locale.ROOT,
-                """
-                # Lessons, tested on real clusters
-
-                %d paths were played in %.0f s; %d did not go as the lesson says.
-
-                | lesson | paths | passed | seconds | longest |
-                |---|---|---|---|---|
-                """,
-                results.size(),
-                seconds(results),
-                failures(results)));
-    byLesson(results)
-        .forEach(
-            (lesson, paths) ->
-                page.append(
-                    String.format(
-                        Locale.ROOT,
-                        "| %s | %d | %d | %.1f | %.1f |\n",
-                        lesson,
-                        paths.size(),
-                        paths.size() - failures(paths),
-                        seconds(paths),
-                        paths.stream().mapToDouble(Result::seconds).max().orElse(0))));
+    String total = "%d paths were played in %.0f s; %d did not go as the lesson says.";
+    List<String> page = new ArrayList<>(List.of("# Lessons, tested on real clusters", ""));
+    page.add(
+        String.format(Locale.ROOT, total, results.size(), seconds(results), failures(results)));
+    page.addAll(
+        List.of("", "| lesson | paths | passed | seconds | longest |", "|---|---|---|---|---|"));
+    byLesson(results).forEach((lesson, paths) -> page.add(row(lesson, paths)));
     if (failures(results) > 0) {
-      page.append("\n## Paths that failed\n\n");
-      results.stream()
-          .filter(r -> !r.passed())
-          .forEach(
-              r ->
-                  page.append(
-                      "- %s, %s: %s\n"
-                          .formatted(r.lesson(), r.path(), r.problem().replaceAll("\\s+", " "))));
+      page.addAll(List.of("", "## Paths that failed", ""));
+      results.stream().filter(r -> !r.passed()).map(TrialReport::failure).forEach(page::add);
     }
-    return page.toString().lines().toList();
+    return page;
+  }
+
+  private static String row(String lesson, List<Result> paths) {
+    double longest = paths.stream().mapToDouble(Result::seconds).max().orElse(0);
+    String times = String.format(Locale.ROOT, "%.1f | %.1f", seconds(paths), longest);
+    return "| %s | %s | %s | %s |"
+        .formatted(lesson, paths.size(), paths.size() - failures(paths), times);
+  }
+
+  private static String failure(Result r) {
+    return "- %s, %s: %s".formatted(r.lesson(), r.path(), r.problem().replaceAll("\\s+", " "));
   }
 
   /**

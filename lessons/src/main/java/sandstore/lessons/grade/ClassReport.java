@@ -1,12 +1,12 @@
 package sandstore.lessons.grade;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lessons.script.Lesson;
@@ -40,7 +40,7 @@ public final class ClassReport {
   }
 
   /** Number of submissions with remarks. */
-  public long remarkable() {
+  public long withRemarks() {
     return all.stream().filter(g -> !remarks(g).isEmpty()).count();
   }
 
@@ -83,18 +83,12 @@ public final class ClassReport {
             |---|---|---|---|---|
             """);
     for (GradedSubmission g : all) {
-      page.append(
-          "| %s | %s | %s of %s | %s of %s | %s |\n"
-              .formatted(
-                  g.who().replace("|", "\\|"),
-                  g.lessons().size(),
-                  g.tasks(),
-                  tasksOf(g.lessons()),
-                  g.right(),
-                  g.graded(),
-                  g.hintsTaken()));
+      String who = g.who().replace("|", "\\|");
+      String tasks = g.tasks() + " of " + tasksOf(g.lessons());
+      page.append("| %s | %s | %s ".formatted(who, g.lessons().size(), tasks));
+      page.append("| %s of %s | %s |\n".formatted(g.right(), g.graded(), g.hintsTaken()));
     }
-    if (remarkable() > 0) {
+    if (withRemarks() > 0) {
       page.append("\n## Remarks\n\n");
       all.forEach(g -> remarks(g).forEach(r -> page.append("- %s: %s\n".formatted(g.who(), r))));
     }
@@ -107,14 +101,9 @@ public final class ClassReport {
   }
 
   private static String line(Missed m) {
-    return "- **%s of %s** in %s: %s Most wrong answers were %s) %s\n"
-        .formatted(
-            m.wrong(),
-            m.answered(),
-            m.lesson(),
-            m.question().text().replaceAll("\\s*\n\\s*", " "),
-            m.most(),
-            m.question().choices().getOrDefault(m.most(), ""));
+    String question = m.question().text().replaceAll("\\s*\n\\s*", " ");
+    return "- **%s of %s** in %s: %s Most wrong answers were %s\n"
+        .formatted(m.wrong(), m.answered(), m.lesson(), question, m.question().choice(m.most()));
   }
 
   private long tasksOf(List<String> ids) {
@@ -130,20 +119,18 @@ public final class ClassReport {
 
   /** Other submissions with the same recordings. Two runs of a real cluster are never equal. */
   private List<String> copies(GradedSubmission submission) {
-    Map<String, List<String>> byOther = new LinkedHashMap<>();
+    List<String> remarks = new ArrayList<>();
     for (GradedSubmission other : all) {
-      submission.outcomes().stream()
-          .filter(o -> other != submission && !o.fingerprint().isEmpty() && has(other, o))
-          .forEach(
-              o ->
-                  byOther
-                      .computeIfAbsent(other.who(), w -> new ArrayList<>())
-                      .add(o.lesson() + " " + o.screen()));
+      String screens =
+          submission.outcomes().stream()
+              .filter(o -> other != submission && !o.fingerprint().isEmpty() && has(other, o))
+              .map(o -> o.lesson() + " " + o.screen())
+              .collect(Collectors.joining(", "));
+      if (!screens.isEmpty()) {
+        remarks.add("the same recording as " + other.who() + "'s of " + screens);
+      }
     }
-    return byOther.entrySet().stream()
-        .map(
-            e -> "the same recording as " + e.getKey() + "'s of " + String.join(", ", e.getValue()))
-        .toList();
+    return remarks;
   }
 
   private static boolean has(GradedSubmission other, ScreenOutcome outcome) {
@@ -168,21 +155,12 @@ public final class ClassReport {
             .flatMap(o -> o.predictions().stream())
             .filter(p -> p.question().equals(question.id()) && p.graded())
             .toList();
-    Map<String, Long> wrong =
-        answers.stream()
-            .filter(p -> !p.right())
-            .collect(
-                Collectors.groupingBy(
-                    p -> p.said().orElseThrow(), TreeMap::new, Collectors.counting()));
-    return wrong.entrySet().stream()
-        .max(Map.Entry.comparingByValue())
-        .map(
-            most ->
-                new Missed(
-                    lesson.id(),
-                    question,
-                    (int) wrong.values().stream().mapToLong(n -> n).sum(),
-                    answers.size(),
-                    most.getKey()));
+    List<String> wrong =
+        answers.stream().filter(p -> !p.right()).map(p -> p.said().orElseThrow()).toList();
+    return wrong.stream()
+        .distinct()
+        .sorted()
+        .max(Comparator.comparingInt(choice -> Collections.frequency(wrong, choice)))
+        .map(most -> new Missed(lesson.id(), question, wrong.size(), answers.size(), most));
   }
 }

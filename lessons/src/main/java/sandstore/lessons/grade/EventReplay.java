@@ -3,7 +3,6 @@ package sandstore.lessons.grade;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -27,54 +26,51 @@ import sandstore.lessons.work.ScreenPass;
 /** Runs the checks of a screen again on its recorded events. Pure. */
 final class EventReplay {
   private final Lesson.Screen screen;
-  private final ScreenPass screenPass;
+  private final ScreenPass pass;
   private final Deque<PassMark> marks;
   private final Map<Long, JobState> jobs = new HashMap<>();
   private final Map<String, PassMark.Answered> answers = new HashMap<>();
-  private final Map<String, String> graded = new HashMap<>();
   private final Set<String> done = new LinkedHashSet<>();
   private final Set<String> broken = new LinkedHashSet<>();
   private final Hasher digest = Hashing.sha256().newHasher();
-  private final CheckEvaluator checkEvaluator;
+  private final CheckEvaluator evaluator;
   private long events;
 
-  private EventReplay(Lesson.Screen screen, ScreenPass screenPass) throws ConditionException {
+  private EventReplay(Lesson.Screen screen, ScreenPass pass) throws ConditionException {
     this.screen = screen;
-    this.screenPass = screenPass;
-    this.marks = new ArrayDeque<>(screenPass.marks());
-    Recording first = screenPass.recordings().get(0);
-    this.checkEvaluator =
+    this.pass = pass;
+    this.marks = new ArrayDeque<>(pass.marks());
+    Recording first = pass.recordings().get(0);
+    ClusterView begin = first.viewAt(first.first() - 1);
+    this.evaluator =
         new CheckEvaluator(
-            screen,
-            first.viewAt(first.first() - 1),
-            n -> jobs.getOrDefault(n, JobState.NONE),
-            PassWriter.NONE);
+            screen, begin, n -> jobs.getOrDefault(n, JobState.NONE), PassWriter.NONE);
   }
 
   /**
-   * @param lesson with the same edition as the pass
+   * @param lesson accepts the edition of the pass
    * @throws IllegalArgumentException if the pass does not fit the lesson, so that no lab wrote it
    */
-  static ScreenOutcome evaluate(Lesson lesson, ScreenPass screenPass) {
-    if (screenPass.screen() < 1 || screenPass.screen() > lesson.screens().size()) {
-      throw new IllegalArgumentException("there is no screen " + screenPass.screen());
+  static ScreenOutcome evaluate(Lesson lesson, ScreenPass pass) {
+    if (pass.screen() < 1 || pass.screen() > lesson.screens().size()) {
+      throw new IllegalArgumentException("there is no screen " + pass.screen());
     }
     try {
-      return new EventReplay(lesson.screens().get(screenPass.screen() - 1), screenPass).evaluate();
+      return new EventReplay(lesson.screens().get(pass.screen() - 1), pass).evaluate();
     } catch (ConditionException e) {
       throw new IllegalArgumentException(e);
     }
   }
 
   private ScreenOutcome evaluate() {
-    for (int number = 1; number <= screenPass.recordings().size(); number++) {
-      Recording recording = screenPass.recordings().get(number - 1);
+    for (int number = 1; number <= pass.recordings().size(); number++) {
+      Recording recording = pass.recordings().get(number - 1);
       apply(number, recording.first() - 1);
       for (long order = recording.first(); order <= recording.last(); order++) {
         LabEvent event = recording.event(order).orElseThrow();
         digest.putBytes(event.event().toByteArray());
         events++;
-        collect(checkEvaluator.onEvent(event, recording.viewAt(order)));
+        collect(evaluator.onEvent(event, recording.viewAt(order)));
         apply(number, order);
       }
     }
@@ -82,12 +78,12 @@ final class EventReplay {
       throw new IllegalArgumentException("a mark after the last event");
     }
     return new ScreenOutcome(
-        screenPass.lesson(),
-        screenPass.screen(),
+        pass.lesson(),
+        pass.screen(),
         List.copyOf(done),
         List.copyOf(broken),
-        predictions(),
-        screenPass.completed(),
+        screen.parts(ScreenPart.Question.class).map(this::prediction).toList(),
+        pass.completed(),
         events == 0 ? "" : digest.hash().toString());
   }
 
@@ -100,22 +96,22 @@ final class EventReplay {
     }
   }
 
-  private void apply(PassMark passMark) {
-    if (passMark instanceof PassMark.JobSeen seen) {
+  private void apply(PassMark mark) {
+    if (mark instanceof PassMark.JobSeen seen) {
       jobs.put(seen.number(), seen.state());
-    } else if (passMark instanceof PassMark.Answered answered) {
+    } else if (mark instanceof PassMark.Answered answered) {
       answers.putIfAbsent(answered.question(), answered);
-      collect(checkEvaluator.answer(answered.question(), answered.choice()));
-    } else if (passMark instanceof PassMark.Reached reached) {
-      collect(checkEvaluator.reach(part(reached.part()), view(reached)));
+      collect(evaluator.answer(answered.question(), answered.choice()));
+    } else if (mark instanceof PassMark.Reached reached) {
+      collect(evaluator.reach(part(reached.part()), view(reached)));
     }
   }
 
   /** The view may be later than the last processed event. It may even be of the next cluster. */
   private ClusterView view(PassMark.Reached reached) {
     boolean next =
-        reached.view() < reached.after() && reached.recording() < screenPass.recordings().size();
-    return screenPass.recordings().get(reached.recording() - (next ? 0 : 1)).viewAt(reached.view());
+        reached.view() < reached.after() && reached.recording() < pass.recordings().size();
+    return pass.recordings().get(reached.recording() - (next ? 0 : 1)).viewAt(reached.view());
   }
 
   private ScreenPart part(String id) {
@@ -134,25 +130,15 @@ final class EventReplay {
         done.add(d.task().id());
       } else if (result instanceof CheckEvent.Broken b) {
         broken.add(b.check());
-      } else if (result instanceof CheckEvent.Graded g) {
-        graded.put(g.question().id(), g.right());
       }
     }
   }
 
-  private List<ScreenOutcome.Prediction> predictions() {
-    List<ScreenOutcome.Prediction> all = new ArrayList<>();
-    for (ScreenPart screenPart : screen.parts()) {
-      if (screenPart instanceof ScreenPart.Question question) {
-        Optional<PassMark.Answered> answer = Optional.ofNullable(answers.get(question.id()));
-        all.add(
-            new ScreenOutcome.Prediction(
-                question.id(),
-                answer.isPresent(),
-                answer.flatMap(PassMark.Answered::first).filter(question.choices()::containsKey),
-                Optional.ofNullable(graded.get(question.id()))));
-      }
-    }
-    return all;
+  private ScreenOutcome.Prediction prediction(ScreenPart.Question question) {
+    String id = question.id();
+    Optional<PassMark.Answered> answer = Optional.ofNullable(answers.get(id));
+    Optional<String> said =
+        answer.flatMap(PassMark.Answered::first).filter(question.choices()::containsKey);
+    return new ScreenOutcome.Prediction(id, answer.isPresent(), said, evaluator.graded(id));
   }
 }

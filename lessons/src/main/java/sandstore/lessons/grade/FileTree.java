@@ -46,7 +46,7 @@ final class FileTree implements Closeable {
   /**
    * All files below a folder. It does not follow links.
    *
-   * @throws TooManyFiles above {@value #MOST_FILES}
+   * @throws TooManyFilesException above {@value #MOST_FILES}
    */
   static FileTree folder(Path folder) throws IOException {
     FileTree tree = new FileTree(() -> {});
@@ -63,7 +63,7 @@ final class FileTree implements Closeable {
    * All files in a zip file. Names that are not UTF-8 are read in the old code page of Windows.
    *
    * @throws ZipException if the file is no zip file
-   * @throws TooManyFiles above {@value #MOST_FILES}
+   * @throws TooManyFilesException above {@value #MOST_FILES}
    */
   static FileTree zip(Path file) throws IOException {
     ZipFile zip;
@@ -92,21 +92,21 @@ final class FileTree implements Closeable {
     return Charset.isSupported("IBM437") ? Charset.forName("IBM437") : StandardCharsets.ISO_8859_1;
   }
 
-  private void add(String name, Opener opener) throws TooManyFiles {
+  private void add(String name, Opener opener) throws TooManyFilesException {
     String unified = name.replace('\\', '/');
     if (!ADDED_BY_SYSTEMS.matcher(unified).matches()) {
       files.put(unified, opener);
     }
     if (files.size() > MOST_FILES) {
-      throw new TooManyFiles();
+      throw new TooManyFilesException();
     }
   }
 
   /** There are more than {@value #MOST_FILES} files. */
-  static final class TooManyFiles extends IOException {
+  static final class TooManyFilesException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    TooManyFiles() {
+    TooManyFilesException() {
       super("holds more than " + MOST_FILES + " files");
     }
   }

@@ -13,15 +13,10 @@ import java.util.function.IntConsumer;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.work.ScreenPass;
+import sandstore.lessons.work.UngradableException;
 
 /** Grades submissions by a set of lessons. */
-public final class Grading {
-  private final List<Lesson> lessons;
-
-  public Grading(List<Lesson> lessons) {
-    this.lessons = List.copyOf(lessons);
-  }
-
+public record Grading(List<Lesson> lessons) {
   /**
    * Grades all submissions in these files and folders.
    *
@@ -32,13 +27,13 @@ public final class Grading {
   public ClassReport all(List<Path> files, IntConsumer onFile)
       throws IOException, InterruptedException {
     Map<List<String>, GradedSubmission> all = new LinkedHashMap<>();
-    SubmissionFinder submissionFinder = new SubmissionFinder(grade(all));
+    SubmissionFinder finder = new SubmissionFinder(this::grade, all);
     int searched = 0;
     for (Path file : files) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      submissionFinder.search(file);
+      finder.search(file);
       onFile.accept(++searched);
     }
     Map<List<String>, String> names = LearnerNames.of(all.keySet());
@@ -49,47 +44,26 @@ public final class Grading {
             .toList());
   }
 
-  private SubmissionFinder.Judge grade(Map<List<String>, GradedSubmission> all) {
-    return new SubmissionFinder.Judge() {
-      @Override
-      public void submission(List<String> place, Submission submission) throws IOException {
-        all.put(place, Grading.this.grade(submission));
-      }
-
-      @Override
-      public void unreadable(List<String> place, String why) {
-        String remark = "not graded: it " + Style.harmless(why);
-        all.put(place, new GradedSubmission("", List.of(), Map.of(), List.of(remark)));
-      }
-    };
-  }
-
   /** Grades one submission. Files that cannot be read become remarks. */
   private GradedSubmission grade(Submission submission) throws IOException {
     List<String> remarks = new ArrayList<>();
     Map<String, ScreenOutcome> outcomes = new TreeMap<>();
     for (String place : submission.places()) {
       try {
-        ScreenOutcome screenOutcome = grade(submission.pass(place));
-        outcomes.putIfAbsent(place(screenOutcome), screenOutcome);
-      } catch (Submission.Unreadable | IllegalArgumentException e) {
-        remarks.add(place + " was not graded: it " + Style.harmless(reason(e)));
-      } catch (OtherEdition e) {
-        remarks.add(place + " was not graded: " + e.getMessage());
+        ScreenOutcome outcome = grade(submission.pass(place));
+        outcomes.putIfAbsent(place(outcome), outcome);
+      } catch (UngradableException e) {
+        remarks.add(place + " was not graded: it " + Style.harmless(e.reason()));
+      } catch (IllegalArgumentException e) {
+        remarks.add(place + " was not graded: it was not written by a lab");
       }
     }
     outcomes.values().stream().flatMap(o -> remark(o).stream()).forEach(remarks::add);
     return new GradedSubmission("", List.copyOf(outcomes.values()), submission.hints(), remarks);
   }
 
-  private static String place(ScreenOutcome screenOutcome) {
-    return String.format(Locale.ROOT, "%s %02d", screenOutcome.lesson(), screenOutcome.screen());
-  }
-
-  private static String reason(Exception e) {
-    return e instanceof Submission.Unreadable
-        ? String.valueOf(e.getMessage())
-        : "was not written by a lab";
+  private static String place(ScreenOutcome outcome) {
+    return String.format(Locale.ROOT, "%s %02d", outcome.lesson(), outcome.screen());
   }
 
   private static Optional<String> remark(ScreenOutcome outcome) {
@@ -104,31 +78,16 @@ public final class Grading {
         : Optional.of(where + String.join(", ", outcome.broken()) + " must never be true, and was");
   }
 
-  private static final class OtherEdition extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    OtherEdition(String message) {
-      super(message);
+  private ScreenOutcome grade(ScreenPass pass) throws UngradableException {
+    String id = pass.lesson();
+    Optional<Lesson> lesson = lessons.stream().filter(l -> l.id().equals(id)).findFirst();
+    if (lesson.isEmpty()) {
+      throw new UngradableException("needs the lesson " + id + "; name its folder with --lessons");
     }
-  }
-
-  private ScreenOutcome grade(ScreenPass screenPass) throws OtherEdition {
-    Lesson lesson =
-        lessons.stream()
-            .filter(l -> l.id().equals(screenPass.lesson()))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new OtherEdition(
-                        "there is no lesson "
-                            + screenPass.lesson()
-                            + " here; name its folder with --lessons"));
-    if (!lesson.edition().equals(screenPass.edition())) {
-      throw new OtherEdition(
-          "it is of another edition of "
-              + screenPass.lesson()
-              + "; name the learner's edition with --lessons");
+    if (!lesson.get().accepts(pass.edition())) {
+      throw new UngradableException(
+          "is of another edition of " + id + "; name the learner's edition with --lessons");
     }
-    return EventReplay.evaluate(lesson, screenPass);
+    return EventReplay.evaluate(lesson.get(), pass);
   }
 }

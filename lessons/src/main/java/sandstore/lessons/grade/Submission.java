@@ -4,15 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ import sandstore.lab.record.Recording;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.work.ScreenPass;
 import sandstore.lessons.work.StoredPasses;
+import sandstore.lessons.work.UngradableException;
 
 /**
  * A learner's work in one file: {@code submission.txt}, and a folder for each pass.
@@ -54,63 +57,34 @@ public final class Submission {
     this.hints = hints;
   }
 
-  /** The submission cannot be graded. The message says why. */
-  static final class Unreadable extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    Unreadable(String message) {
-      super(message);
-    }
-  }
-
-  /**
-   * What a submission holds of a lesson.
-   *
-   * @param screens number of passes
-   */
-  public record Packed(String lesson, int screens) {}
-
   /**
    * Packs the saved passes of these lessons.
    *
-   * @param hints taken in each lesson
-   * @param made lines about the lab that writes the file
-   * @return the content; if it is empty, no file was written
+   * @param hints taken in a lesson; negative if the lesson is not finished
+   * @return the number of screens of each lesson
    * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
-  public static List<Packed> write(
-      Path file,
-      StoredPasses storedPasses,
-      List<String> lessons,
-      Map<String, Integer> hints,
-      List<String> made)
+  public static Map<String, Integer> write(
+      Path file, StoredPasses passes, List<String> lessons, ToIntFunction<String> hints)
       throws IOException {
-    List<Packed> packed = new ArrayList<>();
-    Map<String, List<Path>> kept = new LinkedHashMap<>();
-    for (String lesson : lessons) {
-      List<Path> passes = storedPasses.kept(lesson);
-      if (!passes.isEmpty()) {
-        kept.put(lesson, passes);
-        packed.add(new Packed(lesson, passes.size()));
-      }
-    }
-    if (packed.isEmpty()) {
-      return packed;
-    }
-    List<String> text = new ArrayList<>(List.of(TITLE));
-    text.addAll(made);
-    hints.forEach((lesson, many) -> text.add("hints " + lesson + " " + many));
-    try (OutputStream bytes = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
-        ZipOutputStream out = new ZipOutputStream(bytes)) {
+    Map<String, Integer> screens = new LinkedHashMap<>();
+    lessons.forEach(lesson -> screens.put(lesson, passes.kept(lesson).size()));
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    List<String> text = new ArrayList<>(List.of(TITLE, "java " + Runtime.version(), "made " + now));
+    screens.keySet().stream()
+        .filter(lesson -> hints.applyAsInt(lesson) >= 0)
+        .forEach(lesson -> text.add("hints " + lesson + " " + hints.applyAsInt(lesson)));
+    try (var out =
+        new ZipOutputStream(Files.newOutputStream(file, StandardOpenOption.CREATE_NEW))) {
       out.putNextEntry(new ZipEntry(NAME));
       out.write((String.join("\n", text) + "\n").getBytes(UTF_8));
-      for (Map.Entry<String, List<Path>> lesson : kept.entrySet()) {
-        for (Path pass : lesson.getValue()) {
-          pack(out, lesson.getKey() + "/" + pass.getFileName(), pass);
+      for (String lesson : screens.keySet()) {
+        for (Path pass : passes.kept(lesson)) {
+          pack(out, lesson + "/" + pass.getFileName(), pass);
         }
       }
     }
-    return packed;
+    return screens;
   }
 
   private static void pack(ZipOutputStream out, String place, Path pass) throws IOException {
@@ -126,12 +100,12 @@ public final class Submission {
    * Reads {@value #NAME}.
    *
    * @param folder of that file in the tree; empty or with a {@code /} at its end
-   * @throws Unreadable if it is no submission
+   * @throws UngradableException if it is no submission
    */
-  static Submission in(FileTree tree, String folder) throws IOException, Unreadable {
+  static Submission in(FileTree tree, String folder) throws IOException, UngradableException {
     List<String> lines = text(tree, folder + NAME);
     if (lines.isEmpty() || !lines.get(0).equals(TITLE)) {
-      throw new Unreadable("is a submission of a newer lab");
+      throw new UngradableException("is a submission of a newer lab");
     }
     return new Submission(tree, folder, hints(lines));
   }
@@ -164,9 +138,9 @@ public final class Submission {
   }
 
   /**
-   * @throws Unreadable if the pass is damaged or too large
+   * @throws UngradableException if the pass is damaged or too large
    */
-  ScreenPass pass(String place) throws IOException, Unreadable {
+  ScreenPass pass(String place) throws IOException, UngradableException {
     List<Recording> recordings = new ArrayList<>();
     try {
       String name = folder + place + "/" + ScreenPass.recording(1);
@@ -176,25 +150,25 @@ public final class Submission {
       }
       return ScreenPass.read(text(tree, folder + place + "/" + ScreenPass.MARKS), recordings);
     } catch (UsageException e) {
-      throw new Unreadable("holds no whole recording: " + e.getMessage());
-    } catch (ScreenPass.Unreadable e) {
-      throw new Unreadable(String.valueOf(e.getMessage()));
+      throw new UngradableException("holds no whole recording: " + e.getMessage());
     }
   }
 
-  private static List<String> text(FileTree tree, String name) throws IOException, Unreadable {
+  private static List<String> text(FileTree tree, String name)
+      throws IOException, UngradableException {
     return new String(bytes(tree, name, MOST_TEXT), UTF_8).lines().toList();
   }
 
-  private static byte[] bytes(FileTree tree, String name, int most) throws IOException, Unreadable {
+  private static byte[] bytes(FileTree tree, String name, int most)
+      throws IOException, UngradableException {
     try (InputStream in = tree.open(name)) {
       byte[] bytes = in.readNBytes(most + 1); // the limit holds whatever size the archive claims
       if (bytes.length > most) {
-        throw new Unreadable("holds a file that is too large: " + name);
+        throw new UngradableException("holds a file that is too large: " + name);
       }
       return bytes;
     } catch (ZipException e) {
-      throw new Unreadable("is damaged: " + name);
+      throw new UngradableException("is damaged: " + name);
     }
   }
 }

@@ -10,36 +10,40 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 import java.util.zip.ZipException;
+import sandstore.lab.reply.Style;
+import sandstore.lessons.work.UngradableException;
 
 /**
  * Finds submissions in the files of a teacher: a learner's zip file, an unpacked or repacked one,
  * and the zip file or folder of a whole class from a learning platform, with a folder for each
  * learner.
+ *
+ * @param results gets the result of each submission by its place. A place is a path through folders
+ *     and zip files, without file extensions.
  */
-record SubmissionFinder(Judge judge) {
+record SubmissionFinder(Grader grader, Map<List<String>, GradedSubmission> results) {
   private static final int DEEPEST = 3; // levels of zip files in zip files
   private static final long LARGEST_ZIP = 512L << 20; // bytes of a zip file in a zip file
 
   /** Moodle's folder of a learner: {@code Anna Miller_4711_assignsubmission_file_}. */
   private static final Pattern PLATFORMS_FOLDER = Pattern.compile(".*_assignsubmission_.*");
 
-  /**
-   * Gets each submission while its files are open.
-   *
-   * <p>A place is the path of a submission, through folders and zip files, without file extensions.
-   */
-  interface Judge {
-    void submission(List<String> place, Submission submission) throws IOException;
+  /** Grades a submission while its files are open. */
+  interface Grader {
+    GradedSubmission grade(Submission submission) throws IOException;
+  }
 
-    /**
-     * @param why continues a sentence that begins with the place: "is no zip file"
-     */
-    void unreadable(List<String> place, String why);
+  /**
+   * @param why continues a sentence that begins with "it": "is no zip file"
+   */
+  private void unreadable(List<String> place, String why) {
+    String remark = "not graded: it " + Style.harmless(why);
+    results.put(place, new GradedSubmission("", List.of(), Map.of(), List.of(remark)));
   }
 
   /**
@@ -49,9 +53,8 @@ record SubmissionFinder(Judge judge) {
    */
   void search(Path given) throws IOException {
     Path path = given.toAbsolutePath().normalize();
-    List<String> place =
-        new ArrayList<>(
-            StreamSupport.stream(path.spliterator(), false).map(Path::toString).toList());
+    List<String> place = new ArrayList<>();
+    path.forEach(name -> place.add(name.toString()));
     if (Files.isDirectory(path)) {
       try (FileTree tree = FileTree.folder(path)) {
         search(tree, place, 0);
@@ -66,9 +69,9 @@ record SubmissionFinder(Judge judge) {
     try (FileTree tree = FileTree.zip(file)) {
       search(tree, place, depth);
     } catch (ZipException e) {
-      judge.unreadable(place, "is no zip file");
-    } catch (FileTree.TooManyFiles e) {
-      judge.unreadable(place, String.valueOf(e.getMessage()));
+      unreadable(place, "is no zip file");
+    } catch (FileTree.TooManyFilesException e) {
+      unreadable(place, String.valueOf(e.getMessage()));
     }
   }
 
@@ -86,36 +89,36 @@ record SubmissionFinder(Judge judge) {
     for (String folder : folders) {
       List<String> its = alone ? place : inside(place, folder);
       try {
-        judge.submission(its, Submission.in(tree, folder));
-      } catch (Submission.Unreadable e) {
-        judge.unreadable(its, String.valueOf(e.getMessage()));
+        results.put(its, grader.grade(Submission.in(tree, folder)));
+      } catch (UngradableException e) {
+        unreadable(its, e.reason());
       }
     }
     for (String zip : zips) {
       zipInside(tree, zip, inside(place, withoutEnding(zip)), depth + 1);
     }
-    others(tree, folders, zips).forEach((f, name) -> judge.unreadable(inside(place, f), name));
+    others(tree, folders, zips).forEach((f, name) -> unreadable(inside(place, f), name));
     if (folders.isEmpty() && zips.isEmpty()) {
-      judge.unreadable(place, "is no submission: lesson submit makes one");
+      unreadable(place, "is no submission: lesson submit makes one");
     }
   }
 
   private void zipInside(FileTree tree, String name, List<String> place, int depth)
       throws IOException {
     if (depth > DEEPEST) {
-      judge.unreadable(place, "is inside of more than " + DEEPEST + " zip files");
+      unreadable(place, "is inside of more than " + DEEPEST + " zip files");
       return;
     }
     Path copy = Files.createTempFile("sandstore-submission", ".zip");
     try (InputStream in = tree.open(name)) {
       InputStream bounded = ByteStreams.limit(in, LARGEST_ZIP + 1);
       if (Files.copy(bounded, copy, StandardCopyOption.REPLACE_EXISTING) > LARGEST_ZIP) {
-        judge.unreadable(place, "is too large");
+        unreadable(place, "is too large");
       } else {
         zip(copy, place, depth);
       }
     } catch (ZipException e) {
-      judge.unreadable(place, "is damaged");
+      unreadable(place, "is damaged");
     } finally {
       Files.delete(copy);
     }

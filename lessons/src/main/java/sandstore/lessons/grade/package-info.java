@@ -7,7 +7,8 @@
  * are not unpacked to disk, and files that cannot be read are reported.
  *
  * <p>The lessons are the teacher's own, never those of the zip file. Both must have the same
- * edition, because other questions have other answers.
+ * edition, because other questions have other answers. A lesson that was only reworded lists its
+ * earlier editions under {@code replaces}.
  */
 @NullMarked
 package sandstore.lessons.grade;

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableCell;
-import org.commonmark.ext.gfm.tables.TableRow;
 import org.commonmark.node.Node;
 import sandstore.lab.reply.Style;
 
@@ -20,9 +19,7 @@ final class MarkdownTable {
     List<List<StyledWords>> rows = new ArrayList<>();
     for (Node section = table.getFirstChild(); section != null; section = section.getNext()) {
       for (Node row = section.getFirstChild(); row != null; row = row.getNext()) {
-        if (row instanceof TableRow) {
-          rows.add(cells(row));
-        }
+        rows.add(cells(row));
       }
     }
     int columns = rows.stream().mapToInt(List::size).max().orElse(0);

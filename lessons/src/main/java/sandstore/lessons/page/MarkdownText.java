@@ -32,9 +32,6 @@ public final class MarkdownText {
 
   private static final int NARROWEST = 20;
 
-  /** A command of at most this length is not broken between lines. */
-  private static final int LONGEST_WHOLE = 40;
-
   private static final List<Extension> TABLES = List.of(TablesExtension.create());
   private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
 
@@ -95,14 +92,6 @@ public final class MarkdownText {
         .toList();
   }
 
-  private static void code(String literal, StyledWords styledWords) {
-    if (literal.length() <= LONGEST_WHOLE) {
-      styledWords.addWhole(literal, Style.NODE);
-    } else {
-      styledWords.add(literal, Optional.of(Style.NODE));
-    }
-  }
-
   /**
    * @param number of the first item; 0 for bullets
    */
@@ -121,26 +110,26 @@ public final class MarkdownText {
   }
 
   static StyledWords flow(Node parent, Optional<Style> style) {
-    StyledWords styledWords = new StyledWords();
-    inline(parent, style, styledWords);
-    return styledWords;
+    StyledWords words = new StyledWords();
+    inline(parent, style, words);
+    return words;
   }
 
-  private static void inline(Node parent, Optional<Style> style, StyledWords styledWords) {
+  private static void inline(Node parent, Optional<Style> style, StyledWords words) {
     for (Node node = parent.getFirstChild(); node != null; node = node.getNext()) {
       if (node instanceof Text text) {
-        styledWords.add(text.getLiteral(), style);
+        words.add(text.getLiteral(), style);
       } else if (node instanceof Code code) {
-        code(code.getLiteral(), styledWords);
+        words.addWhole(code.getLiteral(), Style.NODE);
       } else if (node instanceof SoftLineBreak || node instanceof HardLineBreak) {
-        styledWords.add(" ", style);
+        words.add(" ", style);
       } else if (node instanceof StrongEmphasis || node instanceof Emphasis) {
-        inline(node, Optional.of(Style.STRONG), styledWords);
+        inline(node, Optional.of(Style.STRONG), words);
       } else if (node instanceof Link link) {
-        inline(node, style, styledWords);
-        styledWords.add(" (" + link.getDestination() + ")", style);
+        inline(node, style, words);
+        words.add(" (" + link.getDestination() + ")", style);
       } else {
-        inline(node, style, styledWords);
+        inline(node, style, words);
       }
     }
   }

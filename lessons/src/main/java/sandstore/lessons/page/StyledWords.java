@@ -30,7 +30,7 @@ final class StyledWords {
     }
   }
 
-  /** Adds text that is not broken, such as a command. */
+  /** Adds text that is broken only if it is wider than a line, such as a command. */
   void addWhole(String text, Style style) {
     piece(new Piece(Style.harmless(text), Optional.of(style)));
   }
@@ -43,13 +43,27 @@ final class StyledWords {
     open = true;
   }
 
+  private static int length(List<Piece> word) {
+    return word.stream().mapToInt(piece -> piece.text().length()).sum();
+  }
+
+  /** The word, or its parts between blanks if it is wider than a line. */
+  private static List<List<Piece>> fitted(List<Piece> word, int width) {
+    if (length(word) <= width) {
+      return List.of(word);
+    }
+    StyledWords parts = new StyledWords();
+    word.forEach(piece -> parts.add(piece.text(), piece.style()));
+    return parts.words;
+  }
+
   /** Lines of at most this width, unless one word is wider. */
   List<String> lines(int width) {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder();
     int column = 0;
-    for (List<Piece> word : words) {
-      int length = word.stream().mapToInt(p -> p.text().length()).sum();
+    for (List<Piece> word : words.stream().flatMap(w -> fitted(w, width).stream()).toList()) {
+      int length = length(word);
       if (column > 0 && column + 1 + length > width) {
         lines.add(line.toString());
         line.setLength(0);

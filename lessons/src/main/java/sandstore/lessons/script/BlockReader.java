@@ -93,7 +93,7 @@ final class BlockReader {
         if (!id.isEmpty() && !ids.add(id)) {
           wrong(line, "the id " + id + " is used twice");
         }
-        FenceBody body = FenceBody.read(file, lines, line + 1, mistakes);
+        FenceBody body = FenceBody.read(lines, line + 1, this::wrong);
         return Optional.of(
             kind.equals("try") || kind.equals("expect")
                 ? task(kind, id, keys, body, line)
@@ -220,9 +220,9 @@ final class BlockReader {
 
   private ScreenPart question(String kind, String id, String about, FenceBody body, int line) {
     SortedMap<String, NamedCondition> right = new TreeMap<>();
-    for (NamedCondition namedCondition : body.of(Kind.RIGHT)) {
-      if (right.put(namedCondition.name(), namedCondition) != null) {
-        wrong(namedCondition.line(), "there are two conditions for " + namedCondition.name());
+    for (NamedCondition clause : body.of(Kind.RIGHT)) {
+      if (right.put(clause.name(), clause) != null) {
+        wrong(clause.line(), "there are two conditions for " + clause.name());
       }
     }
     List<NamedCondition> when = body.of(Kind.WHEN);
@@ -249,7 +249,8 @@ final class BlockReader {
   /** Reports hints and solutions that name a task or a check that does not exist. */
   void checkReferences(List<Lesson.Screen> screens) {
     Map<String, ScreenPart.Task> tasks =
-        Lesson.parts(screens, ScreenPart.Task.class)
+        screens.stream()
+            .flatMap(screen -> screen.parts(ScreenPart.Task.class))
             .collect(Collectors.toMap(ScreenPart.Task::id, t -> t, (a, b) -> a));
     Set<String> hinted = new HashSet<>();
     for (Lesson.Hints hint : hints) {

@@ -2,8 +2,10 @@ package sandstore.lessons.script;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.lessons.script.NamedCondition.Kind;
@@ -29,9 +31,9 @@ final class FenceBody {
 
   /**
    * @param firstLine of the text in the file, from 1
-   * @param mistakes gets the errors
+   * @param wrong gets the line and the message of each error
    */
-  static FenceBody read(String file, List<String> lines, int firstLine, List<LintError> mistakes) {
+  static FenceBody read(List<String> lines, int firstLine, BiConsumer<Integer, String> wrong) {
     FenceBody body = new FenceBody();
     String choice = "";
     for (int i = 0; i < lines.size(); i++) {
@@ -50,22 +52,18 @@ final class FenceBody {
         body.add(keyword, rest, firstLine + i, column);
         i = end - 1;
       } else if (KEYWORD_LIKE.matcher(line).matches()) {
-        mistakes.add(
-            new LintError(
-                file,
-                firstLine + i,
-                1,
-                "a clause is written `check NAME: CONDITION` (hold, never and right likewise),"
-                    + " `when: CONDITION` or `because: TEXT`; names are small letters, digits, -"));
+        wrong.accept(
+            firstLine + i,
+            "a clause is written `check NAME: CONDITION` (hold, never and right likewise),"
+                + " `when: CONDITION` or `because: TEXT`; names are small letters, digits, -");
       } else if (!body.clauses.isEmpty() || !body.because.isEmpty()) {
         if (!line.isBlank()) {
-          mistakes.add(
-              new LintError(file, firstLine + i, 1, "text stands before the first clause"));
+          wrong.accept(firstLine + i, "text stands before the first clause");
         }
       } else if (chosen.matches()) {
         choice = chosen.group(1);
         if (body.choices.put(choice, chosen.group(2)) != null) {
-          mistakes.add(new LintError(file, firstLine + i, 1, "there are two choices " + choice));
+          wrong.accept(firstLine + i, "there are two choices " + choice);
         }
       } else if (!choice.isEmpty() && continues(line)) {
         body.choices.merge(choice, line.strip(), (a, b) -> a + " " + b);
@@ -87,7 +85,7 @@ final class FenceBody {
       return;
     }
     String name = keyword.groupCount() == 3 ? keyword.group(2) : "";
-    Kind kind = Kind.valueOf(word.toUpperCase(java.util.Locale.ROOT));
+    Kind kind = Kind.valueOf(word.toUpperCase(Locale.ROOT));
     clauses.add(new NamedCondition(kind, name, rest, line, column));
   }
 

@@ -1,17 +1,20 @@
 package sandstore.lessons.script;
 
-import java.util.ArrayList;
+import com.google.common.base.Splitter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The lines between {@code ---} at the beginning of a lesson: {@code key: value}, or a list in
- * brackets. It keeps the line and column of each value, so that each error has a place. That is why
- * it uses no YAML library.
+ * brackets. It keeps the line and column of each value, so that each error has a place.
+ *
+ * <p>commonmark's extension for front matter cannot replace it. The extension keeps no position of
+ * a value, ignores a line that it cannot read, and does not split {@code [a, b]}.
  */
 final class FrontMatter {
   /** The newest format that this lab can read. */
@@ -31,6 +34,7 @@ final class FrontMatter {
           "pace",
           "minutes",
           "prerequisites",
+          "replaces",
           "concepts",
           "sources");
   private static final Pattern LINE = Pattern.compile("([a-z]+): *(.*?) *");
@@ -44,56 +48,32 @@ final class FrontMatter {
   /** Number of lines in the file, with both lines of {@code ---}; 0 if there is no front matter. */
   final int length;
 
-  private FrontMatter(String file, int length, List<LintError> mistakes) {
+  FrontMatter(String file, List<String> lines, List<LintError> mistakes) {
     this.file = file;
-    this.length = length;
     this.mistakes = mistakes;
-  }
-
-  static FrontMatter read(String file, List<String> lines, List<LintError> mistakes) {
-    int end = lines.isEmpty() || !lines.get(0).equals("---") ? -1 : closing(lines);
-    if (end < 0) {
-      mistakes.add(
-          new LintError(
-              file,
-              1,
-              1,
-              "a lesson begins with its front matter: key: value between lines of ---"));
-      return new FrontMatter(file, 0, mistakes);
+    boolean opens = !lines.isEmpty() && lines.get(0).equals("---");
+    int count = opens ? lines.subList(1, Math.min(lines.size(), MOST_LINES)).indexOf("---") : -1;
+    this.length = count < 0 ? 0 : count + 2;
+    if (count < 0) {
+      wrong(1, "a lesson begins with its front matter: key: value between lines of ---");
     }
-    FrontMatter matter = new FrontMatter(file, end + 1, mistakes);
-    for (int i = 1; i < end; i++) {
-      matter.add(lines.get(i), i + 1);
+    for (int i = 1; i <= count; i++) {
+      add(lines.get(i), i + 1);
     }
-    return matter;
-  }
-
-  private static int closing(List<String> lines) {
-    for (int i = 1; i < Math.min(lines.size(), MOST_LINES); i++) {
-      if (lines.get(i).equals("---")) {
-        return i;
-      }
-    }
-    return -1;
   }
 
   private void add(String text, int line) {
     Matcher matcher = LINE.matcher(text);
     if (!matcher.matches()) {
-      mistakes.add(new LintError(file, line, 1, "this is not key: value"));
-    } else if (!KEYS.contains(matcher.group(1))) {
-      mistakes.add(
-          new LintError(
-              file,
-              line,
-              1,
-              "there is no key "
-                  + matcher.group(1)
-                  + "; keys are "
-                  + String.join(", ", KEYS.stream().sorted().toList())));
-    } else if (values.put(matcher.group(1), new Value(matcher.group(2), line, matcher.start(2) + 1))
-        != null) {
-      mistakes.add(new LintError(file, line, 1, matcher.group(1) + " is there twice"));
+      wrong(line, "this is not key: value");
+      return;
+    }
+    String key = matcher.group(1);
+    if (!KEYS.contains(key)) {
+      wrong(
+          line, "there is no key " + key + "; keys are " + String.join(", ", new TreeSet<>(KEYS)));
+    } else if (values.put(key, new Value(matcher.group(2), line, matcher.start(2) + 1)) != null) {
+      wrong(line, key + " is there twice");
     }
   }
 
@@ -140,20 +120,16 @@ final class FrontMatter {
       return List.of();
     }
     String inner = text.startsWith("[") ? text.substring(1, text.length() - 1) : text;
-    List<String> all = new ArrayList<>();
-    for (String one : inner.split(",", -1)) {
-      if (!one.isBlank()) {
-        all.add(one.strip());
-      }
-    }
-    return List.copyOf(all);
+    return Splitter.on(',').trimResults().omitEmptyStrings().splitToList(inner);
   }
 
   /** Reports an error at the key's value, or at the beginning of the file if the key is missing. */
   void wrong(String key, String message) {
-    Value value = values.get(key);
-    mistakes.add(
-        new LintError(
-            file, value == null ? 1 : value.line(), value == null ? 1 : value.column(), message));
+    Value value = values.getOrDefault(key, new Value("", 1, 1));
+    mistakes.add(new LintError(file, value.line(), value.column(), message));
+  }
+
+  private void wrong(int line, String message) {
+    mistakes.add(new LintError(file, line, 1, message));
   }
 }

@@ -27,6 +27,18 @@ public final class LearnersText {
     return String.join("\n", kept).stripTrailing() + "\n";
   }
 
+  /** The same, but with the hidden exhibits, because the lesson's commands read them. */
+  public static String withExhibits(Lesson lesson) {
+    String text = of(lesson.source());
+    StringBuilder hidden = new StringBuilder();
+    for (Lesson.Exhibit exhibit : lesson.exhibits()) {
+      if (!text.contains("file=" + exhibit.name())) {
+        hidden.append("\n```exhibit file=%s\n%s```\n".formatted(exhibit.name(), exhibit.text()));
+      }
+    }
+    return hidden.isEmpty() ? text : text + "\n" + BEGIN + ">\n" + hidden + END + "\n";
+  }
+
   /** SHA-256 of the learners' text, in hexadecimal. */
   static String edition(String text) {
     return Hashing.sha256().hashString(of(text), UTF_8).toString();

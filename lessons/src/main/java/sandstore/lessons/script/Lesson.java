@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param exhibits files that commands can read
  * @param edition SHA-256, in hexadecimal, of the learners' text. Lessons with the same questions
  *     have the same edition, with or without solutions.
+ * @param replaces earlier editions with the same screens, tasks and answers
  * @param source the text of the file
  */
 public record Lesson(
@@ -28,7 +29,7 @@ public record Lesson(
     int format,
     String id,
     String title,
-    LessonSetup lessonSetup,
+    LessonSetup setup,
     int minutes,
     List<String> prerequisites,
     List<String> concepts,
@@ -38,6 +39,7 @@ public record Lesson(
     List<Way> ways,
     List<Exhibit> exhibits,
     String edition,
+    List<String> replaces,
     String source) {
   /**
    * One idea, on one screen.
@@ -47,6 +49,11 @@ public record Lesson(
   public record Screen(String title, int line, List<ScreenPart> parts, Set<String> values) {
     Screen with(List<ScreenPart> others) {
       return new Screen(title, line, others, values);
+    }
+
+    /** The parts of one type, in order. */
+    public <T extends ScreenPart> Stream<T> parts(Class<T> kind) {
+      return parts.stream().filter(kind::isInstance).map(kind::cast);
     }
   }
 
@@ -68,6 +75,11 @@ public record Lesson(
     }
   }
 
+  /** Whether work on that edition counts for this lesson. */
+  public boolean accepts(String otherEdition) {
+    return edition.equals(otherEdition) || replaces.contains(otherEdition);
+  }
+
   /** Whether braces in the prose hold values of the run. */
   public boolean takesValues() {
     return format > 1;
@@ -79,7 +91,7 @@ public record Lesson(
         format,
         id,
         title,
-        lessonSetup,
+        setup,
         minutes,
         prerequisites,
         concepts,
@@ -89,6 +101,7 @@ public record Lesson(
         ways,
         exhibits,
         edition,
+        replaces,
         source);
   }
 
@@ -99,6 +112,11 @@ public record Lesson(
 
   public Optional<Hints> hintsFor(String task) {
     return hints.stream().filter(h -> h.of().equals(task)).findFirst();
+  }
+
+  /** The hints for a task, in order; empty if it has none. */
+  public List<String> hintSteps(String task) {
+    return hintsFor(task).map(Hints::steps).orElse(List.of());
   }
 
   public Optional<Way> solutionOf(String task) {
@@ -114,14 +132,11 @@ public record Lesson(
     return parts(ScreenPart.Question.class);
   }
 
-  <T extends ScreenPart> Stream<T> parts(Class<T> kind) {
-    return parts(screens, kind);
+  public Optional<ScreenPart.Question> question(String questionId) {
+    return questions().filter(q -> q.id().equals(questionId)).findFirst();
   }
 
-  static <T extends ScreenPart> Stream<T> parts(List<Screen> screens, Class<T> kind) {
-    return screens.stream()
-        .flatMap(s -> s.parts().stream())
-        .filter(kind::isInstance)
-        .map(kind::cast);
+  <T extends ScreenPart> Stream<T> parts(Class<T> kind) {
+    return screens.stream().flatMap(screen -> screen.parts(kind));
   }
 }

@@ -13,6 +13,13 @@ public final class LessonException extends Exception {
     this.mistakes = List.copyOf(mistakes);
   }
 
+  /** Throws if there are errors. */
+  static void requireNone(List<LintError> mistakes) throws LessonException {
+    if (!mistakes.isEmpty()) {
+      throw new LessonException(mistakes);
+    }
+  }
+
   /** At least one, in the order of the file. */
   public List<LintError> mistakes() {
     return mistakes;

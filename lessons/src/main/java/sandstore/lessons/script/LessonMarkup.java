@@ -1,5 +1,6 @@
 package sandstore.lessons.script;
 
+import com.google.common.base.CharMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -49,13 +50,8 @@ final class LessonMarkup {
   }
 
   private static String withUsualBlanks(String line) {
-    StringBuilder usual = new StringBuilder(line);
-    for (int i = 0; i < usual.length(); i++) {
-      if (TypographicCharacters.isUnusualBlank(usual.charAt(i))) {
-        usual.setCharAt(i, ' ');
-      }
-    }
-    return usual.toString();
+    return CharMatcher.forPredicate(c -> TypographicCharacters.isUnusualBlank(c))
+        .replaceFrom(line, ' ');
   }
 
   /** Removes invisible characters that web pages and editors insert. */

@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.commonmark.node.AbstractVisitor;
-import org.commonmark.node.Block;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
@@ -54,24 +53,18 @@ public final class LessonReader {
    */
   public static Lesson read(String file, String text) throws LessonException {
     if (text.length() > MOST_CHARACTERS) {
-      throw new LessonException(
-          List.of(
-              new LintError(
-                  file, 1, 1, "a lesson has at most " + MOST_CHARACTERS + " characters")));
+      String message = "a lesson has at most " + MOST_CHARACTERS + " characters";
+      throw new LessonException(List.of(new LintError(file, 1, 1, message)));
     }
     if (text.isBlank()) {
       throw new LessonException(List.of(new LintError(file, 1, 1, "the file is empty")));
     }
     LessonReader reader = new LessonReader(file, text);
     reader.checkCharacters();
-    if (!reader.mistakes.isEmpty()) {
-      throw new LessonException(reader.mistakes);
-    }
+    LessonException.requireNone(reader.mistakes);
     Lesson lesson = reader.read();
-    if (!reader.mistakes.isEmpty()) {
-      reader.mistakes.sort(Comparator.comparingInt(LintError::line));
-      throw new LessonException(reader.mistakes);
-    }
+    reader.mistakes.sort(Comparator.comparingInt(LintError::line));
+    LessonException.requireNone(reader.mistakes);
     return lesson;
   }
 
@@ -91,7 +84,7 @@ public final class LessonReader {
   }
 
   private Lesson read() {
-    FrontMatter matter = FrontMatter.read(file, lines, mistakes);
+    FrontMatter matter = new FrontMatter(file, lines, mistakes);
     format = matter.number("format", 0, 0, 999_999);
     if (format > FrontMatter.FORMAT) {
       mistakes.clear();
@@ -106,14 +99,14 @@ public final class LessonReader {
       matter.wrong("format", "format is missing; write format: " + FrontMatter.FORMAT);
     }
     offset = matter.length;
-    BlockReader blockReader = new BlockReader(file, mistakes);
+    BlockReader blocks = new BlockReader(file, mistakes);
     if (matter.length > 0) {
-      body(blockReader);
+      body(blocks);
     }
-    return head(matter, blockReader);
+    return head(matter, blocks);
   }
 
-  private Lesson head(FrontMatter matter, BlockReader blockReader) {
+  private Lesson head(FrontMatter matter, BlockReader blocks) {
     String id = matter.text("id", "");
     if (!ID.matcher(id).matches()) {
       matter.wrong("id", "id is missing, or not of small letters, digits and -");
@@ -142,19 +135,18 @@ public final class LessonReader {
         matter.list("prerequisites"),
         matter.list("concepts"),
         matter.list("sources"),
-        screens.stream().map(s -> format <= 1 ? s : withValues(s, blockReader.hints)).toList(),
-        List.copyOf(blockReader.hints),
-        List.copyOf(blockReader.ways),
-        List.copyOf(blockReader.exhibits),
+        screens.stream().map(s -> format <= 1 ? s : withValues(s, blocks.hints)).toList(),
+        List.copyOf(blocks.hints),
+        List.copyOf(blocks.ways),
+        List.copyOf(blocks.exhibits),
         LearnersText.edition(String.join("\n", lines)),
+        matter.list("replaces"),
         text);
   }
 
   private static Lesson.Screen withValues(Lesson.Screen screen, List<Lesson.Hints> hints) {
     Set<String> tasks =
-        Lesson.parts(List.of(screen), ScreenPart.Task.class)
-            .map(ScreenPart.Task::id)
-            .collect(Collectors.toSet());
+        screen.parts(ScreenPart.Task.class).map(ScreenPart.Task::id).collect(Collectors.toSet());
     Stream<String> hinted =
         hints.stream().filter(h -> tasks.contains(h.of())).flatMap(h -> h.steps().stream());
     Set<String> values =
@@ -166,12 +158,12 @@ public final class LessonReader {
     return new Lesson.Screen(screen.title(), screen.line(), screen.parts(), values);
   }
 
-  private void body(BlockReader blockReader) {
+  private void body(BlockReader blocks) {
     String text = String.join("\n", lines.subList(offset, lines.size()));
     Node document =
         Parser.builder().includeSourceSpans(IncludeSourceSpans.BLOCKS).build().parse(text);
     for (Node node = document.getFirstChild(); node != null; node = node.getNext()) {
-      block(node, blockReader);
+      block(node, blocks);
     }
     endScreen();
     if (screens.isEmpty()) {
@@ -181,10 +173,10 @@ public final class LessonReader {
         || screens.stream().mapToInt(s -> s.parts().size()).sum() > MOST_PARTS) {
       wrong(1, 1, "a lesson has at most " + MOST_SCREENS + " screens, " + MOST_PARTS + " parts");
     }
-    blockReader.checkReferences(screens);
+    blocks.checkReferences(screens);
   }
 
-  private void block(Node node, BlockReader blockReader) {
+  private void block(Node node, BlockReader blocks) {
     int line = firstLine(node);
     if (node instanceof Heading heading && heading.getLevel() <= 2) {
       String words = lines.get(line - 1).replaceFirst("^ *#+ *", "").replaceFirst(" *#* *$", "");
@@ -200,9 +192,8 @@ public final class LessonReader {
       forAuthors |= html.getLiteral().contains("<details");
     } else if (node instanceof FencedCodeBlock fence && BlockReader.plays(fence)) {
       endProse();
-      List<String> body =
-          fence.getLiteral().isEmpty() ? List.of() : fence.getLiteral().lines().toList();
-      Optional<ScreenPart> part = blockReader.read(fence.getInfo(), body, line);
+      List<String> body = fence.getLiteral().lines().toList();
+      Optional<ScreenPart> part = blocks.read(fence.getInfo(), body, line);
       if (!forAuthors || !(part.orElse(null) instanceof ScreenPart.Prose)) {
         part.ifPresent(parts::add);
       }
@@ -253,10 +244,9 @@ public final class LessonReader {
   private final class NestedFences extends AbstractVisitor {
     @Override
     public void visit(FencedCodeBlock fence) {
-      Block block = fence;
       if (BlockReader.plays(fence)) {
         wrong(
-            firstLine(block), 1, "the lab plays no block in a list or quotation: do not indent it");
+            firstLine(fence), 1, "the lab plays no block in a list or quotation: do not indent it");
       }
     }
   }

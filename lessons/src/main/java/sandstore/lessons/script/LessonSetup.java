@@ -1,5 +1,6 @@
 package sandstore.lessons.script;
 
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -34,12 +35,12 @@ public record LessonSetup(
     return value.equals(usual) ? "" : " --" + name + " " + value;
   }
 
-  /** How long things take in this lesson, in percent of the time at pace real. */
-  public int percentOfReal() {
+  /** Converts a duration at pace real to this lesson's pace. */
+  public Duration atPace(Duration real) {
     return switch (pace) {
-      case "slow", "manual" -> 300;
-      case "fast" -> 50;
-      default -> 100;
+      case "slow", "manual" -> real.multipliedBy(3);
+      case "fast" -> real.dividedBy(2);
+      default -> real;
     };
   }
 }

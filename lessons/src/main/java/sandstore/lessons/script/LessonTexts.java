@@ -12,39 +12,39 @@ public final class LessonTexts {
   private LessonTexts() {}
 
   /** All texts of a part, in order. The last text of a question is its reason. */
-  public static List<String> of(ScreenPart screenPart) {
+  public static List<String> of(ScreenPart part) {
     List<String> all = new ArrayList<>();
     var unused =
         map(
-            screenPart,
+            part,
             text -> {
               all.add(text);
               return text;
             });
-    if (screenPart instanceof ScreenPart.Question question) {
+    if (part instanceof ScreenPart.Question question) {
       all.add(question.because());
     }
     return List.copyOf(all);
   }
 
   /** Changes each text of a part, except the reason of a question. */
-  public static ScreenPart map(ScreenPart screenPart, UnaryOperator<String> change) {
-    if (screenPart instanceof ScreenPart.Prose prose) {
+  public static ScreenPart map(ScreenPart part, UnaryOperator<String> change) {
+    if (part instanceof ScreenPart.Prose prose) {
       return new ScreenPart.Prose(change.apply(prose.markdown()), prose.line());
     }
-    if (screenPart instanceof ScreenPart.Look look) {
+    if (part instanceof ScreenPart.Look look) {
       return new ScreenPart.Look(look.view(), change.apply(look.text()), look.line());
     }
-    if (screenPart instanceof ScreenPart.Task task) {
+    if (part instanceof ScreenPart.Task task) {
       return task.with(change.apply(task.text()));
     }
-    if (screenPart instanceof ScreenPart.Question question) {
+    if (part instanceof ScreenPart.Question question) {
       String text = change.apply(question.text());
       SortedMap<String, String> choices = new TreeMap<>();
       question.choices().forEach((letter, choice) -> choices.put(letter, change.apply(choice)));
       return question.with(text, choices, question.because());
     }
-    return screenPart;
+    return part;
   }
 
   /** Changes the reason of a question. */
@@ -59,22 +59,19 @@ public final class LessonTexts {
       return lesson;
     }
     UnaryOperator<String> neutral = text -> Braces.fill(text, brace -> Optional.empty());
-    return lesson.with(
+    List<Lesson.Screen> screens =
         lesson.screens().stream()
-            .map(
-                screen ->
-                    screen.with(
-                        screen.parts().stream()
-                            .map(screenPart -> neutral(screenPart, neutral))
-                            .toList()))
-            .toList(),
+            .map(s -> s.with(s.parts().stream().map(part -> neutral(part, neutral)).toList()))
+            .toList();
+    List<Lesson.Hints> hints =
         lesson.hints().stream()
             .map(h -> new Lesson.Hints(h.of(), h.steps().stream().map(neutral).toList(), h.line()))
-            .toList());
+            .toList();
+    return lesson.with(screens, hints);
   }
 
-  private static ScreenPart neutral(ScreenPart screenPart, UnaryOperator<String> neutral) {
-    ScreenPart read = map(screenPart, neutral);
+  private static ScreenPart neutral(ScreenPart part, UnaryOperator<String> neutral) {
+    ScreenPart read = map(part, neutral);
     return read instanceof ScreenPart.Question question ? mapReason(question, neutral) : read;
   }
 }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.reply.CommandResult;
@@ -28,19 +27,11 @@ public final class Linter {
 
   private final Lesson lesson;
   private final Function<String, Optional<CommandResult>> mistakeIn;
-  private final Set<String> others;
-  private final boolean solved;
   private final List<LintError> mistakes = new ArrayList<>();
 
-  private Linter(
-      Lesson lesson,
-      Function<String, Optional<CommandResult>> mistakeIn,
-      Set<String> others,
-      boolean solved) {
+  private Linter(Lesson lesson, Function<String, Optional<CommandResult>> mistakeIn) {
     this.lesson = lesson;
     this.mistakeIn = mistakeIn;
-    this.others = others;
-    this.solved = solved;
   }
 
   /**
@@ -51,18 +42,20 @@ public final class Linter {
    */
   public static List<LintError> lint(
       Lesson lesson, Function<String, Optional<CommandResult>> mistakeIn, Set<String> others) {
-    return new Linter(lesson, mistakeIn, others, true).run();
+    return new Linter(lesson, mistakeIn).run(others, true);
   }
 
-  /** The same for a lesson that is only played. It may be a copy without solutions. */
-  public static List<LintError> toBePlayed(
-      Lesson lesson, Function<String, Optional<CommandResult>> mistakeIn, Set<String> others) {
-    return new Linter(lesson, mistakeIn, others, !lesson.ways().isEmpty()).run();
+  /** Throws the errors of a lesson that is only played. It may be a copy without solutions. */
+  public static void requirePlayable(
+      Lesson lesson, Function<String, Optional<CommandResult>> mistakeIn, Set<String> others)
+      throws LessonException {
+    boolean solved = !lesson.ways().isEmpty();
+    LessonException.requireNone(new Linter(lesson, mistakeIn).run(others, solved));
   }
 
-  private List<LintError> run() {
-    head();
-    tasks();
+  private List<LintError> run(Set<String> others, boolean solved) {
+    head(others);
+    lesson.tasks().filter(ScreenPart.Task::byLearner).forEach(task -> task(task, solved));
     conditions();
     commands();
     looks();
@@ -74,7 +67,7 @@ public final class Linter {
     return List.copyOf(mistakes);
   }
 
-  private void head() {
+  private void head(Set<String> others) {
     if (lesson.sources().isEmpty()) {
       wrong(1, "it names no sources: sources: [GFS 4.2, ..]");
     }
@@ -90,70 +83,52 @@ public final class Linter {
   }
 
   private static long proseLines(Lesson.Screen screen) {
-    return Lesson.parts(List.of(screen), ScreenPart.Prose.class)
-        .mapToLong(p -> p.markdown().lines().count())
-        .sum();
+    return screen.parts(ScreenPart.Prose.class).mapToLong(p -> p.markdown().lines().count()).sum();
   }
 
-  private void tasks() {
-    lesson
-        .tasks()
-        .filter(ScreenPart.Task::byLearner)
-        .forEach(
-            task -> {
-              if (lesson.hintsFor(task.id()).isEmpty()) {
-                wrong(task.line(), task.id() + " has no hint");
-              }
-              if (solved && lesson.solutionOf(task.id()).isEmpty()) {
-                wrong(task.line(), task.id() + " has no solution");
-              }
-            });
+  private void task(ScreenPart.Task task, boolean solved) {
+    if (lesson.hintsFor(task.id()).isEmpty()) {
+      wrong(task.line(), task.id() + " has no hint");
+    }
+    if (solved && lesson.solutionOf(task.id()).isEmpty()) {
+      wrong(task.line(), task.id() + " has no solution");
+    }
   }
 
   private void conditions() {
-    Stream<NamedCondition> ofTasks = lesson.tasks().flatMap(t -> t.checks().stream());
-    Stream<NamedCondition> ofQuestions =
-        lesson
-            .questions()
-            .flatMap(q -> Stream.concat(q.when().stream(), q.right().values().stream()));
-    Stream.concat(ofTasks, ofQuestions).forEach(this::condition);
+    lesson.tasks().forEach(task -> task.checks().forEach(this::condition));
+    lesson.questions().forEach(question -> question.when().ifPresent(this::condition));
+    lesson.questions().forEach(question -> question.right().values().forEach(this::condition));
   }
 
-  private void condition(NamedCondition namedCondition) {
+  private void condition(NamedCondition clause) {
     try {
-      Condition.compileWatched(namedCondition.condition());
+      Condition.compileWatched(clause.condition());
     } catch (ConditionException e) {
-      mistakes.add(
-          namedCondition.at(
-              lesson.file(),
-              e.position(),
-              namedCondition.kind() + ": " + e.getMessage() + "; " + e.hint()));
+      String message = clause.kind() + ": " + e.getMessage() + "; " + e.hint();
+      mistakes.add(clause.at(lesson.file(), e.position(), message));
     }
   }
 
   private void commands() {
-    Stream<TypedLine> shown =
-        lesson.parts(ScreenPart.Typing.class).flatMap(t -> t.lines().stream());
-    Stream<TypedLine> ways = lesson.ways().stream().flatMap(w -> w.lines().stream());
-    Stream<TypedLine> offers =
-        lesson
-            .tasks()
-            .flatMap(t -> t.offers().stream())
-            .map(c -> new TypedLine(c.condition(), false, c.line()));
-    Stream.of(shown, ways, offers).flatMap(lines -> lines).forEach(this::command);
+    lesson.parts(ScreenPart.Typing.class).forEach(typing -> typing.lines().forEach(this::command));
+    lesson.ways().forEach(way -> way.lines().forEach(this::command));
+    for (NamedCondition offer : lesson.tasks().flatMap(t -> t.offers().stream()).toList()) {
+      command(new TypedLine(offer.condition(), false, offer.line()));
+    }
   }
 
-  private void command(TypedLine typedLine) {
-    String[] words = typedLine.text().split("\\s+");
-    String quoted = "`" + typedLine.text() + "`: ";
+  private void command(TypedLine line) {
+    String[] words = line.text().split("\\s+");
+    String quoted = "`" + line.text() + "`: ";
     boolean list = words.length > 1 && words[0].equals("lesson") && words[1].equals("list");
     if (PLAYING.contains(words[0]) && !list) {
-      wrong(typedLine.line(), quoted + "a lesson does not play itself");
+      wrong(line.line(), quoted + "a lesson does not play itself");
     }
     mistakeIn
-        .apply(typedLine.text())
+        .apply(line.text())
         .map(e -> quoted + e.message() + (e.hint().isEmpty() ? "" : "; " + e.hint()))
-        .ifPresent(message -> wrong(typedLine.line(), message));
+        .ifPresent(message -> wrong(line.line(), message));
   }
 
   /** A question can only be about a concept of the lesson. */

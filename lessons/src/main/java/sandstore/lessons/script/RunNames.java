@@ -53,15 +53,15 @@ final class RunNames {
   }
 
   /** Commands and conditions of this part that can make a name or number true. */
-  private static Stream<String> fixing(ScreenPart screenPart) {
-    if (screenPart instanceof ScreenPart.Typing typing) {
+  private static Stream<String> fixing(ScreenPart part) {
+    if (part instanceof ScreenPart.Typing typing) {
       return typing.lines().stream().map(TypedLine::text);
     }
-    if (screenPart instanceof ScreenPart.Task task) {
+    if (part instanceof ScreenPart.Task task) {
       return Stream.concat(task.checks().stream(), task.offers().stream())
           .map(NamedCondition::condition);
     }
-    if (screenPart instanceof ScreenPart.Question question) {
+    if (part instanceof ScreenPart.Question question) {
       return Stream.concat(question.when().stream(), question.right().values().stream())
           .map(NamedCondition::condition);
     }
@@ -71,11 +71,10 @@ final class RunNames {
   private List<Passage> passages(Lesson.Screen screen) {
     List<Passage> all = new ArrayList<>();
     all.add(new Passage(screen.title(), screen.line()));
-    for (ScreenPart screenPart : screen.parts()) {
-      int first =
-          screenPart instanceof ScreenPart.Prose ? screenPart.line() : screenPart.line() + 1;
-      LessonTexts.of(screenPart).forEach(text -> all.add(new Passage(text, first)));
-      if (screenPart instanceof ScreenPart.Task task) {
+    for (ScreenPart part : screen.parts()) {
+      int first = part instanceof ScreenPart.Prose ? part.line() : part.line() + 1;
+      LessonTexts.of(part).forEach(text -> all.add(new Passage(text, first)));
+      if (part instanceof ScreenPart.Task task) {
         lesson
             .hintsFor(task.id())
             .ifPresent(h -> h.steps().forEach(s -> all.add(new Passage(s, h.line() + 1))));

@@ -45,6 +45,11 @@ public sealed interface ScreenPart {
       String about,
       int line)
       implements ScreenPart {
+    /** A choice with its letter: {@code b) Two}. */
+    public String choice(String letter) {
+      return letter + ") " + choices.getOrDefault(letter, "");
+    }
+
     Question with(String newText, SortedMap<String, String> newChoices, String newBecause) {
       return new Question(id, newText, newChoices, when, right, newBecause, about, line);
     }

@@ -74,12 +74,9 @@ public sealed interface PassMark {
       return new Answered(recording, after, words[3], choice(words[4]), choice(words[5]));
     }
     if (words[0].equals("job") && words.length == 7) {
-      return new JobSeen(
-          recording,
-          after,
-          Long.parseLong(words[3]),
-          new JobState(
-              Long.parseLong(words[4]), Boolean.parseBoolean(words[5]), Long.parseLong(words[6])));
+      boolean done = Boolean.parseBoolean(words[5]);
+      JobState state = new JobState(Long.parseLong(words[4]), done, Long.parseLong(words[6]));
+      return new JobSeen(recording, after, Long.parseLong(words[3]), state);
     }
     throw new IllegalArgumentException(line);
   }

@@ -24,7 +24,7 @@ public final class PassRecorder implements PassWriter {
   private final List<String> lines;
   private final Function<String, Optional<String>> firstAnswer;
   private final Map<Long, JobState> jobs = new HashMap<>();
-  private @Nullable RecordingWriter recordingWriter;
+  private @Nullable RecordingWriter writer;
   private int recordings;
   private long last;
 
@@ -49,32 +49,31 @@ public final class PassRecorder implements PassWriter {
     try {
       recordings++;
       last = begin.order();
-      recordingWriter =
+      writer =
           new RecordingWriter(
               folder.resolve(ScreenPass.recording(recordings)), begin, last, System.nanoTime());
     } catch (IOException e) {
-      discard();
+      writer = null;
     }
   }
 
-  private void discard() {
-    RecordingWriter from = recordingWriter;
-    recordingWriter = null;
-    if (from != null) {
-      try {
-        from.close();
-      } catch (IOException lost) {
-        // The recording is incomplete anyway.
-      }
+  /** Closes the recording; returns false if it is incomplete. */
+  private boolean closeRecording() {
+    try (RecordingWriter open = writer) {
+      writer = null;
+      return open != null;
+    } catch (IOException e) {
+      return false;
     }
   }
 
   @Override
   public synchronized void onEvent(LabEvent event, ClusterView view) {
-    if (event.order() == 1 && last > 0) {
-      onNewCluster();
+    boolean newCluster = event.order() == 1 && last > 0;
+    if (newCluster && closeRecording()) {
+      record(ClusterView.EMPTY);
     }
-    RecordingWriter to = recordingWriter;
+    RecordingWriter to = writer;
     if (to == null) {
       return;
     }
@@ -82,19 +81,7 @@ public final class PassRecorder implements PassWriter {
       to.add(event);
       last = event.order();
     } catch (IOException e) {
-      discard();
-    }
-  }
-
-  private void onNewCluster() {
-    RecordingWriter from = recordingWriter;
-    if (from != null) {
-      try {
-        from.close();
-        record(ClusterView.EMPTY);
-      } catch (IOException e) {
-        discard();
-      }
+      closeRecording();
     }
   }
 
@@ -116,8 +103,8 @@ public final class PassRecorder implements PassWriter {
     }
   }
 
-  private void mark(PassMark passMark) {
-    lines.add(passMark.toString());
+  private void mark(PassMark mark) {
+    lines.add(mark.toString());
   }
 
   /**
@@ -127,13 +114,10 @@ public final class PassRecorder implements PassWriter {
    * @return false if the recording is incomplete
    */
   synchronized boolean close(int completed) {
-    RecordingWriter to = recordingWriter;
-    recordingWriter = null;
-    if (to == null) {
+    if (!closeRecording()) {
       return false;
     }
     try {
-      to.close();
       lines.add(ScreenPass.end(completed));
       Files.write(folder.resolve(ScreenPass.MARKS), lines);
       return true;

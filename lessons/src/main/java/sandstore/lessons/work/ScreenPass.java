@@ -1,6 +1,5 @@
 package sandstore.lessons.work;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import sandstore.lab.record.Recording;
@@ -33,15 +32,6 @@ public record ScreenPass(
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
   private static final Pattern EDITION = Pattern.compile("[0-9a-f]{64}");
 
-  /** The files are damaged, or from a newer lab. */
-  public static final class Unreadable extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    Unreadable(String message) {
-      super(message);
-    }
-  }
-
   /** File name of a recording. */
   public static String recording(int number) {
     return number + ".rec";
@@ -62,14 +52,15 @@ public record ScreenPass(
    *
    * @param lines of {@link #MARKS}
    * @param recordings from the same folder
-   * @throws Unreadable if no lesson wrote these files; the message says why
+   * @throws UngradableException if no lesson wrote these files; the message says why
    */
-  public static ScreenPass read(List<String> lines, List<Recording> recordings) throws Unreadable {
+  public static ScreenPass read(List<String> lines, List<Recording> recordings)
+      throws UngradableException {
     if (lines.isEmpty() || !lines.get(0).equals(TITLE)) {
-      throw new Unreadable("is not the work of a lesson, or of a newer lab");
+      throw new UngradableException("is not the work of a lesson, or of a newer lab");
     }
     if (lines.size() > MOST_MARKS) {
-      throw new Unreadable("is longer than a screen can be");
+      throw new UngradableException("is longer than a screen can be");
     }
     try {
       String[] lesson = words(lines, 1, "lesson", 3);
@@ -78,23 +69,18 @@ public record ScreenPass(
       if (!ID.matcher(lesson[1]).matches() || !EDITION.matcher(lesson[2]).matches()) {
         throw new IllegalArgumentException(lines.get(1));
       }
-      List<PassMark> marks = new ArrayList<>();
-      for (String line : lines.subList(3, lines.size() - 1)) {
-        marks.add(PassMark.read(line));
-      }
+      List<PassMark> marks =
+          lines.subList(3, lines.size() - 1).stream().map(PassMark::read).toList();
       if (recordings.isEmpty()
           || marks.stream().anyMatch(m -> m.recording() < 1 || m.recording() > recordings.size())) {
-        throw new Unreadable("lacks a recording");
+        throw new UngradableException("lacks a recording");
       }
+      int number = Integer.parseInt(screen[1]);
+      int completed = Integer.parseInt(done[1]);
       return new ScreenPass(
-          lesson[1],
-          lesson[2],
-          Integer.parseInt(screen[1]),
-          Integer.parseInt(done[1]),
-          List.copyOf(marks),
-          List.copyOf(recordings));
+          lesson[1], lesson[2], number, completed, marks, List.copyOf(recordings));
     } catch (IllegalArgumentException e) {
-      throw new Unreadable("is damaged");
+      throw new UngradableException("is damaged");
     }
   }
 

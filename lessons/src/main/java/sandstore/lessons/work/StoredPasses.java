@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import sandstore.lab.record.Recording;
+import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lessons.script.Lesson;
 
@@ -19,15 +21,9 @@ import sandstore.lessons.script.Lesson;
  * The passes in a lab's home, as {@code lesson-work/elections/02/}. A lesson goes on even if its
  * pass cannot be saved.
  */
-public final class StoredPasses {
+public record StoredPasses(Path folder) {
   private static final String FOLDER = "lesson-work";
   private static final String OPEN = ".open";
-
-  private final Path folder;
-
-  private StoredPasses(Path folder) {
-    this.folder = folder;
-  }
 
   public static StoredPasses in(Path home) {
     return new StoredPasses(home.resolve(FOLDER));
@@ -60,11 +56,11 @@ public final class StoredPasses {
    *
    * @param completed how many tasks were done and questions answered
    */
-  public void end(Lesson lesson, int screen, PassRecorder passRecorder, int completed) {
+  public void end(Lesson lesson, int screen, PassRecorder recorder, int completed) {
     Path open = open(lesson, screen);
     Path kept = kept(lesson, screen);
     try {
-      if (passRecorder.close(completed) && isBetter(kept, lesson, completed)) {
+      if (recorder.close(completed) && isBetter(kept, lesson, completed)) {
         remove(kept);
         Files.move(open, kept);
       } else {
@@ -76,10 +72,9 @@ public final class StoredPasses {
   }
 
   private static boolean isBetter(Path kept, Lesson lesson, int completed) {
-    Optional<ScreenPass> before = read(kept);
-    return before.isEmpty()
-        || !before.get().edition().equals(lesson.edition())
-        || before.get().completed() < completed;
+    return read(kept)
+        .filter(p -> lesson.accepts(p.edition()) && p.completed() >= completed)
+        .isEmpty();
   }
 
   private Path open(Lesson lesson, int screen) {
@@ -91,7 +86,7 @@ public final class StoredPasses {
   }
 
   private static String number(int screen) {
-    return String.format(java.util.Locale.ROOT, "%02d", screen + 1);
+    return String.format(Locale.ROOT, "%02d", screen + 1);
   }
 
   /** Ids of the lessons with a saved pass, sorted. */
@@ -121,9 +116,6 @@ public final class StoredPasses {
   }
 
   private static Optional<ScreenPass> read(Path kept) {
-    if (!Files.exists(kept.resolve(ScreenPass.MARKS))) {
-      return Optional.empty();
-    }
     try {
       List<Recording> recordings = new ArrayList<>();
       for (int i = 1; Files.exists(kept.resolve(ScreenPass.recording(i))); i++) {
@@ -131,7 +123,7 @@ public final class StoredPasses {
       }
       return Optional.of(
           ScreenPass.read(Files.readAllLines(kept.resolve(ScreenPass.MARKS)), recordings));
-    } catch (IOException | ScreenPass.Unreadable | sandstore.lab.syntax.UsageException e) {
+    } catch (IOException | UngradableException | UsageException e) {
       return Optional.empty();
     }
   }

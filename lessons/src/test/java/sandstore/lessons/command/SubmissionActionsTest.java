@@ -25,7 +25,7 @@ import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.SidePanel.Piece;
 import sandstore.lessons.Learner;
 
-/** One plays, packs it, and another judges it: on a real node, whose cluster is begun anew. */
+/** A learner submits work on a real node, and a teacher grades it. */
 class SubmissionActionsTest {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
@@ -141,7 +141,7 @@ class SubmissionActionsTest {
 
     onceMoreAndWorse();
     withTheSameRecording();
-    whatIsDamagedIsTold();
+    whatIsDamagedIsReported();
     mistakesChangeNothing();
   }
 
@@ -170,7 +170,7 @@ class SubmissionActionsTest {
         .contains("| ben | 1 | 2 of 2 | 0 of 1 | 0 |", "- **2 of 2** in deeds: How many nodes");
   }
 
-  private void whatIsDamagedIsTold() throws IOException {
+  private void whatIsDamagedIsReported() throws IOException {
     Map<String, byte[]> whole = unpacked("anna.zip");
     Map<String, byte[]> claims = new LinkedHashMap<>(whole);
     claims.compute(
@@ -204,7 +204,7 @@ class SubmissionActionsTest {
         .contains("deeds/02 was not graded: it was not written by a lab")
         .contains("deeds/01 was not graded", "newer lab");
 
-    assertThat(types("lesson grade anna.zip")).contains("there is no lesson deeds here");
+    assertThat(types("lesson grade anna.zip")).contains("it needs the lesson deeds");
     Files.createDirectory(home.resolve("other"));
     Files.writeString(home.resolve("other/10-deeds.md"), LESSON.replace("How many", "How few"));
     assertThat(types("lesson grade anna.zip --lessons other"))

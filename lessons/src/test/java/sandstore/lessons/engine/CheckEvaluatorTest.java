@@ -9,7 +9,7 @@ import sandstore.lessons.script.LessonException;
 import sandstore.lessons.script.LessonReader;
 import sandstore.lessons.script.ScreenPart;
 
-/** Given these events, the referee says this and nothing else. */
+/** Given these events, the evaluator reports this and nothing else. */
 class CheckEvaluatorTest {
   private static final String HEAD =
       "---\nformat: 1\nid: x\ntitle: X\ntopology: raft\n---\n# X\n\n## Screen\n\n";

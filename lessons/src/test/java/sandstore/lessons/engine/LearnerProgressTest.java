@@ -16,12 +16,12 @@ class LearnerProgressTest {
   void isAFileThatOneCanReadAndEdit() throws IOException {
     Path file = home.resolve("lessons.txt");
     Files.writeString(file, "# mine\nsomething of a later version\n");
-    LearnerProgress learnerProgress = LearnerProgress.in(home);
-    learnerProgress.at("elections", 2);
-    learnerProgress.predicted("elections", "split", "b", "c");
-    learnerProgress.predicted("elections", "split", "c", "c");
-    learnerProgress.finished("first-hour", 3, LocalDate.of(2026, 3, 1));
-    learnerProgress.finished("first-hour", 5, LocalDate.of(2026, 3, 2));
+    LearnerProgress progress = LearnerProgress.in(home);
+    progress.at("elections", 2);
+    progress.predicted("elections", "split", "b", "c");
+    progress.predicted("elections", "split", "c", "c");
+    progress.finished("first-hour", 3, LocalDate.of(2026, 3, 1));
+    progress.finished("first-hour", 5, LocalDate.of(2026, 3, 2));
 
     assertThat(file)
         .hasContent(
@@ -45,9 +45,9 @@ class LearnerProgressTest {
   void nonsenseIsNoProgress() throws IOException {
     Files.writeString(home.resolve("lessons.txt"), "at\nat x\nat elections many\ndone\n\n");
 
-    LearnerProgress learnerProgress = LearnerProgress.in(home);
+    LearnerProgress progress = LearnerProgress.in(home);
 
-    assertThat(learnerProgress.screen("elections")).isZero();
-    assertThat(learnerProgress.done("elections")).isFalse();
+    assertThat(progress.screen("elections")).isZero();
+    assertThat(progress.done("elections")).isFalse();
   }
 }

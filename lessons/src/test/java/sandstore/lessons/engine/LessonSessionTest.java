@@ -260,7 +260,7 @@ class LessonSessionTest {
     assertThat(types("a")).contains(":process 0", "verdict: linearizable");
     assertThat(types("check seen.edn")).contains("verdict: linearizable");
     types("lesson quit");
-    assertThat(types("check seen.edn")).startsWith("there is no file");
+    assertThat(types("check seen.edn")).contains("no such local file");
   }
 
   @Test
@@ -334,7 +334,7 @@ class LessonSessionTest {
         .content()
         .contains("## Sums", "**What do you think?** What is one and one?", "- [ ] a) Two")
         .contains("**Your turn.** Do something.")
-        .doesNotContain("So it is", "kill leader", "Think");
+        .doesNotContain("So it is", "kill leader", "Think", "Check:");
     assertThat(types("lesson handout class.md")).contains("class.md");
     assertThat(types("lesson pack class.tar")).isEqualTo("name a file that ends in .zip");
     assertThat(types("lesson test sums.md --report out.txt")).contains("JUnit");
@@ -369,6 +369,47 @@ class LessonSessionTest {
   }
 
   @Test
+  void aPackKeepsHiddenExhibitsAndTheEdition() {
+    types("lesson pack all.zip; lesson start detective --lessons all.zip; c; next; b");
+
+    assertThat(types("next")).contains("third.edn").doesNotContain("cannot go on");
+    assertThat(types("quit")).doesNotContain("cluster");
+    assertThat(types("lesson submit anna.zip; lesson grade anna.zip"))
+        .contains("2 of 2")
+        .doesNotContain("Remarks");
+  }
+
+  @Test
+  void aVerdictFollowsItsTaskInThePanel() throws IOException {
+    Files.writeString(home.resolve("sums.md"), LESSON.replace("when: leader != ''", "when: true"));
+    types("lesson start sums.md; a; next; a");
+
+    assertThat(lab.sidePanel().pieces())
+        .extracting(SidePanel.Piece::kind)
+        .containsExactly(Kind.QUESTION, Kind.TASK, Kind.OPEN, Kind.GRADED, Kind.ONWARD);
+  }
+
+  @Test
+  void aTickDoesNotClaimWhatMustNeverHappen() throws IOException {
+    Files.writeString(
+        home.resolve("sums.md"), LESSON.replace("type led:", "never lost: false\ntype led:"));
+
+    assertThat(types("lesson start sums.md; a; next; a; task")).contains("✓ never: lost");
+  }
+
+  @Test
+  void inFormat2ASuggestionWaitsForTheChecksAboveIt() throws IOException {
+    String waiting = LESSON.replace("type led:", "check first: false\ntype led:");
+    Files.writeString(home.resolve("one.md"), waiting);
+    Files.writeString(home.resolve("two.md"), waiting.replace("format: 1", "format: 2"));
+
+    types("lesson start one.md; a; next; a");
+    assertThat(lab.sidePanel().suggests()).isEqualTo("kill leader");
+    assertThat(types("lesson start two.md --again; a; next; a")).contains("Do something.");
+    assertThat(lab.sidePanel().suggests()).isEmpty();
+  }
+
+  @Test
   void theWholeCourseCanBeGivenOut() {
     assertThat(types("lesson pack all.zip")).contains(LessonCatalog.lessons().size() + " lessons");
     assertThat(types("lesson list --lessons all.zip")).contains("elections");
@@ -400,7 +441,7 @@ class LessonSessionTest {
         .contains("| First steps, in ten minutes | done 2026-03-01 | 2 |  |")
         .contains("| Elections and terms | at 2 of 4 |  | 1 of 2 |")
         .contains("| split vote | 0 of 1 |")
-        .contains("- said b) node5, the last to ask.", "- it was c) Nobody.");
+        .contains("- said b) node5, the last to ask.", "- it was c) No node.");
     assertThat(types("lesson export course.txt")).contains("name a file that ends in .md");
   }
 

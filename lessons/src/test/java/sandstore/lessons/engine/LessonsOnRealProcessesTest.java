@@ -58,6 +58,6 @@ class LessonsOnRealProcessesTest {
         .map(
             walk ->
                 DynamicTest.dynamicTest(
-                    walk.name(), () -> assertThat(walk.call().problem()).isEmpty()));
+                    walk.name(), () -> assertThat(walk.play().call().problem()).isEmpty()));
   }
 }

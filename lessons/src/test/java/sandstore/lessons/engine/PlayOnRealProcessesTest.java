@@ -16,7 +16,7 @@ import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.SidePanel.Piece;
 import sandstore.lab.reply.CommandResult;
 
-/** A learner and one node: a lesson that begins its cluster anew, and leaves nothing behind. */
+/** A learner and one node: a lesson that replaces its cluster, and leaves nothing behind. */
 class PlayOnRealProcessesTest {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
@@ -26,13 +26,13 @@ class PlayOnRealProcessesTest {
       """
       ---
       format: 1
-      id: anew
-      title: Anew
+      id: restart
+      title: Restart
       topology: basic
       concepts: [file]
       sources: [GFS 2.3]
       ---
-      # Anew
+      # Restart
 
       ## One
 
@@ -64,9 +64,9 @@ class PlayOnRealProcessesTest {
 
   @Test
   void whatItBeginsItAlsoEndsAndTicksComeByThemselves() throws IOException {
-    Files.writeString(home.resolve("anew.md"), LESSON);
+    Files.writeString(home.resolve("restart.md"), LESSON);
     try (Lab lab = new Lab(TestNodes.settings(home))) {
-      assertThat(lab.run("lesson start anew.md", reply -> {})).isEqualTo(CommandResult.OK);
+      assertThat(lab.run("lesson start restart.md", reply -> {})).isEqualTo(CommandResult.OK);
       assertThat(lab.sidePanel().suggests()).isEqualTo("put --text x /x");
       assertThat(lab.sidePanel().pieces()).contains(new Piece(Kind.OPEN, "stored"));
 
@@ -79,7 +79,7 @@ class PlayOnRealProcessesTest {
 
       assertThat(lab.run("quit", reply -> {})).isEqualTo(CommandResult.OK);
       assertThat(lab.cluster()).isEmpty();
-      assertThat(lab.storedId()).as("the cluster that the lesson began anew").isEmpty();
+      assertThat(lab.storedId()).as("the cluster that the lesson started itself").isEmpty();
     }
   }
 }

@@ -47,8 +47,8 @@ class RunValuesTest {
     return text(values.show(screen, 0, expression -> Optional.of(leader)));
   }
 
-  private static String text(ScreenPart screenPart) {
-    return ((ScreenPart.Prose) screenPart).markdown();
+  private static String text(ScreenPart part) {
+    return ((ScreenPart.Prose) part).markdown();
   }
 
   @Test
@@ -61,7 +61,7 @@ class RunValuesTest {
   }
 
   @Test
-  void aResumeKeepsWhatIsBehindAndAScreenThatBeginsAnewTakesNewValues() {
+  void aResumeKeepsWhatIsBehindAndAScreenThatStartsAgainTakesNewValues() {
     show(0, "node1");
     show(1, "node2");
 

@@ -22,12 +22,12 @@ import sandstore.proto.RoleChanged;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.VoteCast;
 
-/** Events told by hand, folded, and shown to a referee; what it says is kept as text. */
+/** Passes hand-written events to a {@link CheckEvaluator}, and keeps its results as text. */
 final class Story {
   private final long[] sequences = new long[16];
   private long order;
   private ClusterView view = ClusterView.EMPTY;
-  private CheckEvaluator checkEvaluator;
+  private CheckEvaluator evaluator;
   final List<String> said = new ArrayList<>();
 
   /** Five nodes of which node1 leads term 1. */
@@ -54,17 +54,17 @@ final class Story {
   }
 
   Story plays(Lesson.Screen screen) throws ConditionException {
-    checkEvaluator = new CheckEvaluator(screen, view, JobStates.NONE, PassWriter.NONE);
+    evaluator = new CheckEvaluator(screen, view, JobStates.NONE, PassWriter.NONE);
     return this;
   }
 
-  Story reaches(ScreenPart screenPart) {
-    hear(checkEvaluator.reach(screenPart, view));
+  Story reaches(ScreenPart part) {
+    hear(evaluator.reach(part, view));
     return this;
   }
 
   Story answers(String question, String choice) {
-    hear(checkEvaluator.answer(question, java.util.Optional.of(choice)));
+    hear(evaluator.answer(question, java.util.Optional.of(choice)));
     return this;
   }
 
@@ -119,8 +119,8 @@ final class Story {
         builder.setNode(node).setIncarnation(1).setSequence(state ? 0 : ++sequences[n]).build();
     view = EventFold.fold(view, event);
     order++;
-    if (checkEvaluator != null) {
-      hear(checkEvaluator.onEvent(new LabEvent(order, 0, event), view));
+    if (evaluator != null) {
+      hear(evaluator.onEvent(new LabEvent(order, 0, event), view));
     }
     return this;
   }

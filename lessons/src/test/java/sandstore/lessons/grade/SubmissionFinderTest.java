@@ -45,25 +45,15 @@ class SubmissionFinderTest {
 
   /** Learners, and what became of each. */
   private Map<String, String> search(String... given) throws IOException {
-    Map<List<String>, String> found = new LinkedHashMap<>();
-    SubmissionFinder submissionFinder =
-        new SubmissionFinder(
-            new SubmissionFinder.Judge() {
-              @Override
-              public void submission(List<String> place, Submission submission) {
-                found.put(place, FOUND);
-              }
-
-              @Override
-              public void unreadable(List<String> place, String why) {
-                found.put(place, why);
-              }
-            });
+    Map<List<String>, GradedSubmission> found = new LinkedHashMap<>();
+    var graded = new GradedSubmission("", List.of(), Map.of(), List.of(FOUND));
+    SubmissionFinder finder = new SubmissionFinder(submission -> graded, found);
     for (String name : given) {
-      submissionFinder.search(folder.resolve(name));
+      finder.search(folder.resolve(name));
     }
     Map<String, String> learners = new LinkedHashMap<>();
-    LearnerNames.of(found.keySet()).forEach((p, name) -> learners.put(name, found.get(p)));
+    LearnerNames.of(found.keySet())
+        .forEach((p, name) -> learners.put(name, found.get(p).remarks().get(0)));
     return learners;
   }
 
@@ -132,8 +122,10 @@ class SubmissionFinderTest {
         .containsOnly(
             entry("Anna Miller", FOUND),
             entry("Ben Ito", FOUND),
-            entry("Cleo Sy", "is notes.docx, and no submission: lesson submit makes one"),
-            entry("Dan Ek", "is no zip file"));
+            entry(
+                "Cleo Sy",
+                "not graded: it is notes.docx, and no submission: lesson submit makes one"),
+            entry("Dan Ek", "not graded: it is no zip file"));
   }
 
   @Test
@@ -151,6 +143,7 @@ class SubmissionFinderTest {
     write("empty.zip", zip("readme.txt"));
 
     assertThat(search("empty.zip"))
-        .containsExactly(entry("empty", "is no submission: lesson submit makes one"));
+        .containsExactly(
+            entry("empty", "not graded: it is no submission: lesson submit makes one"));
   }
 }

@@ -62,6 +62,17 @@ class MarkdownTextTest {
   }
 
   @Test
+  void aCommandIsBrokenOnlyIfNoLineCanHoldIt() {
+    String command = "append --text cake /bill --at node1 --timeout 4s";
+    String text = "Now order a cake: `" + command + "`";
+
+    assertThat(MarkdownText.lines(text, 60)).map(Style::strip).contains(command);
+    assertThat(MarkdownText.lines("`mkdir /left --at node1 --timeout 3s`", 30))
+        .map(Style::strip)
+        .containsExactly("mkdir /left --at node1", "--timeout 3s");
+  }
+
+  @Test
   void stylesAreOfWordsAndNothingElseReachesTheTerminal() {
     assertThat(MarkdownText.lines("a `b c` **d**", 80).get(0))
         .isEqualTo("a " + Style.NODE.of("b c") + " " + Style.STRONG.of("d"));

@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A lesson from anybody is read, or its mistakes are told. */
+/** Any file is either read as a lesson or refused with its errors. */
 final class FuzzedLessonsTest {
   private static final int LESSONS = 1500;
   private static final List<String> PIECES =
@@ -32,7 +32,7 @@ final class FuzzedLessonsTest {
           "\t");
 
   @Test
-  void aLessonIsReadOrItsMistakesAreTold() throws Exception {
+  void aLessonIsReadOrItsMistakesAreReported() throws Exception {
     List<String> lessons = lessons();
     int bad = 0;
     for (int seed = 0; seed < LESSONS; seed++) {

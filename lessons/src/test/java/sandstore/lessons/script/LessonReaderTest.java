@@ -93,7 +93,7 @@ class LessonReaderTest {
   void readsEachKindOfBlock() throws LessonException {
     Lesson lesson = LessonReader.read("small.md", WHOLE);
 
-    assertThat(lesson.lessonSetup().up()).contains("up raft --nodes 5 --pace slow");
+    assertThat(lesson.setup().up()).contains("up raft --nodes 5 --pace slow");
     assertThat(lesson.prerequisites()).containsExactly("first-hour");
     assertThat(lesson.concepts()).containsExactly("term", "vote");
     assertThat(lesson.screens())
