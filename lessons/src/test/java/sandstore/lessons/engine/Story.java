@@ -34,7 +34,7 @@ final class Story {
   static Story ofFive() {
     Story story = new Story();
     for (int n = 1; n <= 5; n++) {
-      story.tell(
+      story.report(
           "lab",
           Event.newBuilder()
               .setNodeSpawned(
@@ -44,7 +44,7 @@ final class Story {
       for (int v = 1; v <= 5; v++) {
         state.addVoters("node" + v);
       }
-      story.tell("node" + n, Event.newBuilder().setNodeState(state));
+      story.report("node" + n, Event.newBuilder().setNodeState(state));
     }
     return story.campaigns(1, 1).votes(2, 1, 1).votes(3, 1, 1).leads(1, 1);
   }
@@ -69,50 +69,50 @@ final class Story {
   }
 
   Story exits(int n) {
-    return tell(
+    return report(
         "lab",
         Event.newBuilder()
             .setNodeExited(NodeExited.newBuilder().setNode("node" + n).setCause("killed")));
   }
 
   Story campaigns(int n, long term) {
-    tell("node" + n, Event.newBuilder().setTermAdvanced(TermAdvanced.newBuilder().setTerm(term)));
-    tell(
+    report("node" + n, Event.newBuilder().setTermAdvanced(TermAdvanced.newBuilder().setTerm(term)));
+    report(
         "node" + n,
         Event.newBuilder().setElectionStarted(ElectionStarted.newBuilder().setTerm(term)));
     return votes(n, term, n);
   }
 
   Story votes(int n, long term, int candidate) {
-    tell("node" + n, Event.newBuilder().setTermAdvanced(TermAdvanced.newBuilder().setTerm(term)));
-    return tell(
+    report("node" + n, Event.newBuilder().setTermAdvanced(TermAdvanced.newBuilder().setTerm(term)));
+    return report(
         "node" + n,
         Event.newBuilder()
             .setVoteCast(VoteCast.newBuilder().setTerm(term).setCandidate("node" + candidate)));
   }
 
   Story leads(int n, long term) {
-    return tell(
+    return report(
         "node" + n,
         Event.newBuilder()
             .setRoleChanged(RoleChanged.newBuilder().setRole(Role.LEADER).setTerm(term)));
   }
 
   Story hearsOfLeader(int n, long term, int leader) {
-    return tell(
+    return report(
         "node" + n,
         Event.newBuilder()
             .setLeaderElected(LeaderElected.newBuilder().setTerm(term).setLeader("node" + leader)));
   }
 
   Story truncates(int n, long first) {
-    return tell(
+    return report(
         "node" + n,
         Event.newBuilder()
             .setEntriesTruncated(EntriesTruncated.newBuilder().setFirst(first).setLast(first)));
   }
 
-  private Story tell(String node, Event.Builder builder) {
+  private Story report(String node, Event.Builder builder) {
     int n = node.equals("lab") ? 0 : Integer.parseInt(node.substring(4));
     boolean state = builder.hasNodeState();
     Event event =

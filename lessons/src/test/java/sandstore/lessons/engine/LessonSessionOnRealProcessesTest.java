@@ -17,7 +17,7 @@ import sandstore.lab.SidePanel.Piece;
 import sandstore.lab.reply.CommandResult;
 
 /** A learner and one node: a lesson that replaces its cluster, and leaves nothing behind. */
-class PlayOnRealProcessesTest {
+class LessonSessionOnRealProcessesTest {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
   }

@@ -1,0 +1,60 @@
+package sandstore.lessons;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sandstore.lab.Lab;
+import sandstore.lab.LabSettings;
+
+/** A lesson, a progress file and a submission of commit 1930f01. These files are never edited. */
+class ReleasedLessonsTest {
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+
+  @TempDir Path home;
+  private Lab lab;
+  private Learner learner;
+
+  @BeforeEach
+  void open() {
+    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    learner = new Learner(lab);
+  }
+
+  @AfterEach
+  void close() {
+    lab.close();
+  }
+
+  @Test
+  void aLessonOfFormat1PlaysToItsEnd() throws IOException {
+    Files.copy(RELEASED.resolve("detective.md.txt"), home.resolve("old.md"));
+
+    assertThat(learner.types("lesson lint old.md")).isEqualTo("no mistakes");
+    assertThat(learner.types("lesson start old.md; c; next; b; next; next; c"))
+        .contains("3 of 3 predictions came true");
+  }
+
+  @Test
+  void aProgressFileKeepsResultsAndPlace() throws IOException {
+    Files.copy(RELEASED.resolve("lessons.txt"), home.resolve("lessons.txt"));
+
+    assertThat(learner.types("lesson list")).contains("✓ chunks", "hints 1", "2 of 4 came true");
+    assertThat(learner.types("lesson start detective; c")).contains("── 4/4", "2 of 3 predictions");
+  }
+
+  @Test
+  void aSubmissionGetsTheSameGradesFromTheRewordedLessons() throws IOException {
+    Files.copy(RELEASED.resolve("anna.zip"), home.resolve("anna.zip"));
+
+    assertThat(learner.types("lesson grade anna.zip"))
+        .containsPattern("anna +2 +3 of 3 +2 of 4 +1")
+        .doesNotContain("Remarks");
+  }
+}
