@@ -17,6 +17,7 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.wire.NodeId;
 
@@ -147,7 +148,7 @@ public final class TestNodes {
     List<String> flags = new ArrayList<>(FLAGS);
     flags.add("-XX:ArchiveClassesAtExit=" + ARCHIVE); // in the folder of each node, where it runs
     Path home = Files.createDirectory(into.resolve("rehearsal"));
-    try (Lab lab = new Lab(settings(new Start(inJars(path, into), flags), home))) {
+    try (Lab lab = new LocalLab(settings(new Start(inJars(path, into), flags), home))) {
       CommandResult ending = lab.run(REHEARSAL, reply -> {});
       if (ending.status() != 0) {
         throw new IOException("the rehearsal failed: " + ending.message());

@@ -25,6 +25,7 @@ import sandstore.lab.IdleShutdown;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.attach.AttachedLab;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.command.cluster.Doctor;
@@ -168,7 +169,7 @@ public final class Main {
     }
     Optional<Path> file = script(arguments.file);
     HomeFolder.open(home);
-    try (Lab lab = new Lab(settings(home))) {
+    try (Lab lab = new LocalLab(settings(home))) {
       if (arguments.commands != null || file.isPresent()) {
         lab.input(Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel()));
       }
@@ -311,7 +312,9 @@ public final class Main {
   /** The cluster whose data is in this process's home, in words. */
   private static Optional<String> stored(LabSession lab) {
     try {
-      return lab instanceof Lab own ? own.stored().map(ClusterSpec::words) : Optional.empty();
+      return lab instanceof Lab own
+          ? own.lifecycle().stored().map(ClusterSpec::words)
+          : Optional.empty();
     } catch (UsageException | UncheckedIOException damaged) { // the command up reports details
       return Optional.of("its description is damaged");
     }

@@ -74,7 +74,7 @@ public final class ReplaySuite implements BenchmarkSuite {
 
   private static long record(TestBed bed, Lab lab, Cluster cluster, Path file)
       throws IOException, InterruptedException {
-    EventLog log = lab.events();
+    EventLog log = lab.lifecycle().requireCluster().events();
     AtomicBoolean stop = new AtomicBoolean();
     ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
     long last = log.last();

@@ -24,6 +24,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 
@@ -62,7 +63,7 @@ class EveryCommandTest {
     folder = Files.createDirectories(scratch.toRealPath().resolve("work"));
     Files.createDirectory(folder.resolve("dir"));
     Files.write(folder.resolve("binary"), new byte[] {0, 1, (byte) 0xff, '\n', '{'});
-    lab = new Lab(settings("home"));
+    lab = new LocalLab(settings("home"));
     assertThat(lab.run("up basic", reply -> {})).isEqualTo(CommandResult.OK);
   }
 
@@ -88,7 +89,7 @@ class EveryCommandTest {
     List<String> lines = lines(CommandCatalog.load());
     lines.add("certs /");
     assertThat(lines).hasSizeGreaterThan(400);
-    try (Lab none = new Lab(settings("other"))) {
+    try (Lab none = new LocalLab(settings("other"))) {
       lines.forEach(line -> answersInWords(none, line));
     }
   }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 
 /**
  * Every command and option of the released version 1930f01 can still be typed. {@code
@@ -108,7 +109,7 @@ class ReleasedCommandsTest {
   void everyLineCanStillBeTyped() throws IOException {
     Map<String, String> refused = new TreeMap<>();
     int tried = 0;
-    try (Lab lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home))) {
+    try (Lab lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home))) {
       for (Released command : released().values()) {
         if (!command.name().startsWith("lab")) {
           for (String line : command.lines()) {

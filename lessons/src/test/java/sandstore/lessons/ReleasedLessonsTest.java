@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 
 /** A lesson, a progress file and a submission of commit 1930f01. These files are never edited. */
 class ReleasedLessonsTest {
@@ -23,7 +24,7 @@ class ReleasedLessonsTest {
 
   @BeforeEach
   void open() {
-    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     learner = new Learner(lab);
   }
 

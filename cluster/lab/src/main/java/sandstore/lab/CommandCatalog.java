@@ -11,18 +11,20 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.SpellingSuggestion;
+import sandstore.lab.syntax.UsageException;
 
 /**
- * All commands by name, found by {@link ServiceLoader}: a class that is {@code @AutoService} of
- * {@link LabCommand} and has picocli's {@code @Command(name = ..)} is in the language.
+ * All commands by name. {@link ServiceLoader} finds them: a command is a class with
+ * {@code @AutoService(LabCommand.class)} and picocli's {@code @Command}.
  */
 public final class CommandCatalog {
   /** The group of commands that change nothing. */
-  private static final String LOOKING = "Looking";
+  private static final String READ_ONLY_GROUP = "Looking";
 
-  /** Words of other tools and of the field for what a command does, when none has that name. */
-  private static final Map<String, String> OTHER_WORDS =
+  /** Words from other tools and from papers, and the command to suggest for each. */
+  private static final Map<String, String> SYNONYMS =
       Map.ofEntries(
           Map.entry("campaign", "elect"),
           Map.entry("candidate", "elect"),
@@ -43,15 +45,15 @@ public final class CommandCatalog {
   private CommandCatalog() {}
 
   /**
-   * Every command on the class path.
+   * Loads every command on the class path.
    *
-   * @throws IllegalStateException if one has no name, or two have the same: a mistake in the build
+   * @throws IllegalStateException if a command has no name, or two have the same
    */
   public static CommandCatalog load() {
-    CommandCatalog commandCatalog = new CommandCatalog();
+    CommandCatalog catalog = new CommandCatalog();
     ServiceLoader.load(LabCommand.class, LabCommand.class.getClassLoader()).stream()
-        .forEach(provider -> commandCatalog.add(provider.type(), provider));
-    return commandCatalog;
+        .forEach(provider -> catalog.add(provider.type(), provider));
+    return catalog;
   }
 
   private void add(Class<?> type, Supplier<? extends LabCommand> supplier) {
@@ -68,9 +70,9 @@ public final class CommandCatalog {
     }
   }
 
-  /** Whether this command changes nothing, but for local files that it is told to write. */
-  static boolean looks(CommandSpec command) {
-    return command.usageMessage().headerHeading().equals(LOOKING);
+  /** Whether the command changes nothing, except local files that the user names for output. */
+  static boolean isReadOnly(CommandSpec command) {
+    return command.usageMessage().headerHeading().equals(READ_ONLY_GROUP);
   }
 
   /** Names without aliases, sorted. */
@@ -79,8 +81,7 @@ public final class CommandCatalog {
   }
 
   /**
-   * A fresh command behind picocli's parser, by name or alias. Its {@link CommandLine#getCommand}
-   * is the {@link LabCommand}; its specification is where help and completion come from.
+   * A parser with a new instance of the command ({@link CommandLine#getCommand}), by name or alias.
    */
   public Optional<CommandLine> find(String name) {
     Supplier<? extends LabCommand> supplier = byName.getOrDefault(name, byAlias.get(name));
@@ -92,15 +93,19 @@ public final class CommandCatalog {
     return byName.containsKey(name) || byAlias.containsKey(name);
   }
 
-  /** The signature of a command, by name or alias: for help, completion, forms and schemas. */
+  /** The signature of a command, by name or alias, for help and completion. */
   public Optional<CommandSpec> spec(String name) {
     return find(name).map(CommandLine::getCommandSpec);
   }
 
-  /** What a mistyped name may have been meant to be, likeliest first, at most three. */
-  public List<String> near(String typed) {
-    String known = OTHER_WORDS.get(typed.toLowerCase(Locale.ROOT));
-    return known != null ? List.of(known) : SpellingSuggestion.to(typed, byName.keySet());
+  /**
+   * The error for an unknown name. Its hint suggests up to three of the known names, best first.
+   */
+  public static UsageException noSuchCommand(String typed, List<String> names) {
+    String synonym = SYNONYMS.get(typed.toLowerCase(Locale.ROOT));
+    List<String> near = synonym != null ? List.of(synonym) : SpellingSuggestion.to(typed, names);
+    String hint = near.isEmpty() ? "help lists all commands" : UsageMessage.didYouMean(near);
+    return new UsageException("there is no command " + Style.harmless(typed), hint);
   }
 
   private static CommandLine parser(LabCommand command) {

@@ -4,12 +4,13 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.NodeSelector;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -17,18 +18,25 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
 
-/** What a command acts on and answers to. One for each statement that runs. */
+/** Gives one running statement its lab and its arguments, and takes its replies. */
 public final class CommandContext {
-  private final Lab lab;
-  private final LineRunner runner;
-  private final List<String> typed;
-  private final CommandSource commandSource;
+  private static final long POLL_MILLIS = 20;
 
-  CommandContext(Lab lab, LineRunner runner, List<String> typed, CommandSource commandSource) {
+  /** Runs the lines that a command submits. */
+  interface Runner {
+    CommandResult run(String line, CommandSource source);
+  }
+
+  private final Lab lab;
+  private final Runner runner;
+  private final List<String> typed;
+  private final CommandSource source;
+
+  CommandContext(Lab lab, Runner runner, List<String> typed, CommandSource source) {
     this.lab = lab;
     this.runner = runner;
     this.typed = List.copyOf(typed);
-    this.commandSource = commandSource;
+    this.source = source;
   }
 
   public Lab lab() {
@@ -36,27 +44,45 @@ public final class CommandContext {
   }
 
   /**
-   * The cluster that is up; a {@link sandstore.lab.syntax.UsageException} that says how to start
-   * one if none is.
+   * The cluster that is up.
+   *
+   * @throws UsageException if none is up
    */
   public Cluster cluster() {
-    return lab.cluster().orElseThrow(Lab::noneUp);
+    return lab.lifecycle().requireCluster();
   }
 
   public ClusterView view() {
     return lab.view();
   }
 
-  /** What runs in the background. */
+  /**
+   * Waits until the view satisfies the condition. Without a cluster it waits only while a job runs,
+   * because the job may start one.
+   *
+   * @return whether the condition held in time
+   */
+  public boolean await(Predicate<ClusterView> condition, Duration within)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + within.toNanos();
+    while (lab.cluster().isEmpty()
+        && !condition.test(ClusterView.EMPTY)
+        && jobs().running()
+        && System.nanoTime() < deadline) {
+      Thread.sleep(POLL_MILLIS);
+    }
+    Optional<Cluster> up = lab.cluster();
+    Duration left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+    return up.isEmpty() ? condition.test(ClusterView.EMPTY) : up.get().await(condition, left);
+  }
+
   public Jobs jobs() {
     return lab.jobs();
   }
 
-  /**
-   * The line asked for {@code --json}; only the few commands that print differently need to know.
-   */
+  /** Whether the line has {@code --json}. Most commands need not know. */
   public boolean json() {
-    return commandSource.json();
+    return source.json();
   }
 
   /**
@@ -68,9 +94,9 @@ public final class CommandContext {
   }
 
   /**
-   * A local path as typed, relative to where whoever typed it is; {@code ~/} is the home folder.
+   * Resolves a local path against the user's working folder. {@code ~/} is the user's home.
    *
-   * @throws sandstore.lab.syntax.UsageException if no file can have that name
+   * @throws UsageException if the path is invalid, or the source may not use it
    */
   public Path local(String typedPath) {
     String path =
@@ -78,31 +104,31 @@ public final class CommandContext {
             ? System.getProperty("user.home") + typedPath.substring(1)
             : typedPath;
     try {
-      return reachable(commandSource.workingFolder().resolve(path).normalize(), typedPath);
+      return resolve(source.workingFolder().resolve(path).normalize(), typedPath);
     } catch (InvalidPathException e) {
       throw new UsageException(
           "no local file can be called " + Style.harmless(path), "name one as ls shows it");
     }
   }
 
-  /** What standard input gives, where that is free for commands. */
+  /** Standard input, if commands may read it. */
   public Optional<InputStream> input() {
-    return commandSource.input();
+    return source.input();
   }
 
-  /** What a companion has brought is there under its bare name, unless a file here has that. */
-  private Path reachable(Path path, String typed) {
-    if (commandSource.confined()) {
-      if (!path.startsWith(commandSource.workingFolder().normalize())) {
+  /** A bare name means a file of the active lesson, unless the working folder has such a file. */
+  private Path resolve(Path path, String typed) {
+    if (source.access() == CommandSource.Access.CONFINED) {
+      if (!path.startsWith(source.workingFolder().normalize())) {
         throw new UsageException(
             "a lesson reaches no local file outside of its own folder: " + Style.harmless(typed),
-            "name it without folders, and ask whoever takes the lesson to type what needs theirs");
+            "name it without folders, and let the learner type commands that need other files");
       }
       return path;
     }
     boolean bare = path.getFileName() != null && path.getFileName().toString().equals(typed);
     return bare && !Files.exists(path)
-        ? lab.companion().flatMap(c -> c.file(typed)).orElse(path)
+        ? lab.extension().active().flatMap(e -> e.file(typed)).orElse(path)
         : path;
   }
 
@@ -115,28 +141,28 @@ public final class CommandContext {
    *     leader} without one)
    */
   public List<NodeId> nodes(List<String> targets) {
-    return NodeSelector.of(cluster().nodeList(), view()).nodes(targets);
+    return cluster().selector().nodes(targets);
   }
 
   /** Like {@link #nodes}, and {@code client} is a name too: for the two ends of a link. */
   public List<NodeId> ends(List<String> targets) {
-    return NodeSelector.of(cluster().nodeList(), view()).ends(targets);
+    return cluster().selector().ends(targets);
   }
 
-  /** Runs another line, with this one's replies; does not throw for what is in it. */
+  /** Runs another line, whose replies go to the same user. Errors are in the result. */
   public CommandResult run(String line) {
-    return runner.run(line, commandSource);
+    return runner.run(line, source);
   }
 
-  /** The same, with somebody else to hear what it replies. */
+  /** Runs another line, and sends its replies to the consumer. */
   public CommandResult run(String line, Consumer<Reply> replies) {
-    return runner.run(line, commandSource.withReplies(replies));
+    return runner.run(line, source.withReplies(replies));
   }
 
-  /** Ends this command as another one ended, unless that succeeded. */
-  public void passOn(CommandResult ending) {
-    if (ending.status() != 0) {
-      throw new DelegatedOutcomeException(ending);
+  /** If the result is a failure, ends this command with it. */
+  public void passOn(CommandResult result) {
+    if (result.status() != 0) {
+      throw new DelegatedOutcomeException(result);
     }
   }
 
@@ -145,21 +171,18 @@ public final class CommandContext {
   }
 
   public void result(String kind, Map<String, ?> fields, List<String> text) {
-    commandSource
-        .replies()
-        .accept(new Reply.Result(kind, fields, List.copyOf(text), commandSource.json()));
+    reply(new Reply.Result(kind, fields, List.copyOf(text), json()));
   }
 
-  /** Hands on a reply that someone else made. */
   public void reply(Reply reply) {
-    commandSource.replies().accept(reply);
+    source.replies().accept(reply);
   }
 
   public void note(String text) {
-    commandSource.replies().accept(new Reply.Note(text));
+    reply(new Reply.Note(text));
   }
 
   public void progress(String task, long done, long total, String unit, String detail) {
-    commandSource.replies().accept(new Reply.Progress(task, done, total, unit, detail));
+    reply(new Reply.Progress(task, done, total, unit, detail));
   }
 }

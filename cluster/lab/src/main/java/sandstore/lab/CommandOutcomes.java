@@ -10,7 +10,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.UnmatchedArgumentException;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -22,11 +21,11 @@ import sandstore.wire.FileErrors;
 import sandstore.wire.UnknownOutcome;
 
 /**
- * How one command ended, told from what it threw.
+ * Turns the exception of a command into its result.
  *
- * <p>Ctrl-C is 3 when an operation of the lab's client was cut short in such a way that nobody
- * knows whether it happened, else 1. Anything that a command is not meant to throw is our mistake:
- * status 70 (EX_SOFTWARE of BSD's sysexits), one line for the person, the stack trace for the log.
+ * <p>Ctrl-C gives status 3 if it left an operation of the lab's client with an unknown outcome,
+ * else 1. An unexpected exception is a bug: status 70 (EX_SOFTWARE of BSD's sysexits), one line for
+ * the user, and the stack trace in the log.
  */
 final class CommandOutcomes {
   private static final Logger LOG = LoggerFactory.getLogger(CommandOutcomes.class);
@@ -36,16 +35,23 @@ final class CommandOutcomes {
   private final String command;
   private final long unknownBefore;
 
-  /** Made before the command runs. */
+  /** Create it before the command runs. */
   CommandOutcomes(Lab lab, String command) {
     this.lab = lab;
     this.command = command;
-    this.unknownBefore = lab.unknownOutcomes();
+    this.unknownBefore = lab.lifecycle().unknownOutcomes();
+  }
+
+  private boolean hasUnknownOutcome() {
+    return lab.lifecycle().unknownOutcomes() > unknownBefore;
+  }
+
+  static CommandResult refused(UsageException e) {
+    return new CommandResult(2, String.valueOf(e.getMessage()), e.hint());
   }
 
   CommandResult interrupted() {
-    boolean unknown = lab.unknownOutcomes() > unknownBefore;
-    return unknown
+    return hasUnknownOutcome()
         ? new CommandResult(
             3, "stopped by Ctrl-C; what was under way may have happened", "stat shows it")
         : new CommandResult(1, "stopped by Ctrl-C", "");
@@ -53,40 +59,38 @@ final class CommandOutcomes {
 
   CommandResult misuse(CommandLine parser, ParameterException e) {
     String usage = parser.getHelp().synopsis(0).strip().replaceAll("\\s+", " ");
-    List<String> near =
-        e instanceof UnmatchedArgumentException unmatched
-            ? UsageMessage.meant(unmatched)
-            : List.<String>of();
+    List<String> near = UsageMessage.suggestions(e);
     String hint =
         near.isEmpty()
             ? "usage: " + usage + " (more: help " + command + ")"
-            : "did you mean " + String.join(", ", near) + "?";
-    return new CommandResult(2, firstLine(UsageMessage.words(e)), hint);
+            : UsageMessage.didYouMean(near);
+    String message = UsageMessage.of(e).lines().findFirst().orElse("");
+    return new CommandResult(2, Style.harmless(message), hint);
   }
 
   CommandResult of(Throwable thrown) {
+    String message = String.valueOf(thrown.getMessage());
     if (thrown instanceof DelegatedOutcomeException e) {
-      return e.ending();
+      return e.result();
     }
     if (thrown instanceof UsageException e) {
-      return new CommandResult(2, String.valueOf(e.getMessage()), e.hint());
+      return refused(e);
     }
     if (thrown instanceof BadTextException e) {
-      return new CommandResult(2, String.valueOf(e.getMessage()), e.hint());
+      return new CommandResult(2, message, e.hint());
     }
-    if (thrown instanceof ExpectationFailedException e) {
-      return new CommandResult(1, String.valueOf(e.getMessage()), "");
+    if (thrown instanceof ExpectationFailedException) {
+      return new CommandResult(1, message, "");
     }
     if (thrown instanceof DefiniteFailure e) {
       return ofFailure(e);
     }
-    if (thrown instanceof UnknownOutcome e) {
-      String message = String.valueOf(e.getMessage());
+    if (thrown instanceof UnknownOutcome) {
       String more = message.contains("may have happened") ? "" : " (it may have happened)";
       return new CommandResult(3, message + more, "stat shows whether it did");
     }
     if (thrown instanceof StatusRuntimeException e) {
-      // The lab's own questions to a node; whatever changes the store throws a StoreException.
+      // From a query of the lab. Calls that change the store throw StoreException.
       return new CommandResult(
           1, "a node did not answer: " + Failures.fromStatus(e, true).getMessage(), "");
     }
@@ -97,22 +101,20 @@ final class CommandOutcomes {
       return ofFile(thrown);
     }
     if (thrown instanceof OutOfMemoryError || thrown instanceof StackOverflowError) {
-      LOG.warn("{} was too much", command, thrown);
-      return new CommandResult(
-          lab.unknownOutcomes() > unknownBefore ? 3 : 1,
-          command + " was not finished: " + ErrorText.of(thrown),
-          "");
+      LOG.warn("{} ran out of memory or stack", command, thrown);
+      String text = command + " was not finished: " + ErrorText.of(thrown);
+      return new CommandResult(hasUnknownOutcome() ? 3 : 1, text, "");
     }
-    LOG.error("{} failed in a way that it must not", command, thrown);
+    LOG.error("{} failed unexpectedly", command, thrown);
     return new CommandResult(
         BUG,
         command
             + " stumbled over a mistake of the lab itself: "
             + Style.harmless(ErrorText.of(thrown)),
-        "the whole story is in " + lab.settings().home().resolve("lab.log"));
+        "the details are in " + lab.settings().home().resolve("lab.log"));
   }
 
-  /** A name that does not fit what is stored is the person's mistake, whoever notices it. */
+  /** A path that does not fit the stored files is a usage error, although a node reports it. */
   private static CommandResult ofFailure(DefiniteFailure e) {
     String message = String.valueOf(e.getMessage());
     return switch (e.code()) {
@@ -132,7 +134,7 @@ final class CommandOutcomes {
     };
   }
 
-  /** What the person named is not there, or not to be used: their mistake. A full disk is not. */
+  /** A missing or unusable local file is a usage error. A full disk is a failure. */
   private CommandResult ofFile(Throwable thrown) {
     String what = Style.harmless(ErrorText.of(thrown));
     if (thrown instanceof IOException e && FileErrors.isNoSpace(e)) {
@@ -142,9 +144,5 @@ final class CommandOutcomes {
     }
     boolean named = thrown instanceof FileSystemException || thrown instanceof InvalidPathException;
     return new CommandResult(named ? 2 : 1, what, "");
-  }
-
-  private static String firstLine(String text) {
-    return Style.harmless(text.lines().findFirst().orElse(""));
   }
 }

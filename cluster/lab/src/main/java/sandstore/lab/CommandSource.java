@@ -7,28 +7,39 @@ import java.util.function.Consumer;
 import sandstore.lab.reply.Reply;
 
 /**
- * Whoever typed a line: where they are, and how they hear of it.
+ * Where a line comes from: a terminal, a script or a lesson.
  *
  * @param workingFolder local paths are relative to it
- * @param confined local files outside of that folder are out of reach
- * @param onlyLooks what would change anything is refused
- * @param input what standard input gives; absent where that is not free: it is where lines come
- *     from, or it is another process's
- * @param json show results as JSON even where the line does not say so
- * @param replies may be called by other threads as well, also after the line has ended: by jobs
+ * @param input standard input; empty if the lines come from it, or it belongs to another process
+ * @param json whether results are JSON even without {@code --json}
+ * @param replies jobs call it from their threads, also after the line has ended
  */
-record CommandSource(
+public record CommandSource(
     Path workingFolder,
-    boolean confined,
-    boolean onlyLooks,
+    Access access,
     Optional<InputStream> input,
     boolean json,
     Consumer<Reply> replies) {
+
+  /** What the commands of a source may do. */
+  public enum Access {
+    FULL,
+    /** They may use no local file outside the working folder. */
+    CONFINED,
+    /** They may change nothing. */
+    READ_ONLY
+  }
+
+  /** A source without standard input. */
+  public CommandSource(Path workingFolder, Access access, Consumer<Reply> replies) {
+    this(workingFolder, access, Optional.empty(), false, replies);
+  }
+
   CommandSource withJson(boolean asJson) {
-    return new CommandSource(workingFolder, confined, onlyLooks, input, asJson, replies);
+    return new CommandSource(workingFolder, access, input, asJson, replies);
   }
 
   CommandSource withReplies(Consumer<Reply> others) {
-    return new CommandSource(workingFolder, confined, onlyLooks, input, json, others);
+    return new CommandSource(workingFolder, access, input, json, others);
   }
 }

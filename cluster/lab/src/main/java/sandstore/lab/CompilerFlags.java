@@ -2,16 +2,16 @@ package sandstore.lab;
 
 import java.util.List;
 
-/** Which of Java's compilers make a node's code. */
+/** Selects the JIT compilers of a node. */
 public enum CompilerFlags {
-  /** As this lab's settings have it: for nodes that are started and killed many times an hour. */
+  /** Keeps the lab's settings, which suit nodes that start and die many times an hour. */
   USUAL(List.of()),
 
   /**
-   * Both, as Java does by itself: for nodes that are under load for hours. Three of them on two
-   * processors compile for two to three minutes of load, are slower meanwhile, and two to three
-   * times as fast afterwards ({@code up raft --lasting; bench creates --threads 16 --warm-up 150s}
-   * beside the same without {@code --lasting}).
+   * C1 and C2, the JVM's default, for nodes that are under load for hours. Three nodes on two
+   * processors compile during two to three minutes of load. They are slower in that time, and two
+   * to three times as fast afterwards. To measure it, run {@code up raft --lasting; bench creates
+   * --threads 16 --warm-up 150s} with and without {@code --lasting}.
    */
   BOTH(List.of("-XX:TieredStopAtLevel=4", "-XX:Tier3LoadFeedback=5"));
 
@@ -21,7 +21,7 @@ public enum CompilerFlags {
     this.flags = flags;
   }
 
-  /** To follow the usual flags: of two that contradict each other Java obeys the later one. */
+  /** These must follow the default flags: if two flags conflict, the JVM uses the later one. */
   List<String> flags() {
     return flags;
   }

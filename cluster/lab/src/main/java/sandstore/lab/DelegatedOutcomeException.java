@@ -2,18 +2,18 @@ package sandstore.lab;
 
 import sandstore.lab.reply.CommandResult;
 
-/** A command ends as one that it ran or waited for. */
+/** Ends a command with the result of another command that it ran or waited for. */
 final class DelegatedOutcomeException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final transient CommandResult ending;
+  private final transient CommandResult result;
 
-  DelegatedOutcomeException(CommandResult ending) {
-    super(ending.message());
-    this.ending = ending;
+  DelegatedOutcomeException(CommandResult result) {
+    super(result.message());
+    this.result = result;
   }
 
-  CommandResult ending() {
-    return ending;
+  CommandResult result() {
+    return result;
   }
 }

@@ -11,12 +11,12 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.wire.DaemonThreads;
 
 /**
- * Takes a cluster down that nobody has used for a while, and says so: the machines of a class are
- * shared, and five forgotten nodes weigh half a GiB each night.
+ * Stops a cluster that has been idle for too long, and reports that. Students share machines, and
+ * five forgotten nodes use half a GiB of memory.
  */
 public final class IdleShutdown implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(IdleShutdown.class);
-  private static final int LOOKS = 60;
+  private static final int POLLS_PER_LIMIT = 60;
 
   private final Lab lab;
   private final Duration limit;
@@ -24,36 +24,35 @@ public final class IdleShutdown implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("idle-guard"));
 
   /**
-   * @param limit without any command; zero: as long as one likes
+   * Starts to watch the lab.
+   *
+   * @param limit the longest time without a command; zero for no limit
    */
   public IdleShutdown(Lab lab, Duration limit) {
     this.lab = lab;
     this.limit = limit;
     if (!limit.isZero()) {
-      long every = Math.max(1, limit.toMillis() / LOOKS);
-      var unused = timer.scheduleWithFixedDelay(this::look, every, every, TimeUnit.MILLISECONDS);
+      long every = Math.max(1, limit.toMillis() / POLLS_PER_LIMIT);
+      var unused = timer.scheduleWithFixedDelay(this::poll, every, every, TimeUnit.MILLISECONDS);
     }
   }
 
-  private void look() {
+  private void poll() {
     try {
-      if (lab.idle().compareTo(limit) < 0 || lab.cluster().isEmpty() || lab.jobs().running()) {
+      if (lab.idleTime().compareTo(limit) < 0 || lab.cluster().isEmpty() || lab.jobs().running()) {
         return;
       }
-      lab.down();
-      lab.tell(
-          new Reply.Note(
-              "nothing was asked for during "
-                  + words(limit)
-                  + ": the nodes are down, the data stays (up resumes)"));
+      lab.lifecycle().down();
+      String note = "no command ran for %s: the nodes are down, the data stays (up resumes)";
+      lab.tell(new Reply.Note(note.formatted(format(limit))));
     } catch (UsageException alreadyDown) {
-      // Somebody was quicker.
+      // Another thread stopped the cluster first.
     } catch (RuntimeException e) {
-      LOG.error("the nodes of an idle cluster could not be taken down", e);
+      LOG.error("failed to stop the idle cluster", e);
     }
   }
 
-  private static String words(Duration time) {
+  private static String format(Duration time) {
     return time.toMinutes() > 0 ? time.toMinutes() + " minutes" : time.toMillis() + " ms";
   }
 

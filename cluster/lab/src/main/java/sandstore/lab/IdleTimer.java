@@ -3,31 +3,31 @@ package sandstore.lab;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** How long nobody has asked for anything. Jobs, views and long commands are being asked for. */
+/** Measures the time since the last command ended. */
 final class IdleTimer {
   private final LongSupplier nanos;
   private int running;
   private long lastNanos;
 
   /**
-   * @param nanos a clock that only goes forward
+   * @param nanos a monotonic clock
    */
   IdleTimer(LongSupplier nanos) {
     this.nanos = nanos;
     this.lastNanos = nanos.getAsLong();
   }
 
-  synchronized void begins() {
+  synchronized void commandStarted() {
     running++;
   }
 
-  synchronized void ends() {
+  synchronized void commandEnded() {
     running--;
     lastNanos = nanos.getAsLong();
   }
 
   /** Zero while anything runs. */
-  synchronized Duration lasts() {
+  synchronized Duration idleTime() {
     return running > 0 ? Duration.ZERO : Duration.ofNanos(nanos.getAsLong() - lastNanos);
   }
 }

@@ -36,7 +36,7 @@ public final class Job {
   }
 
   private void work(Function<Consumer<Reply>, CommandResult> work, Consumer<Reply> replies) {
-    CommandResult end = work.apply(reply -> heard(reply, replies));
+    CommandResult end = work.apply(reply -> onReply(reply, replies));
     ending.complete(end);
     String how =
         end.status() == 0
@@ -45,8 +45,8 @@ public final class Job {
     replies.accept(new Reply.Note("job " + number + how));
   }
 
-  /** How far a job is does not interrupt whoever types; what it says does. */
-  private void heard(Reply reply, Consumer<Reply> replies) {
+  /** Progress is only stored, so that it does not disturb the prompt. Other replies are printed. */
+  private void onReply(Reply reply, Consumer<Reply> replies) {
     if (reply instanceof Reply.Progress moved) {
       progress = moved;
     } else {
@@ -68,30 +68,25 @@ public final class Job {
     return !ending.isDone();
   }
 
-  /** How far it said that it is; 0 of 0 until it says so. */
-  public Reply.Progress progress() {
-    return progress;
-  }
-
   /** Bytes moved so far; 0 for a job that moves none. */
   public long bytes() {
     Reply.Progress now = progress;
     return now.unit().equals("bytes") ? now.done() : 0;
   }
 
-  /** How it ended; empty while it runs. */
+  /** The result; empty while the job runs. */
   public Optional<CommandResult> ending() {
     return Optional.ofNullable(ending.getNow(null));
   }
 
-  /** Waits until it has ended; empty if it did not in time. An interrupt ends only the waiting. */
+  /** Waits for the result; empty after the timeout. An interrupt does not cancel the job. */
   public Optional<CommandResult> await(Duration within) throws InterruptedException {
     try {
       return Optional.of(ending.get(within.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       return Optional.empty();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a job's ending is never an exception", e);
+      throw new IllegalStateException("a job never completes exceptionally", e);
     }
   }
 

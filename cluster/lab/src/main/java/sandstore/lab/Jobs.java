@@ -40,7 +40,7 @@ public final class Jobs {
     return list().stream().anyMatch(Job::running);
   }
 
-  /** Stops all that run: the cluster goes down. */
+  /** Cancels all running jobs. */
   public void cancelAll() {
     list().forEach(Job::cancel);
   }

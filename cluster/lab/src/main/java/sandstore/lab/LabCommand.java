@@ -1,24 +1,21 @@
 package sandstore.lab;
 
 /**
- * One verb of the command language. A new instance is made for each line that names it; picocli has
- * filled in its annotated fields before {@link #run}.
+ * One command of the language. The lab creates an instance for each statement, and picocli sets its
+ * annotated fields before {@link #run}.
  */
 public interface LabCommand {
   /**
-   * Runs on the thread of whoever typed it; an interrupt is Ctrl-C, upon which it stops soon and
-   * leaves lab and cluster sound.
+   * Runs on the caller's thread. An interrupt means Ctrl-C: the command must stop soon, and leave
+   * lab and cluster usable.
    *
-   * @throws sandstore.lab.syntax.UsageException the person's mistake
-   * @throws sandstore.wire.StoreException the store did not do it, or may have
-   * @throws ExpectationFailedException an expectation was not met
+   * @throws sandstore.lab.syntax.UsageException for a usage error; nothing changed
+   * @throws sandstore.wire.StoreException if the operation did not happen, or may have happened
+   * @throws ExpectationFailedException if a condition did not hold
    */
-  void run(CommandContext commandContext) throws InterruptedException, java.io.IOException;
+  void run(CommandContext context) throws InterruptedException, java.io.IOException;
 
-  /**
-   * True if words that begin with a dash and name no option are arguments all the same, as {@code
-   * ->} and {@code -5s} are.
-   */
+  /** Whether arguments may begin with a dash, as {@code ->} and {@code -5s} do. */
   default boolean dashWords() {
     return false;
   }

@@ -13,25 +13,30 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.view.ClusterView;
 
 /**
- * What a face needs of a lab, be it in this process ({@link Lab}) or in another one on this machine
- * ({@link sandstore.lab.attach.AttachedLab}). All methods may be called from any thread.
+ * What a user interface needs of a lab, in this process ({@link Lab}) or in another one on this
+ * machine ({@link sandstore.lab.attach.AttachedLab}). Thread-safe.
  */
 public interface LabSession extends AutoCloseable {
-  /** What the lab has been told so far; empty topology when no cluster is up. */
+  /** The state that the events show so far. Its topology is empty when no cluster is up. */
   ClusterView view();
 
   /**
-   * Runs one line of the command language on this thread; never throws for what was typed. An
-   * interrupt is Ctrl-C: the command stops soon, and its ending says how.
+   * Runs one line ({@code a; b; c &}) on this thread, up to the first command that fails. Errors
+   * are in the result. An interrupt means Ctrl-C: the command stops soon, and the result gives its
+   * outcome.
    *
-   * @param replies also called by threads of jobs, also after this returned
+   * @param replies jobs call it from their threads, also after this method has returned
    */
   CommandResult run(String line, Consumer<Reply> replies);
 
-  /** What has happened in the cluster that is up, as far as it is kept; empty when none is. */
+  /** The retained events of the cluster; empty when none is up. */
   Optional<EventTimeline> timeline();
 
-  /** Calls back with every event and the view after it, as {@link Lab#listen} does. */
+  /**
+   * Calls the listener with every event and the view after it, for this and all later clusters.
+   * Each listener has its own thread. A listener that lags more than 10,000 events misses some, and
+   * sees a gap in {@link LabEvent#order}. That number starts at 1 for each cluster.
+   */
   AutoCloseable listen(BiConsumer<LabEvent, ClusterView> listener);
 
   /** Names of all commands, sorted. */
@@ -41,36 +46,36 @@ public interface LabSession extends AutoCloseable {
   Optional<CommandSpec> spec(String name);
 
   /** The process that holds the lab and its cluster; empty if it is this one. */
-  Optional<String> host();
+  default Optional<String> host() {
+    return Optional.empty();
+  }
 
-  /** Why no line can be run any more, once that is so: the lab ended without being asked here. */
-  Optional<String> ended();
+  /** The reason why the lab of another process is gone; empty while it runs. */
+  default Optional<String> ended() {
+    return Optional.empty();
+  }
 
-  /** Where one is in something longer than a command, for the prompt; empty where one is not. */
+  /** The position in the active lesson, for the prompt; empty without a lesson. */
   default String where() {
     return sidePanel().where();
   }
 
   /** What a lesson shows beside this prompt; {@link SidePanel#NONE} if none is played. */
-  default SidePanel sidePanel() {
-    return SidePanel.NONE;
-  }
+  SidePanel sidePanel();
 
   /**
-   * Calls back with what is said without a command that says it, by any thread, until the handle is
-   * closed. A lab in another process says that to those who sit there.
+   * Calls the listener, on any thread, with replies that belong to no command, until the handle is
+   * closed.
    */
-  default AutoCloseable hear(Consumer<Reply> hearer) {
-    return () -> {};
-  }
+  AutoCloseable hear(Consumer<Reply> listener);
 
-  /** How many characters fit into a line of this face; asked for by commands that lay out prose. */
-  default void columns(IntSupplier ofTheFace) {}
+  /** Sets the source of the terminal's width in characters, for commands that wrap text. */
+  default void columns(IntSupplier width) {}
 
-  /** This process was stopped (Ctrl-Z) and goes on. */
-  void continued();
+  /** Call it when this process continues after Ctrl-Z. Only the parent of the nodes must react. */
+  default void continued() {}
 
-  /** Leaves. A lab in this process ends, and takes its cluster down. */
+  /** Ends the session. A lab in this process also stops its cluster. */
   @Override
   void close();
 }

@@ -1,10 +1,13 @@
 package sandstore.lab;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -15,155 +18,141 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.syntax.Word;
 
 /**
- * Runs typed lines: finds the command, has picocli fill it in, runs it, and turns whatever it threw
- * into an {@link sandstore.lab.reply.CommandResult}. A line stops at its first command that does
- * not succeed.
+ * Runs lines: finds each command, lets picocli parse its arguments, runs it, and turns its
+ * exception into a {@link CommandResult}. A line stops at the first command that fails.
  */
 final class LineRunner {
   private final Lab lab;
-  private final CommandCatalog commandCatalog;
-  private final Jobs jobs;
+  private final CommandCatalog catalog;
   private final CopiedCommand copied;
 
-  LineRunner(Lab lab, CommandCatalog commandCatalog, Jobs jobs) {
+  LineRunner(Lab lab, CommandCatalog catalog) {
     this.lab = lab;
-    this.commandCatalog = commandCatalog;
-    this.jobs = jobs;
-    this.copied = new CopiedCommand(commandCatalog);
+    this.catalog = catalog;
+    this.copied = new CopiedCommand(catalog);
   }
 
-  /** Runs a line for someone; never throws for what is in it. */
-  CommandResult run(String line, CommandSource commandSource) {
+  /** Errors in the line are in the result, and are never thrown. */
+  CommandResult run(String line, CommandSource source) {
     List<Statement> statements;
     try {
       statements = CommandLineParser.parse(line);
     } catch (UsageException e) {
-      return new CommandResult(2, String.valueOf(e.getMessage()), e.hint());
+      return CommandOutcomes.refused(e);
     }
     for (Statement typed : statements) {
-      Statement statement = copied.asMeant(typed);
-      CommandResult ending =
-          statement.background()
-              ? background(statement, commandSource)
-              : run(statement, commandSource);
-      // What follows, and whoever types next, finds in the view what this has done.
+      Statement statement = copied.normalize(typed);
+      CommandResult result =
+          statement.background() ? startJob(statement, source) : run(statement, source);
+      // The next command must find the effects of this one in the view.
       lab.cluster().ifPresent(Cluster::settle);
-      if (ending.status() != 0) {
+      if (result.status() != 0) {
         if (statement.asksForJson()) {
-          commandSource.replies().accept(typed.explained(ending).result());
+          source.replies().accept(typed.explained(result).result());
         }
-        return typed.explained(ending);
+        return typed.explained(result);
       }
     }
     return CommandResult.OK;
   }
 
-  private CommandResult background(Statement statement, CommandSource commandSource) {
-    if (commandCatalog.find(statement.name()).isEmpty()) {
+  private CommandResult startJob(Statement statement, CommandSource source) {
+    if (catalog.find(statement.name()).isEmpty()) {
       return unknownCommand(statement.name());
     }
     Statement foreground = statement.inForeground();
-    Job job =
-        jobs.start(
-            foreground.source(),
-            sink -> run(foreground, commandSource.withReplies(sink)),
-            commandSource.replies());
-    commandSource.replies().accept(new Reply.Note("job " + job.number() + ": " + job.source()));
+    Function<Consumer<Reply>, CommandResult> work =
+        sink -> run(foreground, source.withReplies(sink));
+    Job job = lab.jobs().start(foreground.source(), work, source.replies());
+    source.replies().accept(new Reply.Note("job " + job.number() + ": " + job.source()));
     return CommandResult.OK;
   }
 
-  private CommandResult run(Statement statement, CommandSource commandSource) {
+  private CommandResult run(Statement statement, CommandSource source) {
     boolean wantsHelp = statement.arguments().stream().anyMatch(LineRunner::isHelp);
     if (wantsHelp && !statement.name().equals("help")) {
-      return run(helpFor(statement), commandSource);
+      return run(helpFor(statement), source);
     }
-    Optional<CommandLine> found = commandCatalog.find(statement.name());
-    if (commandSource.onlyLooks()
-        && found.filter(c -> CommandCatalog.looks(c.getCommandSpec())).isEmpty()) {
+    Optional<CommandLine> found = catalog.find(statement.name());
+    if (source.access() == CommandSource.Access.READ_ONLY
+        && found.filter(c -> CommandCatalog.isReadOnly(c.getCommandSpec())).isEmpty()) {
       return new CommandResult(
           2,
-          "this terminal only looks: " + Style.harmless(statement.name()) + " is for the lab's own",
-          "help Looking lists what it may; lab attach without --read-only may do all");
+          "this terminal is read-only, and cannot run " + Style.harmless(statement.name()),
+          "help Looking lists what it can run; lab attach without --read-only allows all");
     }
     if (found.isEmpty()) {
-      Optional<String> means = lab.companion().flatMap(c -> c.means(statement.source()));
-      return means.isPresent() ? run(means.get(), commandSource) : unknownCommand(statement.name());
+      Optional<String> line = lab.extension().active().flatMap(e -> e.means(statement.source()));
+      return line.isPresent() ? run(line.get(), source) : unknownCommand(statement.name());
     }
-    List<String> meant = new ArrayList<>();
-    List<String> typed = new ArrayList<>();
-    boolean asJson = commandSource.json();
-    for (Word word : statement.arguments()) {
-      if (word.asksForJson()) {
-        asJson = true;
-      } else {
-        meant.add(word.text());
-        typed.add(word.typed());
-      }
-    }
-    CommandLine parser = found.get();
-    CommandOutcomes commandOutcomes = new CommandOutcomes(lab, statement.name());
+    return execute(found.get(), statement, source);
+  }
+
+  private CommandResult execute(CommandLine parser, Statement statement, CommandSource source) {
+    List<String> typed = arguments(statement).map(Word::typed).toList();
+    boolean json = source.json() || statement.arguments().stream().anyMatch(Word::asksForJson);
+    CommandOutcomes outcomes = new CommandOutcomes(lab, statement.name());
     try {
-      parser.parseArgs(meant.toArray(String[]::new));
-      Optional<UsageException> objection =
-          lab.companion().flatMap(c -> c.objects(parser.getCommandSpec()));
-      if (objection.isPresent()) {
-        throw objection.get();
+      parseArguments(parser, statement);
+      Optional<UsageException> veto =
+          lab.extension().active().flatMap(e -> e.objects(parser.getCommandSpec()));
+      if (veto.isPresent()) {
+        throw veto.get();
       }
       LabCommand command = parser.getCommand();
-      command.run(new CommandContext(lab, this, typed, commandSource.withJson(asJson)));
+      command.run(new CommandContext(lab, this::run, typed, source.withJson(json)));
       return CommandResult.OK;
-    } catch (CommandLine.ParameterException e) {
-      return commandOutcomes.misuse(parser, clearer(statement, e));
+    } catch (ParameterException e) {
+      return outcomes.misuse(parser, clarify(statement, e));
     } catch (InterruptedException e) {
-      return commandOutcomes.interrupted();
+      return outcomes.interrupted();
     } catch (IOException | RuntimeException | Error e) {
-      return commandOutcomes.of(e);
+      return outcomes.of(e);
     }
   }
 
-  /** Why the line could not be run at all; the first of its mistakes. */
-  Optional<CommandResult> mistakeIn(String line) {
+  /** The first syntax or usage error of the line. Runs nothing. */
+  Optional<CommandResult> findError(String line) {
     try {
       return CommandLineParser.parse(line).stream()
-          .flatMap(s -> mistakeIn(copied.asMeant(s)).map(s::explained).stream())
+          .flatMap(s -> findError(copied.normalize(s)).map(s::explained).stream())
           .findFirst();
     } catch (UsageException e) {
-      return Optional.of(new CommandResult(2, String.valueOf(e.getMessage()), e.hint()));
+      return Optional.of(CommandOutcomes.refused(e));
     }
   }
 
-  private Optional<CommandResult> mistakeIn(Statement statement) {
-    Optional<CommandLine> found = commandCatalog.find(statement.name());
+  private Optional<CommandResult> findError(Statement statement) {
+    Optional<CommandLine> found = catalog.find(statement.name());
     if (found.isEmpty()) {
       return Optional.of(unknownCommand(statement.name()));
     }
     try {
-      fill(found.get(), statement);
+      parseArguments(found.get(), statement);
       return Optional.empty();
-    } catch (CommandLine.ParameterException e) {
+    } catch (ParameterException e) {
       return Optional.of(
-          new CommandOutcomes(lab, statement.name()).misuse(found.get(), clearer(statement, e)));
+          new CommandOutcomes(lab, statement.name()).misuse(found.get(), clarify(statement, e)));
     }
   }
 
-  private static void fill(CommandLine parser, Statement statement) {
-    parser.parseArgs(
-        statement.arguments().stream()
-            .filter(w -> !w.asksForJson())
-            .map(Word::text)
-            .toArray(String[]::new));
+  private static void parseArguments(CommandLine parser, Statement statement) {
+    parser.parseArgs(arguments(statement).map(Word::text).toArray(String[]::new));
   }
 
-  /** Of a word with a typographic dash, that there is no such option; that is what was meant. */
-  private CommandLine.ParameterException clearer(
-      Statement statement, CommandLine.ParameterException first) {
+  private static Stream<Word> arguments(Statement statement) {
+    return statement.arguments().stream().filter(word -> !word.asksForJson());
+  }
+
+  /** Reports a word with a typographic dash as an unknown option, which is the likely mistake. */
+  private ParameterException clarify(Statement statement, ParameterException first) {
     Statement ascii = CopiedCommand.withAllOptions(statement);
     if (!ascii.equals(statement)) {
       try {
-        commandCatalog.find(statement.name()).ifPresent(c -> fill(c, ascii));
+        catalog.find(statement.name()).ifPresent(c -> parseArguments(c, ascii));
       } catch (CommandLine.UnmatchedArgumentException e) {
         return e.isUnknownOption() ? e : first;
-      } catch (CommandLine.ParameterException e) {
+      } catch (ParameterException e) {
         return first;
       }
     }
@@ -179,7 +168,6 @@ final class LineRunner {
   }
 
   private CommandResult unknownCommand(String name) {
-    UsageException usageException = lab.noSuchCommand(name);
-    return new CommandResult(2, String.valueOf(usageException.getMessage()), usageException.hint());
+    return CommandOutcomes.refused(CommandCatalog.noSuchCommand(name, catalog.names()));
   }
 }

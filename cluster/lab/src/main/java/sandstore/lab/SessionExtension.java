@@ -6,34 +6,32 @@ import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.syntax.UsageException;
 
 /**
- * Someone who goes along with whoever types, as a lesson does: it may say where one is, what a word
- * that is no command means now, and that a command has to wait. A lab has at most one.
+ * Extends the prompt, as a lesson does: it shows a position, interprets words that are not
+ * commands, and can refuse commands. A lab has at most one.
  */
 public interface SessionExtension extends AutoCloseable {
-  /** Where one is, in a few words for the prompt: {@code elections 2/4}. */
+  /** The position, for the prompt: {@code elections 2/4}. */
   String where();
 
-  /**
-   * What a line means whose first word names no command: another line, which does.
-   *
-   * @param typed the line's words, as typed
-   */
+  /** Rewrites a line whose first word is not a command; empty if it has no meaning here. */
   Optional<String> means(String typed);
 
-  /** The same at length, for faces that show more than a line; may be asked for at any time. */
+  /** The text to show beside a live view. May be called at any time. */
   default SidePanel sidePanel() {
     return SidePanel.NONE;
   }
 
-  /** A local file that it has brought, by a name without folders; empty if it has none of it. */
+  /** A local file that the extension provides, by its name without folders. */
   default Optional<Path> file(String name) {
     return Optional.empty();
   }
 
-  /** Why this command must not run now; empty if it may. Asked right before it would run. */
+  /**
+   * Why the command must not run now; empty if it may. The lab calls it just before each command.
+   */
   Optional<UsageException> objects(CommandSpec command);
 
-  /** The lab ends, or it is alone again. */
+  /** Called when the lab ends or removes the extension. */
   @Override
   void close();
 }

@@ -3,19 +3,17 @@ package sandstore.lab;
 import java.util.List;
 
 /**
- * What a {@link SessionExtension} shows beside a live view of the cluster, instead of printing it
- * at what was said: a face lays it beside the picture. Words only, so that it can be shown in
- * another process and in any width.
+ * The text that a {@link SessionExtension} shows beside a live view. It has no layout, so another
+ * process can show it at any width.
  *
- * @param where as {@link SessionExtension#where}; empty if no extension is active
- * @param title what it is about
- * @param view the picture that it speaks of, by name; empty if it speaks of none
- * @param suggests a line that could be typed now; empty if that is left to the person
- * @param pieces to be read from top to bottom
+ * @param where see {@link SessionExtension#where}; empty if no extension is active
+ * @param view the name of the live view that the text refers to, or empty
+ * @param suggests a line that the user could type now, or empty
+ * @param pieces from top to bottom
  */
 public record SidePanel(
     String where, String title, String view, String suggests, List<Piece> pieces) {
-  /** Nobody goes along. */
+  /** No extension is active. */
   public static final SidePanel NONE = new SidePanel("", "", "", "", List.of());
 
   public SidePanel {
@@ -26,11 +24,11 @@ public record SidePanel(
     return where.isEmpty();
   }
 
-  /** What a piece is: faces mark each kind in a way of their own. */
+  /** Selects the style of a piece. Attached terminals receive these names. */
   public enum Kind {
-    /** To be read. */
+    /** Plain text. */
     PROSE,
-    /** A line that was typed for the person. */
+    /** A line that the lesson ran. */
     TYPED,
     /** Where to look, and for what. */
     LOOK,
@@ -38,15 +36,15 @@ public record SidePanel(
     QUESTION,
     /** Something to do. */
     TASK,
-    /** A part of that which is done. */
+    /** A check of the task that has passed. */
     TICKED,
-    /** A part of that which is not. */
+    /** A check of the task that has not passed yet. */
     OPEN,
-    /** Something that must not have happened. */
+    /** A condition that had to hold and was violated. */
     BROKEN,
-    /** What became of an answer. */
+    /** The grade of an answer. */
     GRADED,
-    /** Help with something to do. */
+    /** Help with a task. */
     HINT,
     /** What to type to go on. */
     ONWARD

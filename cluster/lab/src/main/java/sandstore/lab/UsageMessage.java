@@ -11,7 +11,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.wire.ErrorText;
 
-/** What picocli says of a line that does not fit its command, in words for people. Pure. */
+/** Rewrites picocli's errors in plain words. Pure. */
 final class UsageMessage {
   private static final Pattern INVALID =
       Pattern.compile(
@@ -25,8 +25,15 @@ final class UsageMessage {
 
   private UsageMessage() {}
 
-  /** What may have been meant, best first. */
-  static List<String> meant(UnmatchedArgumentException e) {
+  static String didYouMean(List<String> names) {
+    return "did you mean " + String.join(", ", names) + "?";
+  }
+
+  /** Corrections for an unmatched argument, best first. */
+  static List<String> suggestions(ParameterException error) {
+    if (!(error instanceof UnmatchedArgumentException e)) {
+      return List.of();
+    }
     if (!e.isUnknownOption()) {
       return e.getSuggestions();
     }
@@ -35,8 +42,8 @@ final class UsageMessage {
     return SpellingSuggestion.to(e.getUnmatched().get(0), known);
   }
 
-  static String words(ParameterException e) {
-    String said = ErrorText.withoutClassNames(e.getMessage());
+  static String of(ParameterException e) {
+    String message = ErrorText.withoutClassNames(e.getMessage());
     if (e instanceof UnmatchedArgumentException u) {
       return u.isUnknownOption()
           ? "there is no option " + u.getUnmatched().get(0)
@@ -45,9 +52,9 @@ final class UsageMessage {
     if (e instanceof MissingParameterException missing && !missing.getMissing().isEmpty()) {
       return missing.getMissing().get(0).paramLabel() + " is missing";
     }
-    Matcher invalid = INVALID.matcher(said);
+    Matcher invalid = INVALID.matcher(message);
     if (!invalid.matches()) {
-      return said;
+      return message;
     }
     String name = invalid.group(1) != null ? invalid.group(1) : invalid.group(2);
     String what =

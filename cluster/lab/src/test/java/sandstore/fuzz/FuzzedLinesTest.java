@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.history.HistoryException;
 import sandstore.lab.history.SavedHistory;
 import sandstore.lab.reply.CommandResult;
@@ -51,7 +52,7 @@ final class FuzzedLinesTest {
             List.of(),
             Files.createDirectories(folder.resolve("work")));
     Tally tally = new Tally("command lines", Set.of(UsageException.class));
-    try (Lab lab = new Lab(settings)) {
+    try (Lab lab = new LocalLab(settings)) {
       for (long seed = 0; seed < LINES; seed++) {
         Anything anything = new Anything(seed);
         String line =

@@ -11,14 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 
-/**
- * What a node's JVM is told about compilers; of two flags that contradict, the later one counts.
- */
+/** The compiler flags of a node. If two flags conflict, the later one counts. */
 class CompilerFlagsTest {
   @TempDir Path folder;
 
   @Test
-  void whatIsToLastHasBoth() throws IOException {
+  void lastingEnablesBothCompilers() throws IOException {
     assertThat(started("up basic --lasting")).isEqualTo("-XX:TieredStopAtLevel=4");
   }
 
@@ -43,7 +41,7 @@ class CompilerFlagsTest {
     LabSettings settings =
         new LabSettings(
             usual.home(), java, usual.classPath(), usual.nodeFlags(), usual.workingFolder());
-    try (Lab lab = new Lab(settings)) {
+    try (Lab lab = new LocalLab(settings)) {
       assertThat(lab.run(line, reply -> {}).status()).isZero();
     }
     List<String> tiers =

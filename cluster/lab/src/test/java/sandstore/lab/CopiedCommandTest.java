@@ -16,7 +16,7 @@ class CopiedCommandTest {
   private static final CopiedCommand COPIED = new CopiedCommand(CommandCatalog.load());
 
   private static String meant(String line) {
-    return COPIED.asMeant(CommandLineParser.parse(line).get(0)).source();
+    return COPIED.normalize(CommandLineParser.parse(line).get(0)).source();
   }
 
   @ParameterizedTest
@@ -45,7 +45,7 @@ class CopiedCommandTest {
   @Test
   void aRefusalSaysWhatMayHaveBeenReadWrongly(@TempDir Path home) {
     LabSettings settings = new LabSettings(home, Path.of("/no/java"), "", List.of(), home);
-    try (Lab lab = new Lab(settings)) {
+    try (Lab lab = new LocalLab(settings)) {
       assertThat(lab.mistakeIn("up raft –node 5"))
           .contains(new CommandResult(2, "there is no option --node", "did you mean --nodes?"));
       Optional<CommandResult> blank = lab.mistakeIn("mkdir /Bild\u202fPM.png");

@@ -13,15 +13,15 @@ final class IdleTimerTest {
   @Test
   void beginsWhenTheLastCommandEnds() {
     now.set(5);
-    assertThat(idleTimer.lasts()).isEqualTo(Duration.ofNanos(5));
-    idleTimer.begins();
-    idleTimer.begins();
+    assertThat(idleTimer.idleTime()).isEqualTo(Duration.ofNanos(5));
+    idleTimer.commandStarted();
+    idleTimer.commandStarted();
     now.set(100);
-    idleTimer.ends();
+    idleTimer.commandEnded();
     now.set(200);
-    assertThat(idleTimer.lasts()).isEqualTo(Duration.ZERO);
-    idleTimer.ends();
+    assertThat(idleTimer.idleTime()).isEqualTo(Duration.ZERO);
+    idleTimer.commandEnded();
     now.set(230);
-    assertThat(idleTimer.lasts()).isEqualTo(Duration.ofNanos(30));
+    assertThat(idleTimer.idleTime()).isEqualTo(Duration.ofNanos(30));
   }
 }

@@ -17,7 +17,7 @@ class JobsTest {
   private final List<Reply> said = new CopyOnWriteArrayList<>();
 
   @Test
-  void howFarAJobIsIsAskedForAndWhatItSaysIsHeard() throws InterruptedException {
+  void progressIsStoredAndOtherRepliesAreForwarded() throws InterruptedException {
     CountDownLatch go = new CountDownLatch(1);
     Job job =
         jobs.start(

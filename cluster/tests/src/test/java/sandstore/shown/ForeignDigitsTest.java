@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.node.InEachLocale;
 import sandstore.node.disk.ForeignDigits;
@@ -23,7 +24,7 @@ final class ForeignDigitsTest {
   @InEachLocale("fa-IR")
   void whatWasStoredIsThereAfterARestart() throws IOException {
     ForeignDigits.assumeInFileNames();
-    try (Lab lab = new Lab(persian())) {
+    try (Lab lab = new LocalLab(persian())) {
       ok(lab, "up raft --nodes 1; put --text before /a; snapshot; put --text after /b; down");
       Path raft = lab.home().resolve("node1/raft");
       List<Path> files = new ArrayList<>();

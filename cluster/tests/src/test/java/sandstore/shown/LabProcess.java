@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 
 /**
@@ -17,7 +18,7 @@ final class LabProcess {
 
   public static void main(String[] args) {
     PrintStream out = System.out;
-    Lab lab = new Lab(TestNodes.settings(Path.of(args[0])));
+    Lab lab = new LocalLab(TestNodes.settings(Path.of(args[0])));
     for (int i = 1; i < args.length; i++) {
       CommandResult ending = lab.run(args[i], reply -> {});
       if (ending.status() != 0) {

@@ -13,6 +13,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -32,7 +33,7 @@ final class TestLab implements AutoCloseable {
 
   TestLab(Path home) {
     this.home = home;
-    this.lab = new Lab(TestNodes.settings(home));
+    this.lab = new LocalLab(TestNodes.settings(home));
   }
 
   Lab lab() {

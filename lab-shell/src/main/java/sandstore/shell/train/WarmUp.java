@@ -18,6 +18,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.attach.AttachServer;
 import sandstore.lab.attach.AttachedLab;
 import sandstore.lab.reply.CommandResult;
@@ -103,7 +104,7 @@ public final class WarmUp {
 
   private void prompt() throws Exception {
     var keys = new ByteArrayInputStream(TYPED.getBytes(StandardCharsets.UTF_8));
-    try (Lab lab = new Lab(settings);
+    try (Lab lab = new LocalLab(settings);
         Terminal terminal =
             TerminalBuilder.builder()
                 .streams(keys, OutputStream.nullOutputStream())
@@ -121,7 +122,7 @@ public final class WarmUp {
   private void commands() throws Exception {
     ReplyPrinter plain = new PlainPrinter(nowhere, nowhere, true, false, System::nanoTime);
     ReplyPrinter json = new JsonPrinter(nowhere, nowhere);
-    try (Lab lab = new Lab(withNodeArchives())) {
+    try (Lab lab = new LocalLab(withNodeArchives())) {
       for (String line : COMMANDS.lines().toList()) {
         CommandResult outcome = lab.run(line, plain);
         plain.ended(outcome);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.attach.AttachServer;
 import sandstore.lab.attach.AttachedLab;
 import sandstore.lab.reply.CommandResult;
@@ -36,7 +37,7 @@ class AttachedPromptTest {
 
   @BeforeEach
   void start() throws Exception {
-    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     new AttachServer(lab).open();
     person = new PromptDriver(AttachedLab.to(home, home), home);
   }

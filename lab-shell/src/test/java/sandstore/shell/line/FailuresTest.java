@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.Reply;
 
 /** Whatever fails around the prompt, a line can be typed and run after it. */
@@ -35,7 +36,7 @@ class FailuresTest {
 
   @BeforeEach
   void open() {
-    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
   }
 
   @AfterEach

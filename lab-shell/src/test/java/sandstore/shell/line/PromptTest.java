@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.SessionExtension;
 import sandstore.lab.SidePanel;
 import sandstore.lab.reply.Style;
@@ -29,7 +30,7 @@ class PromptTest {
 
   @BeforeEach
   void start() throws IOException {
-    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     person = new PromptDriver(lab, home);
   }
 
@@ -111,7 +112,7 @@ class PromptTest {
   @Test
   void aSuggestionIsShownWhenItComesAndGoes() {
     Suggester suggester = new Suggester();
-    lab.accompany(suggester);
+    lab.extension().install(suggester);
     person.sees("with you >");
     suggester.line = "help doctor";
     person.sees("with you > help doctor");
@@ -123,7 +124,7 @@ class PromptTest {
   @Test
   void enterOnAnEmptyLineTakesNextAndNothingElse() throws IOException {
     Suggester suggester = new Suggester();
-    lab.accompany(suggester);
+    lab.extension().install(suggester);
     suggester.line = "help doctor";
     person.sees("with you > help doctor");
     person.types("\r");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 
 class RunningCommandTest {
@@ -23,7 +24,7 @@ class RunningCommandTest {
 
   @BeforeEach
   void pressControlCWhileNoLineIsReadAndNoneRuns() throws IOException {
-    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     terminal = ScreenTerminal.withTerminal("test", "xterm-256color", 80, 24).terminal();
     running = new RunningCommand(lab, terminal);
     running.handleInterrupts();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.Reply;
 import sandstore.shell.view.screen.ViewHelp;
 
@@ -34,7 +35,8 @@ class ManualTest {
   @Test
   void thePageOfCommandsSaysWhatHelpSays() throws IOException {
     Map<String, List<String>> groups = new TreeMap<>();
-    try (Lab lab = new Lab(new LabSettings(folder, Path.of("/no/java"), "", List.of(), folder))) {
+    try (Lab lab =
+        new LocalLab(new LabSettings(folder, Path.of("/no/java"), "", List.of(), folder))) {
       for (String name : lab.commands()) {
         String heading = lab.spec(name).orElseThrow().usageMessage().headerHeading();
         groups.computeIfAbsent(heading.strip(), g -> new ArrayList<>()).add(help(lab, name));

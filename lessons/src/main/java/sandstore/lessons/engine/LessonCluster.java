@@ -18,7 +18,7 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
    * @throws UsageException if the home holds a cluster that no lesson started, running or not
    */
   void refuseOthersClusters() {
-    Optional<String> stored = lab.storedId();
+    Optional<String> stored = lab.lifecycle().storedId();
     if (stored.isPresent() && !stored.equals(progress.cluster())) {
       boolean up = lab.cluster().isPresent();
       throw new UsageException(
@@ -43,7 +43,7 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
       return;
     }
     context.passOn(context.run(up.get()));
-    lab.storedId().ifPresent(progress::ownsCluster);
+    lab.lifecycle().storedId().ifPresent(progress::ownsCluster);
     if (leader.isPresent()) {
       context.passOn(context.run("wait leader != '' within 30s", reply -> {}));
       context.passOn(context.run("transfer " + leader.get()));
@@ -59,7 +59,9 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
     context.note("playing the first " + screens + " again, to reach your place ..");
     try {
       new SolutionRun(lab, lesson, folder).screens(screen);
-      lab.storedId().ifPresent(progress::ownsCluster); // a screen may start a new cluster
+      lab.lifecycle()
+          .storedId()
+          .ifPresent(progress::ownsCluster); // a screen may start a new cluster
     } catch (TrialException e) {
       throw new UsageException(
           "could not reach your place: " + e.getMessage(),
@@ -69,12 +71,12 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
 
   /** Takes the lesson's cluster down and removes its data. */
   void clear() throws InterruptedException, IOException {
-    Optional<String> stored = lab.storedId();
+    Optional<String> stored = lab.lifecycle().storedId();
     if (stored.isPresent() && stored.equals(progress.cluster())) {
       if (lab.cluster().isPresent()) {
-        lab.down();
+        lab.lifecycle().down();
       }
-      lab.reset();
+      lab.lifecycle().reset();
     }
   }
 }

@@ -98,7 +98,7 @@ record LessonPlayer(
       throw new InterruptedException();
     }
     if (line.text().startsWith(UP)) {
-      lab.storedId().ifPresent(progress::ownsCluster); // so that quit removes it
+      lab.lifecycle().storedId().ifPresent(progress::ownsCluster); // so that quit removes it
     }
     if (outcome.status() != 0) {
       texts.reportFailure(context, line, outcome);

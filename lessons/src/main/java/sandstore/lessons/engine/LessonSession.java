@@ -64,7 +64,10 @@ public final class LessonSession implements SessionExtension {
   }
 
   private static Optional<LessonSession> present(Lab lab) {
-    return lab.companion().filter(LessonSession.class::isInstance).map(LessonSession.class::cast);
+    return lab.extension()
+        .active()
+        .filter(LessonSession.class::isInstance)
+        .map(LessonSession.class::cast);
   }
 
   /** Whether a lesson is being played that is not finished. */
@@ -108,14 +111,14 @@ public final class LessonSession implements SessionExtension {
       context.note(
           "this lesson builds on " + String.join(", ", missing) + "; you can go on without it");
     }
-    lab.accompany(session);
+    lab.extension().install(session);
     boolean started = false;
     try {
       session.begin(context, session.position.screen());
       started = true;
     } finally {
       if (!started) {
-        lab.leaveAlone();
+        lab.extension().uninstall();
         cluster.clear();
       }
     }
@@ -337,7 +340,7 @@ public final class LessonSession implements SessionExtension {
   /** Ends the lesson and removes its cluster. The progress is kept. */
   public synchronized void quit(CommandContext context) throws InterruptedException, IOException {
     checks.stop();
-    lab.leaveAlone();
+    lab.extension().uninstall();
     cluster.clear();
     folder.clear();
     String id = lesson.id();

@@ -10,6 +10,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.figures.BenchmarkSuite;
 import sandstore.lab.figures.MeasuredFigure;
 import sandstore.lab.figures.TestBed;
@@ -70,8 +71,8 @@ public final class LessonSuite implements BenchmarkSuite {
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
     Path file = bed.settings().home().resolve("measured.md");
-    try (Lab lab = new Lab(bed.settings())) {
-      lab.reset();
+    try (Lab lab = new LocalLab(bed.settings())) {
+      lab.lifecycle().reset();
       Files.writeString(file, text());
       return measure(bed, lab, file);
     } finally {

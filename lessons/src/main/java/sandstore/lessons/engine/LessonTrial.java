@@ -15,6 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lessons.script.Lesson;
@@ -158,7 +159,7 @@ public final class LessonTrial {
     flags.addAll(NODE_FLAGS);
     var settings =
         new LabSettings(home.resolve("home"), like.java(), like.classPath(), flags, home);
-    try (Lab lab = new Lab(settings)) {
+    try (Lab lab = new LocalLab(settings)) {
       steps.play(home, lab, onIdle);
       return "";
     } catch (TrialException e) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.SidePanel.Piece;
 import sandstore.lessons.Learner;
@@ -101,7 +102,7 @@ class SubmissionActionsTest {
 
   @BeforeEach
   void open() throws IOException {
-    lab = new Lab(TestNodes.settings(home));
+    lab = new LocalLab(TestNodes.settings(home));
     learner = new Learner(lab);
     Files.createDirectory(home.resolve("class"));
     Files.writeString(home.resolve("class/10-deeds.md"), LESSON);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.SidePanel.Piece;
 import sandstore.lab.reply.CommandResult;
@@ -65,7 +66,7 @@ class LessonSessionOnRealProcessesTest {
   @Test
   void whatItBeginsItAlsoEndsAndTicksComeByThemselves() throws IOException {
     Files.writeString(home.resolve("restart.md"), LESSON);
-    try (Lab lab = new Lab(TestNodes.settings(home))) {
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
       assertThat(lab.run("lesson start restart.md", reply -> {})).isEqualTo(CommandResult.OK);
       assertThat(lab.sidePanel().suggests()).isEqualTo("put --text x /x");
       assertThat(lab.sidePanel().pieces()).contains(new Piece(Kind.OPEN, "stored"));
@@ -79,7 +80,9 @@ class LessonSessionOnRealProcessesTest {
 
       assertThat(lab.run("quit", reply -> {})).isEqualTo(CommandResult.OK);
       assertThat(lab.cluster()).isEmpty();
-      assertThat(lab.storedId()).as("the cluster that the lesson started itself").isEmpty();
+      assertThat(lab.lifecycle().storedId())
+          .as("the cluster that the lesson started itself")
+          .isEmpty();
     }
   }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.SidePanel;
 import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.reply.CommandResult;
@@ -93,7 +94,7 @@ class LessonSessionTest {
 
   @BeforeEach
   void open() throws IOException {
-    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     learner = new Learner(lab);
     Files.writeString(home.resolve("sums.md"), LESSON);
   }

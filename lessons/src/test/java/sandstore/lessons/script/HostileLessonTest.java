@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 
 /** Whatever a file tries, it is refused with file, line and column, and nothing of it is run. */
 class HostileLessonTest {
@@ -26,7 +27,7 @@ class HostileLessonTest {
 
   @BeforeEach
   void open() {
-    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
   }
 
   @AfterEach

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lessons.engine.LessonCatalog;
 
 /** The skeleton, with one mistake each; and every lesson that comes with the lab, with none. */
@@ -24,7 +25,7 @@ class LinterTest {
 
   @BeforeEach
   void open() {
-    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
   }
 
   @AfterEach

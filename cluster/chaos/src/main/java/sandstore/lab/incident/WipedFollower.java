@@ -25,8 +25,8 @@ public final class WipedFollower extends Incident {
   @Override
   void inject(Cluster cluster, String place) throws InterruptedException {
     NodeId node = new NodeId(place);
-    cluster.kill(node);
-    cluster.wipe(node);
+    cluster.processes().kill(node);
+    cluster.disks().wipe(node);
     cluster.start(node);
   }
 

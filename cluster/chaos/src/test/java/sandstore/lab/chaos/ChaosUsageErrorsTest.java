@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 
 /** Bad input gets one line that says what to do. */
@@ -20,7 +21,7 @@ final class ChaosUsageErrorsTest {
     List<String> errors = new ArrayList<>();
     LabSettings settings =
         new LabSettings(folder.resolve("home"), Path.of("java"), "", List.of(), folder);
-    try (Lab lab = new Lab(settings)) {
+    try (Lab lab = new LocalLab(settings)) {
       for (String line :
           List.of(
               "workload",

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.record.Recording;
@@ -68,7 +69,7 @@ class IncidentTest {
 
   @Test
   void eachIsSecretUntilItIsFoundByItsTraces() throws Exception {
-    try (Lab lab = new Lab(TestNodes.settings(folder))) {
+    try (Lab lab = new LocalLab(TestNodes.settings(folder))) {
       ok(lab, "up raft --nodes 3");
       assertThat(lab.run("incident answer clock node1 --because e1", replies::add).status())
           .as("nothing is open")

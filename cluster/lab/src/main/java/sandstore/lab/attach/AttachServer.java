@@ -4,11 +4,11 @@ import io.grpc.Server;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
+import sandstore.wire.DaemonThreads;
 import sandstore.wire.GrpcServers;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
@@ -16,15 +16,15 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
 
 /**
- * Lets other terminals into a lab, until that closes. Nothing is opened before {@link #open}, and
- * little then: the server starts when someone rings.
+ * Lets other terminals attach to a lab until it closes. {@link #open} opens only a small socket.
+ * The gRPC server starts when the first terminal connects.
  */
 public final class AttachServer {
   private static final Logger LOG = LoggerFactory.getLogger(AttachServer.class);
 
   private final Lab lab;
-  private final AtomicInteger threads = new AtomicInteger();
-  private final ExecutorService executor = Executors.newCachedThreadPool(this::thread);
+  private final ExecutorService executor =
+      Executors.newCachedThreadPool(new DaemonThreads("attach"));
   private @Nullable WakeupSocket wakeupSocket;
   private @Nullable LabEndpoint endpoint;
   private @Nullable Server server;
@@ -35,27 +35,20 @@ public final class AttachServer {
     lab.beforeClose(this::close);
   }
 
-  private Thread thread(Runnable run) {
-    Thread thread = new Thread(run, "visitor-" + threads.incrementAndGet());
-    thread.setDaemon(true);
-    return thread;
-  }
-
   /**
-   * Hangs out the bell and says in the home where it is; the second time it does nothing. A lab
-   * that cannot be visited is still a lab: what goes wrong is only logged.
+   * Opens the wake-up socket and writes its port to the home. Idempotent. A failure is only logged,
+   * because the lab works without attached terminals.
    */
   public synchronized void open() {
     if (wakeupSocket != null || closed) {
       return;
     }
     try {
-      Token token = lab.held().token();
-      WakeupSocket hung = WakeupSocket.hang(token, () -> serve(token));
-      wakeupSocket = hung;
-      lab.held().setDoor(hung.port());
+      Token token = lab.lifecycle().home().token();
+      wakeupSocket = WakeupSocket.open(token, () -> serve(token));
+      lab.lifecycle().home().setAttachPort(wakeupSocket.port());
     } catch (IOException e) {
-      LOG.warn("nobody can attach", e);
+      LOG.warn("no terminal can attach", e);
       close();
     }
   }
@@ -64,21 +57,18 @@ public final class AttachServer {
     if (closed) {
       throw new IOException("the lab is closing");
     }
-    Server running = server;
-    if (running == null) {
-      LabEndpoint served = new LabEndpoint(lab);
-      running =
+    if (server == null) {
+      endpoint = new LabEndpoint(lab);
+      server =
           GrpcServers.open(NodeId.LAB, 0, token, new LinkGate(), RpcTap.SILENT, executor)
-              .addService(served)
+              .addService(endpoint)
               .build()
               .start();
-      endpoint = served;
-      server = running;
     }
-    return running.getPort();
+    return server.getPort();
   }
 
-  /** Tells all visitors by hanging up. Their commands are stopped. */
+  /** Disconnects all terminals, and interrupts their commands. */
   private synchronized void close() {
     closed = true;
     if (wakeupSocket != null) {
@@ -90,6 +80,6 @@ public final class AttachServer {
     if (server != null) {
       server.shutdownNow();
     }
-    // The executor is left to idle out: by its threads the calls learn that they are cut off.
+    // The executor stays: its threads deliver the cancellations, and end when they are idle.
   }
 }

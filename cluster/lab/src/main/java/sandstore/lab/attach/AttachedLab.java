@@ -32,72 +32,58 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 
 /**
- * The lab of another process, which holds the home. To close it leaves that lab as it is, but for a
- * command that runs for this visitor, which is stopped.
+ * A session with the lab of another process. Closing it interrupts this session's running command,
+ * and leaves that lab running.
  */
 public final class AttachedLab implements LabSession {
-  private static final long DOOR_PATIENCE_NANOS = 2_000_000_000L;
-  private static final long LOOK_MILLIS = 50;
+  private static final long ADDRESS_TIMEOUT_NANOS = 2_000_000_000L;
+  private static final long POLL_MILLIS = 50;
 
   private final String holder;
   private final Path workingFolder;
-  private final boolean onlyLooks;
-  private final CommandCatalog commandCatalog = CommandCatalog.load();
+  private final boolean readOnly;
+  private final CommandCatalog catalog = CommandCatalog.load();
   private final Channels channels;
   private final LabServiceStub lab;
-  private final RemoteView remoteView;
+  private final RemoteView remoteView = new RemoteView();
 
-  /** Lines that are over, but for their jobs. */
+  /** Lines that have ended, but whose jobs may still reply. */
   private final Set<RemoteCommand> withJobs = ConcurrentHashMap.newKeySet();
 
   private AttachedLab(
-      String holder, Path workingFolder, boolean onlyLooks, LabHome.Way way, int port) {
+      String holder, Path workingFolder, boolean readOnly, LabHome.AttachAddress address)
+      throws IOException {
+    int port = WakeupSocket.requestServerPort(address.port(), address.token());
     this.holder = holder;
-    this.onlyLooks = onlyLooks;
+    this.readOnly = readOnly;
     this.workingFolder = workingFolder;
-    channels = new Channels(NodeId.CLIENT, way.token(), new LinkGate(), RpcTap.SILENT);
-    channels.follow(
-        AddressBook.of(
-            List.of(
-                Address.newBuilder()
-                    .setNode(NodeId.LAB.name())
-                    .setHost("127.0.0.1")
-                    .setPort(port)
-                    .build())));
+    channels = new Channels(NodeId.CLIENT, address.token(), new LinkGate(), RpcTap.SILENT);
+    var server = Address.newBuilder().setNode(NodeId.LAB.name()).setHost("127.0.0.1").setPort(port);
+    channels.follow(AddressBook.of(List.of(server.build())));
     lab = LabServiceGrpc.newStub(channels.free(NodeId.LAB));
-    remoteView = new RemoteView();
   }
 
   /**
    * Joins the lab that holds a home; returns when its view is known.
    *
    * @param workingFolder absolute; local paths in commands are relative to it
-   * @throws UsageException if there is no lab, or it does not let us in
+   * @throws UsageException if no lab runs there, or it refuses the connection
    */
   public static AttachedLab to(Path home, Path workingFolder) throws InterruptedException {
     return to(home, workingFolder, false);
   }
 
   /**
-   * The same.
+   * Like {@link #to(Path, Path)}.
    *
-   * @param onlyLooks every command that could change anything is refused, there as here
+   * @param readOnly whether to refuse every command that could change anything
    */
-  public static AttachedLab to(Path home, Path workingFolder, boolean onlyLooks)
+  public static AttachedLab to(Path home, Path workingFolder, boolean readOnly)
       throws InterruptedException {
     try {
       String holder = holder(home);
-      LabHome.Way way =
-          awaitDoor(home)
-              .orElseThrow(
-                  () ->
-                      new UsageException(
-                          "the lab on " + home + " (process " + holder + ") lets nobody in yet",
-                          "it does from when its prompt is there, or its cluster comes up"));
-      AttachedLab attached =
-          new AttachedLab(
-              holder, workingFolder, onlyLooks, way, WakeupSocket.ring(way.port(), way.token()));
-      attached.begin(home);
+      var attached = new AttachedLab(holder, workingFolder, readOnly, awaitAddress(home, holder));
+      attached.start(home);
       return attached;
     } catch (IOException e) {
       throw cannotJoin(home, String.valueOf(e.getMessage()));
@@ -105,37 +91,39 @@ public final class AttachedLab implements LabSession {
   }
 
   /**
-   * The process that holds a home; nothing is changed to find it out.
+   * The id of the process that holds a home. Changes nothing.
    *
    * @throws UsageException if there is none
    */
   public static String holder(Path home) throws IOException {
+    String hint = "lab starts one; to join one elsewhere: lab attach --home DIR";
     return LabHome.holder(home)
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "no lab runs on " + home,
-                    "lab starts one; to join one elsewhere: lab attach --home DIR"));
+        .orElseThrow(() -> new UsageException("no lab runs on " + home, hint));
   }
 
   private static UsageException cannotJoin(Path home, String why) {
     return new UsageException("cannot join the lab on " + home + ": " + why);
   }
 
-  /** A lab that was started a moment ago is about to open. */
-  private static Optional<LabHome.Way> awaitDoor(Path home)
+  /** A lab that has just started needs a moment to publish its port. */
+  private static LabHome.AttachAddress awaitAddress(Path home, String holder)
       throws IOException, InterruptedException {
-    long deadline = System.nanoTime() + DOOR_PATIENCE_NANOS;
-    Optional<LabHome.Way> way = LabHome.door(home);
-    while (way.isEmpty() && System.nanoTime() < deadline) {
-      Thread.sleep(LOOK_MILLIS);
-      way = LabHome.door(home);
+    long deadline = System.nanoTime() + ADDRESS_TIMEOUT_NANOS;
+    Optional<LabHome.AttachAddress> address = LabHome.attachAddress(home);
+    while (address.isEmpty() && System.nanoTime() < deadline) {
+      Thread.sleep(POLL_MILLIS);
+      address = LabHome.attachAddress(home);
     }
-    return way;
+    if (address.isEmpty()) {
+      throw new UsageException(
+          "the lab on " + home + " (process " + holder + ") accepts no terminals yet",
+          "try again when it shows its prompt, or its cluster starts");
+    }
+    return address.get();
   }
 
-  private void begin(Path home) throws InterruptedException {
-    remoteView.begin(lab);
+  private void start(Path home) throws InterruptedException {
+    remoteView.start(lab);
     if (!remoteView.awaitFirst()) {
       close();
       throw cannotJoin(home, remoteView.ended().orElse("it does not answer"));
@@ -153,8 +141,8 @@ public final class AttachedLab implements LabSession {
   }
 
   @Override
-  public AutoCloseable hear(Consumer<Reply> hearer) {
-    return remoteView.hear(hearer);
+  public AutoCloseable hear(Consumer<Reply> listener) {
+    return remoteView.addReplyListener(listener);
   }
 
   @Override
@@ -169,25 +157,20 @@ public final class AttachedLab implements LabSession {
     if (over.isPresent()) {
       return new CommandResult(1, over.get(), "");
     }
-    RemoteCommand away = new RemoteCommand(replies);
-    away.begin(
-        lab,
-        Typed.newBuilder()
-            .setLine(line)
-            .setWorkingFolder(workingFolder.toString())
-            .setOnlyLooks(onlyLooks)
-            .build());
-    CommandResult ending = away.await();
+    RemoteCommand command = new RemoteCommand(replies);
+    var typed = Typed.newBuilder().setLine(line).setWorkingFolder(workingFolder.toString());
+    command.start(lab, typed.setOnlyLooks(readOnly).build());
+    CommandResult result = command.await();
     if (jobs) {
-      withJobs.add(away);
-      away.hearOn();
+      withJobs.add(command);
+      command.forwardJobReplies();
     } else {
-      away.finish();
+      command.finish();
     }
-    return ending;
+    return result;
   }
 
-  /** From when this visitor came. */
+  /** Has only the events since this terminal attached. */
   @Override
   public Optional<EventTimeline> timeline() {
     return remoteView.timeline();
@@ -200,12 +183,12 @@ public final class AttachedLab implements LabSession {
 
   @Override
   public List<String> commands() {
-    return commandCatalog.names();
+    return catalog.names();
   }
 
   @Override
   public Optional<CommandSpec> spec(String name) {
-    return commandCatalog.spec(name);
+    return catalog.spec(name);
   }
 
   @Override
@@ -217,10 +200,6 @@ public final class AttachedLab implements LabSession {
   public Optional<String> ended() {
     return remoteView.ended();
   }
-
-  /** The nodes are another's children: what happens to this process does not touch them. */
-  @Override
-  public void continued() {}
 
   @Override
   public void close() {

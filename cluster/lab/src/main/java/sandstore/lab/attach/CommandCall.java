@@ -6,44 +6,46 @@ import io.grpc.stub.StreamObserver;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.CommandSource;
+import sandstore.lab.CommandSource.Access;
 import sandstore.lab.Lab;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.RunRequest;
 import sandstore.proto.RunResponse;
 import sandstore.proto.Typed;
 import sandstore.wire.Channels;
+import sandstore.wire.DaemonThreads;
 
 /**
- * One line that a visitor typed. It runs on a thread of its own, which Ctrl-C and hanging up
- * interrupt; its replies wait while the visitor does not read.
+ * Runs one line of an attached terminal on its own thread. Ctrl-C or a disconnect interrupts it.
+ * Replies block while the terminal does not read.
  */
 final class CommandCall implements StreamObserver<RunRequest> {
   private final Lab lab;
-  private final ServerCallStreamObserver<RunResponse> visitor;
+  private final ServerCallStreamObserver<RunResponse> terminal;
   private @Nullable Thread command;
   private boolean halfClosed;
   private boolean ended;
-  private boolean over;
+  private boolean closed;
 
-  CommandCall(Lab lab, ServerCallStreamObserver<RunResponse> visitor) {
+  CommandCall(Lab lab, ServerCallStreamObserver<RunResponse> terminal) {
     this.lab = lab;
-    this.visitor = visitor;
-    visitor.setOnCancelHandler(this::hungUp);
-    visitor.setOnReadyHandler(this::wake);
+    this.terminal = terminal;
+    terminal.setOnCancelHandler(this::onDisconnect);
+    terminal.setOnReadyHandler(this::wake);
   }
 
   @Override
-  public synchronized void onNext(RunRequest said) {
-    switch (said.getWhatCase()) {
-      case TYPED -> begin(said.getTyped());
+  public synchronized void onNext(RunRequest request) {
+    switch (request.getWhatCase()) {
+      case TYPED -> start(request.getTyped());
       case INTERRUPT -> interrupt();
       case WHAT_NOT_SET -> {} // of a later version
     }
   }
 
-  private void begin(Typed typed) {
+  private void start(Typed typed) {
     if (command != null) {
       refuse("one call is one line");
       return;
@@ -59,25 +61,21 @@ final class CommandCall implements StreamObserver<RunRequest> {
       refuse("working_folder is not absolute");
       return;
     }
-    Thread thread = new Thread(() -> run(typed, folder), "visitor's command");
-    thread.setDaemon(true);
-    command = thread;
-    thread.start();
+    command = new DaemonThreads("attached-command").newThread(() -> run(typed, folder));
+    command.start();
   }
 
   private void run(Typed typed, Path folder) {
-    CommandResult ending =
-        typed.getOnlyLooks()
-            ? lab.look(typed.getLine(), folder, this::tell)
-            : lab.run(typed.getLine(), folder, this::tell);
+    Access access = typed.getOnlyLooks() ? Access.READ_ONLY : Access.FULL;
+    var result = lab.runFrom(new CommandSource(folder, access, this::reply), typed.getLine());
     synchronized (this) {
       ended = true;
-      send(ReplyCodec.of(ending));
+      send(ReplyCodec.of(result));
       complete();
     }
   }
 
-  private void tell(Reply reply) {
+  private void reply(Reply reply) {
     RunResponse response = ReplyCodec.of(reply);
     if (response.getSerializedSize() > Channels.MAX_MESSAGE_BYTES) {
       throw new UsageException(
@@ -88,46 +86,41 @@ final class CommandCall implements StreamObserver<RunRequest> {
       if (!(reply instanceof Reply.Progress)) {
         awaitReader();
         send(response);
-      } else if (visitor.isReady()) { // the next one supersedes it
+      } else if (terminal.isReady()) { // the next one supersedes it
         send(response);
       }
     }
   }
 
-  /** An interrupt ends the waiting and is left for the command to find. */
+  /** An interrupt ends the wait, and stays set for the command. */
   private void awaitReader() {
-    boolean interrupted = Thread.interrupted();
     try {
-      while (!over && !interrupted && !visitor.isReady()) {
+      while (!closed && !terminal.isReady()) {
         wait();
       }
     } catch (InterruptedException e) {
-      interrupted = true;
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
+      Thread.currentThread().interrupt();
     }
   }
 
   private void send(RunResponse response) {
-    if (!over) {
-      visitor.onNext(response);
+    if (!closed) {
+      terminal.onNext(response);
     }
   }
 
   private void complete() {
-    if (ended && halfClosed && !over) {
-      over = true;
-      visitor.onCompleted();
+    if (ended && halfClosed && !closed) {
+      closed = true;
+      terminal.onCompleted();
     }
   }
 
   private void refuse(String why) {
     interrupt();
-    over = true;
+    closed = true;
     notifyAll();
-    visitor.onError(Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException());
+    terminal.onError(Status.INVALID_ARGUMENT.withDescription(why).asRuntimeException());
   }
 
   private void interrupt() {
@@ -140,15 +133,15 @@ final class CommandCall implements StreamObserver<RunRequest> {
     notifyAll();
   }
 
-  private synchronized void hungUp() {
-    over = true;
+  private synchronized void onDisconnect() {
+    closed = true;
     interrupt();
     notifyAll();
   }
 
   @Override
   public void onError(Throwable t) {
-    hungUp();
+    onDisconnect();
   }
 
   @Override

@@ -1,10 +1,10 @@
 package sandstore.lab.attach;
 
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
@@ -16,52 +16,50 @@ import sandstore.lab.view.ViewCodec;
 import sandstore.proto.WatchResponse;
 
 /**
- * What one visitor sees of the stream. It is never waited for: a visitor who was too slow, and one
- * whose events did not follow each other, gets a whole picture in place of what is missing.
+ * Streams events to one attached terminal, and never blocks. After a gap, or if the terminal was
+ * too slow, it sends a snapshot of the view instead of the missing events.
  */
 final class EventStreamCall {
   private static final Logger LOG = LoggerFactory.getLogger(EventStreamCall.class);
-  private static final long LOOK_MILLIS = 100;
+  private static final long POLL_MILLIS = 100;
 
   private final Lab lab;
-  private final ServerCallStreamObserver<WatchResponse> visitor;
-  private @Nullable AutoCloseable subscription;
-  private @Nullable ScheduledFuture<?> looking;
+  private final ServerCallStreamObserver<WatchResponse> terminal;
+  private final List<AutoCloseable> subscriptions = new ArrayList<>();
 
-  /** Order of the newest event that the visitor has. */
+  /** The number of the newest event that the terminal has. */
   private long last;
 
-  private @Nullable AutoCloseable hearing;
   private SidePanel sidePanel = SidePanel.NONE;
   private boolean up;
   private boolean lost;
 
-  EventStreamCall(Lab lab, ServerCallStreamObserver<WatchResponse> visitor) {
+  EventStreamCall(Lab lab, ServerCallStreamObserver<WatchResponse> terminal) {
     this.lab = lab;
-    this.visitor = visitor;
+    this.terminal = terminal;
   }
 
   synchronized void start(ScheduledExecutorService clock) {
-    visitor.setOnCancelHandler(this::hungUp);
-    // From here on no event is missed; those that the picture has already are left out by order.
-    subscription = lab.listen(this::heard);
-    picture(lab.view());
-    hearing = lab.hear(this::said);
-    looking =
-        clock.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    terminal.setOnCancelHandler(this::onDisconnect);
+    // Subscribe first, to miss no event. onEvent skips those that the snapshot includes.
+    subscriptions.add(lab.listen(this::onEvent));
+    sendSnapshot(lab.view());
+    subscriptions.add(lab.hear(this::onReply));
+    var polling =
+        clock.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    subscriptions.add(() -> polling.cancel(false));
   }
 
-  private synchronized void heard(LabEvent event, ClusterView after) {
-    boolean another = event.order() == 1;
-    if (event.order() <= last && !another) {
+  private synchronized void onEvent(LabEvent event, ClusterView after) {
+    boolean newCluster = event.order() == 1;
+    if (event.order() <= last && !newCluster) {
       return;
     }
-    boolean follows = event.order() == last + 1 && !another;
-    if (!visitor.isReady()) {
-      last = event.order();
+    boolean follows = event.order() == last + 1 && !newCluster;
+    last = event.order();
+    if (!terminal.isReady()) {
       lost = true;
     } else {
-      last = event.order();
       WatchResponse.Builder response = response().setEvent(event.event());
       if (lost || !follows) {
         lost = false;
@@ -71,29 +69,29 @@ final class EventStreamCall {
     }
   }
 
-  /** Something that nobody has typed a command for; who does not read misses it. */
-  private synchronized void said(Reply reply) {
-    if (visitor.isReady()) {
+  /** Forwards a reply that belongs to no command. A slow terminal misses it. */
+  private synchronized void onReply(Reply reply) {
+    if (terminal.isReady()) {
       send(response().setSaid(ReplyCodec.of(reply)));
     }
   }
 
   /**
-   * Time has passed: the cluster may be down, a lesson may be further on, or a visitor who was too
-   * slow may read again.
+   * Finds changes without an event: the cluster is down, a lesson has advanced, or a slow terminal
+   * reads again.
    */
-  private synchronized void look() {
-    if (visitor.isReady()) {
+  private synchronized void poll() {
+    if (terminal.isReady()) {
       if (lost) {
-        picture(lab.view());
+        sendSnapshot(lab.view());
       } else if (up != lab.cluster().isPresent()) {
         send(response());
       }
-      sheet();
+      sendSidePanel();
     }
   }
 
-  private void sheet() {
+  private void sendSidePanel() {
     SidePanel now = lab.sidePanel();
     if (!now.equals(sidePanel)) {
       sidePanel = now;
@@ -101,7 +99,7 @@ final class EventStreamCall {
     }
   }
 
-  private void picture(ClusterView view) {
+  private void sendSnapshot(ClusterView view) {
     last = view.order();
     lost = false;
     send(response().setPicture(ViewCodec.of(view)));
@@ -113,24 +111,18 @@ final class EventStreamCall {
   }
 
   private void send(WatchResponse.Builder response) {
-    if (!visitor.isCancelled()) {
-      visitor.onNext(response.build());
+    if (!terminal.isCancelled()) {
+      terminal.onNext(response.build());
     }
   }
 
-  private synchronized void hungUp() {
+  private synchronized void onDisconnect() {
     try {
-      if (looking != null) {
-        looking.cancel(false);
-      }
-      if (subscription != null) {
+      for (AutoCloseable subscription : subscriptions) {
         subscription.close();
       }
-      if (hearing != null) {
-        hearing.close();
-      }
     } catch (Exception e) {
-      LOG.warn("a subscription does not close", e);
+      LOG.warn("failed to close a subscription", e);
     }
   }
 }

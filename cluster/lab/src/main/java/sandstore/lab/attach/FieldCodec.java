@@ -12,13 +12,13 @@ import sandstore.proto.ListValue;
 import sandstore.proto.MapValue;
 import sandstore.proto.Value;
 
-/** The fields of results as messages, and back; in their order. Pure. */
+/** Converts the fields of a result to messages and back, and keeps their order. Pure. */
 final class FieldCodec {
   private FieldCodec() {}
 
   /**
-   * @throws IllegalArgumentException for what is none of those that {@link
-   *     sandstore.lab.reply.Reply.Result} allows
+   * @throws IllegalArgumentException for a type that {@link sandstore.lab.reply.Reply.Result} does
+   *     not allow
    */
   static List<Field> of(Map<?, ?> fields) {
     List<Field> all = new ArrayList<>(fields.size());

@@ -10,17 +10,13 @@ import sandstore.proto.RunRequest;
 import sandstore.proto.RunResponse;
 import sandstore.proto.WatchRequest;
 import sandstore.proto.WatchResponse;
+import sandstore.wire.DaemonThreads;
 
-/** A lab as a service. */
+/** The gRPC service for attached terminals. */
 final class LabEndpoint extends LabServiceImplBase implements AutoCloseable {
   private final Lab lab;
   private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          run -> {
-            Thread thread = new Thread(run, "watchers");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("watchers"));
 
   LabEndpoint(Lab lab) {
     this.lab = lab;

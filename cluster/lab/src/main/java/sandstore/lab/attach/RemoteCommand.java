@@ -3,6 +3,7 @@ package sandstore.lab.attach;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -15,47 +16,44 @@ import sandstore.proto.LabServiceGrpc.LabServiceStub;
 import sandstore.proto.RunRequest;
 import sandstore.proto.RunResponse;
 import sandstore.proto.Typed;
+import sandstore.wire.DaemonThreads;
 
 /**
- * One line that runs in the lab of another process. An interrupt is passed on as Ctrl-C, and the
- * ending awaited; the second one hangs up.
+ * One line that runs in the lab of another process. The first interrupt is forwarded as Ctrl-C, and
+ * the wait for the result continues. The second one cancels the call.
  */
 final class RemoteCommand implements ClientResponseObserver<RunRequest, RunResponse> {
-  /** Replies that may be on their way to a terminal that is slow. */
+  /** The largest number of replies in flight to a slow terminal. */
   private static final int WINDOW = 64;
 
-  /** What the stream brought: a response, or its end. */
-  private record Heard(RunResponse response, @Nullable Status end) {}
+  /** A response, or the end of the stream. */
+  private record Received(RunResponse response, @Nullable Status end) {}
 
   private final Consumer<Reply> replies;
-  private final BlockingQueue<Heard> heard = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
   private @Nullable ClientCallStreamObserver<RunRequest> call;
 
   RemoteCommand(Consumer<Reply> replies) {
     this.replies = replies;
   }
 
-  void begin(LabServiceStub lab, Typed typed) {
+  void start(LabServiceStub lab, Typed typed) {
     var unused = lab.run(this);
     call().onNext(RunRequest.newBuilder().setTyped(typed).build());
   }
 
   private ClientCallStreamObserver<RunRequest> call() {
-    ClientCallStreamObserver<RunRequest> begun = call;
-    if (begun == null) {
-      throw new IllegalStateException("not begun");
-    }
-    return begun;
+    return Objects.requireNonNull(call, "the call has not started");
   }
 
-  /** Hands on replies until the line has ended. */
+  /** Forwards replies until the line has ended. */
   CommandResult await() {
     int interrupts = 0;
     while (true) {
       try {
-        Optional<CommandResult> ending = next();
-        if (ending.isPresent()) {
-          return ending.get();
+        Optional<CommandResult> result = next();
+        if (result.isPresent()) {
+          return result.get();
         }
       } catch (InterruptedException e) {
         interrupts++;
@@ -64,29 +62,29 @@ final class RemoteCommand implements ClientResponseObserver<RunRequest, RunRespo
           return new CommandResult(
               3, "left by Ctrl-C without an answer; what was under way may have happened", "");
         }
-        interruptIt();
+        sendInterrupt();
       }
     }
   }
 
-  private void interruptIt() {
+  private void sendInterrupt() {
     try {
       call().onNext(RunRequest.newBuilder().setInterrupt(Interrupt.getDefaultInstance()).build());
     } catch (IllegalStateException e) {
-      // The call has just ended; how, is in the queue.
+      // The call has just ended. Its status is in the queue.
     }
   }
 
-  /** Hands on one reply; the ending if there is one, be it that nobody is there any more. */
+  /** Forwards one reply. Returns a result if the line or the connection has ended. */
   private Optional<CommandResult> next() throws InterruptedException {
-    Heard next = heard.take();
+    Received next = received.take();
     if (next.end() != null) {
       return Optional.of(broken(next.end()));
     }
     call().request(1);
     ReplyCodec.reply(next.response()).ifPresent(replies);
     return next.response().hasEnding()
-        ? Optional.of(ReplyCodec.ending(next.response().getEnding()))
+        ? Optional.of(ReplyCodec.result(next.response().getEnding()))
         : Optional.empty();
   }
 
@@ -100,23 +98,12 @@ final class RemoteCommand implements ClientResponseObserver<RunRequest, RunRespo
     };
   }
 
-  /** Goes on to hand on what the line's jobs say, on a thread of its own, until {@link #finish}. */
-  void hearOn() {
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                while (next().isEmpty()) {}
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt(); // nobody does
-              }
-            },
-            "jobs of a line");
-    thread.setDaemon(true);
-    thread.start();
+  /** Forwards the replies of the line's jobs on a new thread, until {@link #finish}. */
+  void forwardJobReplies() {
+    new DaemonThreads("job-replies").newThread(this::await).start();
   }
 
-  /** Nothing more is to be heard of this line. */
+  /** Closes the call. No more replies are wanted. */
   void finish() {
     try {
       call().onCompleted();
@@ -126,23 +113,23 @@ final class RemoteCommand implements ClientResponseObserver<RunRequest, RunRespo
   }
 
   @Override
-  public void beforeStart(ClientCallStreamObserver<RunRequest> begun) {
-    call = begun;
-    begun.disableAutoRequestWithInitial(WINDOW);
+  public void beforeStart(ClientCallStreamObserver<RunRequest> started) {
+    call = started;
+    started.disableAutoRequestWithInitial(WINDOW);
   }
 
   @Override
   public void onNext(RunResponse response) {
-    heard.add(new Heard(response, null));
+    received.add(new Received(response, null));
   }
 
   @Override
   public void onError(Throwable t) {
-    heard.add(new Heard(RunResponse.getDefaultInstance(), Status.fromThrowable(t)));
+    received.add(new Received(RunResponse.getDefaultInstance(), Status.fromThrowable(t)));
   }
 
   @Override
   public void onCompleted() {
-    heard.add(new Heard(RunResponse.getDefaultInstance(), Status.CANCELLED));
+    received.add(new Received(RunResponse.getDefaultInstance(), Status.CANCELLED));
   }
 }

@@ -22,28 +22,28 @@ import sandstore.proto.LabServiceGrpc.LabServiceStub;
 import sandstore.proto.WatchRequest;
 import sandstore.proto.WatchResponse;
 
-/** The other lab's view, folded here from a picture and the events after it. */
+/** The view of the other lab, folded here from a snapshot and the events after it. */
 final class RemoteView implements StreamObserver<WatchResponse> {
-  private static final int KEPT = 50_000;
-  private static final long FIRST_PATIENCE_SECONDS = 5;
+  private static final int MAX_EVENTS = 50_000;
+  private static final long FIRST_TIMEOUT_SECONDS = 5;
 
   private final ViewListeners viewListeners = new ViewListeners();
-  private final EventLog heard = new EventLog(KEPT, ClusterView.EMPTY);
+  private final EventLog events = new EventLog(MAX_EVENTS, ClusterView.EMPTY);
   private final CountDownLatch first = new CountDownLatch(1);
   private ClusterView folded = ClusterView.EMPTY;
   private volatile ClusterView shown = ClusterView.EMPTY;
   private volatile @Nullable String end;
-  private final List<Consumer<Reply>> hearers = new CopyOnWriteArrayList<>();
+  private final List<Consumer<Reply>> replyListeners = new CopyOnWriteArrayList<>();
   private volatile SidePanel sidePanel = SidePanel.NONE;
   private volatile boolean closed;
 
-  void begin(LabServiceStub lab) {
+  void start(LabServiceStub lab) {
     lab.watch(WatchRequest.getDefaultInstance(), this);
   }
 
-  /** Waits for the first picture; false if none came. */
+  /** Waits for the first snapshot; false if none came. */
   boolean awaitFirst() throws InterruptedException {
-    return first.await(FIRST_PATIENCE_SECONDS, TimeUnit.SECONDS) && end == null;
+    return first.await(FIRST_TIMEOUT_SECONDS, TimeUnit.SECONDS) && end == null;
   }
 
   ClusterView view() {
@@ -51,16 +51,16 @@ final class RemoteView implements StreamObserver<WatchResponse> {
   }
 
   Optional<EventTimeline> timeline() {
-    return shown.topology().isEmpty() ? Optional.empty() : Optional.of(heard);
+    return shown.topology().isEmpty() ? Optional.empty() : Optional.of(events);
   }
 
   SidePanel sidePanel() {
     return sidePanel;
   }
 
-  AutoCloseable hear(Consumer<Reply> hearer) {
-    hearers.add(hearer);
-    return () -> hearers.remove(hearer);
+  AutoCloseable addReplyListener(Consumer<Reply> listener) {
+    replyListeners.add(listener);
+    return () -> replyListeners.remove(listener);
   }
 
   ViewListeners viewListeners() {
@@ -73,22 +73,22 @@ final class RemoteView implements StreamObserver<WatchResponse> {
   }
 
   @Override
-  public void onNext(WatchResponse told) {
-    if (told.hasSheet()) {
-      sidePanel = SidePanelCodec.of(told.getSheet());
+  public void onNext(WatchResponse response) {
+    if (response.hasSheet()) {
+      sidePanel = SidePanelCodec.of(response.getSheet());
     }
-    if (told.hasSaid()) {
-      ReplyCodec.reply(told.getSaid()).ifPresent(r -> hearers.forEach(h -> h.accept(r)));
+    if (response.hasSaid()) {
+      ReplyCodec.reply(response.getSaid()).ifPresent(r -> replyListeners.forEach(h -> h.accept(r)));
     }
-    if (told.hasPicture()) {
-      folded = ViewCodec.view(told.getPicture(), told.getOrder());
-    } else if (told.hasEvent()) {
-      folded = EventFold.fold(folded, told.getEvent());
+    if (response.hasPicture()) {
+      folded = ViewCodec.view(response.getPicture(), response.getOrder());
+    } else if (response.hasEvent()) {
+      folded = EventFold.fold(folded, response.getEvent());
     }
-    shown = told.getUp() ? folded : ClusterView.EMPTY;
-    if (told.hasEvent()) {
-      LabEvent event = new LabEvent(told.getOrder(), System.nanoTime(), told.getEvent());
-      heard.add(event, folded);
+    shown = response.getUp() ? folded : ClusterView.EMPTY;
+    if (response.hasEvent()) {
+      LabEvent event = new LabEvent(response.getOrder(), System.nanoTime(), response.getEvent());
+      events.add(event, folded);
       viewListeners.tell(event, folded);
     }
     first.countDown();
@@ -117,7 +117,7 @@ final class RemoteView implements StreamObserver<WatchResponse> {
     first.countDown();
   }
 
-  /** What comes from now on is our own leaving. */
+  /** After this call, the end of the stream is no error. */
   void close() {
     closed = true;
   }

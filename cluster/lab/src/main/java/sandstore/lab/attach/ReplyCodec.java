@@ -8,7 +8,7 @@ import sandstore.proto.Progress;
 import sandstore.proto.Result;
 import sandstore.proto.RunResponse;
 
-/** Replies and endings as messages, and back. Pure. */
+/** Converts replies and command results to messages and back. Pure. */
 final class ReplyCodec {
   private ReplyCodec() {}
 
@@ -35,21 +35,21 @@ final class ReplyCodec {
     return response.build();
   }
 
-  static RunResponse of(CommandResult ending) {
+  static RunResponse of(CommandResult result) {
     return RunResponse.newBuilder()
         .setEnding(
             Ending.newBuilder()
-                .setStatus(ending.status())
-                .setMessage(ending.message())
-                .setHint(ending.hint()))
+                .setStatus(result.status())
+                .setMessage(result.message())
+                .setHint(result.hint()))
         .build();
   }
 
-  static CommandResult ending(Ending said) {
-    return new CommandResult(said.getStatus(), said.getMessage(), said.getHint());
+  static CommandResult result(Ending message) {
+    return new CommandResult(message.getStatus(), message.getMessage(), message.getHint());
   }
 
-  /** Empty for an ending, and for what a later version may say. */
+  /** Empty for the end of a line, and for kinds from a later version. */
   static Optional<Reply> reply(RunResponse response) {
     return switch (response.getWhatCase()) {
       case RESULT -> {

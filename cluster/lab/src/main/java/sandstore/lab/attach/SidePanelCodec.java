@@ -1,25 +1,25 @@
 package sandstore.lab.attach;
 
+import com.google.common.base.Enums;
 import java.util.ArrayList;
 import java.util.List;
 import sandstore.lab.SidePanel;
 import sandstore.proto.SheetPicture;
 import sandstore.proto.SheetPiece;
 
-/** A sheet as a message, and back. Pure. */
+/** Converts a side panel to a message and back. Pure. */
 final class SidePanelCodec {
-  private static final List<SidePanel.Kind> KINDS = List.of(SidePanel.Kind.values());
 
   private SidePanelCodec() {}
 
-  static SheetPicture of(SidePanel sidePanel) {
+  static SheetPicture of(SidePanel panel) {
     SheetPicture.Builder picture =
         SheetPicture.newBuilder()
-            .setWhere(sidePanel.where())
-            .setTitle(sidePanel.title())
-            .setView(sidePanel.view())
-            .setSuggests(sidePanel.suggests());
-    for (SidePanel.Piece piece : sidePanel.pieces()) {
+            .setWhere(panel.where())
+            .setTitle(panel.title())
+            .setView(panel.view())
+            .setSuggests(panel.suggests());
+    for (SidePanel.Piece piece : panel.pieces()) {
       picture.addPieces(SheetPiece.newBuilder().setKind(piece.kind().name()).setText(piece.text()));
     }
     return picture.build();
@@ -29,11 +29,7 @@ final class SidePanelCodec {
   static SidePanel of(SheetPicture picture) {
     List<SidePanel.Piece> pieces = new ArrayList<>();
     for (SheetPiece piece : picture.getPiecesList()) {
-      SidePanel.Kind kind =
-          KINDS.stream()
-              .filter(k -> k.name().equals(piece.getKind()))
-              .findFirst()
-              .orElse(SidePanel.Kind.PROSE);
+      var kind = Enums.getIfPresent(SidePanel.Kind.class, piece.getKind()).or(SidePanel.Kind.PROSE);
       pieces.add(new SidePanel.Piece(kind, piece.getText()));
     }
     return new SidePanel(

@@ -10,41 +10,39 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.wire.DaemonThreads;
 import sandstore.wire.Token;
 
 /**
- * A socket on loopback that costs next to nothing while nobody rings. Who rings says the token, a
- * line, and is told the port of what was opened for them, a line. Whoever does not know the token
- * is told nothing.
+ * A cheap loopback socket that starts the real server on demand. A client sends the token, and
+ * receives a line with the server's port. A wrong token gets no answer.
  */
 final class WakeupSocket implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WakeupSocket.class);
-  private static final int PATIENCE_MILLIS = 2_000;
+  private static final int TIMEOUT_MILLIS = 2_000;
   private static final int TOKEN_CHARACTERS = 64;
 
-  /** Opens what there is to open, once, and says on which port that is. */
-  interface Opening {
-    int open() throws IOException;
+  /** Starts the server if it does not run, and returns its port. */
+  interface ServerStarter {
+    int start() throws IOException;
   }
 
   private final ServerSocket socket;
   private final Token token;
-  private final Opening opening;
+  private final ServerStarter starter;
 
-  private WakeupSocket(ServerSocket socket, Token token, Opening opening) {
+  private WakeupSocket(ServerSocket socket, Token token, ServerStarter starter) {
     this.socket = socket;
     this.token = token;
-    this.opening = opening;
+    this.starter = starter;
   }
 
-  /** Hangs it out, on a port that the system chooses. */
-  static WakeupSocket hang(Token token, Opening opening) throws IOException {
+  /** Listens on a port that the system chooses. */
+  static WakeupSocket open(Token token, ServerStarter starter) throws IOException {
     ServerSocket socket = new ServerSocket();
     socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    WakeupSocket wakeupSocket = new WakeupSocket(socket, token, opening);
-    Thread thread = new Thread(wakeupSocket::listen, "bell");
-    thread.setDaemon(true);
-    thread.start();
+    WakeupSocket wakeupSocket = new WakeupSocket(socket, token, starter);
+    new DaemonThreads("attach-wakeup").newThread(wakeupSocket::listen).start();
     return wakeupSocket;
   }
 
@@ -55,48 +53,41 @@ final class WakeupSocket implements AutoCloseable {
   private void listen() {
     try {
       while (true) {
-        answerQuietly(socket.accept());
+        answer(socket.accept());
       }
     } catch (IOException e) {
       if (!socket.isClosed()) {
-        LOG.warn("the bell is broken: nobody can attach any more", e);
+        LOG.warn("the wake-up socket failed: no more terminals can attach", e);
       }
     }
   }
 
-  private void answerQuietly(Socket visitor) {
-    try (visitor) {
-      answer(visitor);
+  private void answer(Socket client) {
+    try (client) {
+      client.setSoTimeout(TIMEOUT_MILLIS);
+      byte[] received = client.getInputStream().readNBytes(TOKEN_CHARACTERS);
+      if (token.matches(new String(received, StandardCharsets.US_ASCII))) {
+        String port = starter.start() + "\n";
+        client.getOutputStream().write(port.getBytes(StandardCharsets.US_ASCII));
+      }
     } catch (IOException e) {
-      LOG.info("someone rang, and could not be answered", e);
-    }
-  }
-
-  private void answer(Socket visitor) throws IOException {
-    visitor.setSoTimeout(PATIENCE_MILLIS);
-    byte[] said = visitor.getInputStream().readNBytes(TOKEN_CHARACTERS);
-    if (token.matches(new String(said, StandardCharsets.US_ASCII))) {
-      String port = opening.open() + "\n";
-      visitor.getOutputStream().write(port.getBytes(StandardCharsets.US_ASCII));
+      LOG.info("failed to answer a terminal that wants to attach", e);
     }
   }
 
   /**
-   * Rings at a lab's door, and waits until it is open.
+   * Asks a lab to start its server, and waits for that.
    *
-   * @return the port of what was opened
-   * @throws IOException if nobody is there, or does not open for this token
+   * @return the server's port
+   * @throws IOException if no lab listens, or it rejects the token
    */
-  static int ring(int port, Token token) throws IOException {
+  static int requestServerPort(int port, Token token) throws IOException {
     try (Socket socket = new Socket()) {
-      socket.connect(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE_MILLIS);
-      socket.setSoTimeout(5 * PATIENCE_MILLIS);
+      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TIMEOUT_MILLIS);
+      socket.setSoTimeout(5 * TIMEOUT_MILLIS);
       socket.getOutputStream().write(token.hex().getBytes(StandardCharsets.US_ASCII));
-      String answer =
-          new BufferedReader(
-                  new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
-              .readLine();
+      var in = new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII);
+      String answer = new BufferedReader(in).readLine();
       if (answer == null || !answer.matches("[0-9]{1,5}")) {
         throw new IOException("the lab does not open for this token");
       }
@@ -109,7 +100,7 @@ final class WakeupSocket implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      LOG.warn("the bell cannot be taken in", e);
+      LOG.warn("failed to close the wake-up socket", e);
     }
   }
 }

@@ -1,24 +1,22 @@
 /**
- * One lab, several terminals: how a process that has no lab of its own is let into the one that
- * holds the home.
+ * Connects more terminals to the lab that holds a home.
  *
- * <p><b>The bell and the door.</b> To start a gRPC server costs more than to start the rest of a
- * lab, and most labs are never visited. So the lab only hangs out a bell ({@code WakeupSocket}), a
- * plain socket on loopback, whose port is in the home's file {@code door}. A visitor rings it with
- * the home's token; then the server is started, and its port is the answer. Both files can be read
- * by the home's owner only, and the token is asked for again with every call.
+ * <p><b>Connecting.</b> A gRPC server takes longer to start than the rest of the lab, and most labs
+ * never need it. So the lab opens only a plain socket on loopback ({@code WakeupSocket}), and
+ * writes its port to the file {@code door} in the home. A terminal sends the home's token to it.
+ * The lab then starts the server and answers with its port. Only the home's owner can read the port
+ * and the token, and every call needs the token.
  *
- * <p><b>Lines in.</b> Each line is a call of {@code LabService.Run}: replies stream back as they
- * are made, then the ending. Ctrl-C is a message on the call, since whoever pressed it wants to
- * hear how the command ended; to cancel the call is to hang up, which stops the command too. A
- * visitor who does not read is waited for, as a terminal that was stopped with Ctrl-S would be.
+ * <p><b>Commands.</b> Each line is one call of {@code LabService.Run}. Replies stream back, then
+ * the result. Ctrl-C is a message on the call, because the user wants to know the outcome.
+ * Cancelling the call also stops the command. If the terminal does not read, the command waits, as
+ * it would after Ctrl-S.
  *
- * <p><b>The stream out.</b> {@code LabService.Watch} sends a picture of the view and then the
- * events, and the visitor folds them as the lab does. So its prompt, its status line and its
- * completion are the very same code over the same views.
+ * <p><b>Events.</b> {@code LabService.Watch} sends a snapshot of the view and then the events. The
+ * terminal folds them as the lab does, so prompt, status line and completion use the same code.
  *
- * <p><b>Left out.</b> Other machines: whoever can type a command here can read and write this
- * person's files.
+ * <p><b>Left out.</b> Other machines cannot attach, because commands can read and write the user's
+ * files.
  */
 @NullMarked
 package sandstore.lab.attach;

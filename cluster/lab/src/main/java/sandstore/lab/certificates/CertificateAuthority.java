@@ -28,18 +28,19 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import sandstore.lab.process.LabHome;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
 
-/** Signs certificates. It is two files in a folder, and what it signed is beside them. */
+/** Signs certificates. Its key, its own certificate and the issued ones are files in one folder. */
 public final class CertificateAuthority {
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final String CURVE = "secp256r1";
   private static final int SERIAL_BITS = 120;
-  private static final Duration OWN_LIFE = Duration.ofDays(3650);
+  private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
 
-  /** Clocks of machines differ. */
-  private static final Duration EARLIER = Duration.ofHours(1);
+  /** Validity starts this much earlier, because clocks differ. */
+  private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
   private final Path folder;
   private final X509Certificate certificate;
@@ -51,16 +52,16 @@ public final class CertificateAuthority {
     this.key = key;
   }
 
-  /** Whether a folder has one, or a part of one. */
+  /** Whether the folder has the authority's key or certificate. */
   public static boolean exists(Path folder) {
     return Files.exists(TlsCredentials.authority(folder))
         || Files.exists(TlsCredentials.authorityKey(folder));
   }
 
   /**
-   * Of a folder that has one.
+   * Reads an existing authority.
    *
-   * @throws IOException in one line: a part of it is missing or damaged
+   * @throws IOException if a file is missing or damaged
    */
   public static CertificateAuthority open(Path folder) throws IOException {
     return new CertificateAuthority(
@@ -69,13 +70,19 @@ public final class CertificateAuthority {
         PemFiles.key(TlsCredentials.authorityKey(folder)));
   }
 
-  /** A new one, in a folder that is made if need be, and is its owner's alone then. */
+  /** Creates an authority. A missing folder is created for its owner only. */
   public static CertificateAuthority create(Path folder) throws IOException {
-    PemFiles.makePrivate(folder);
+    LabHome.makeFolder(folder.toAbsolutePath());
     KeyPair pair = pair();
     X500Name name = new X500Name("CN=Sandstore Lab authority " + serial().toString(36));
     X509Certificate own =
-        sign(name, pair.getPrivate(), name, pair, OWN_LIFE, CertificateAuthority::mayOnlySign);
+        sign(
+            name,
+            pair.getPrivate(),
+            name,
+            pair,
+            AUTHORITY_VALIDITY,
+            CertificateAuthority::addAuthorityExtensions);
     PemFiles.write(TlsCredentials.authorityKey(folder), pair.getPrivate());
     PemFiles.write(TlsCredentials.authority(folder), own);
     return new CertificateAuthority(folder, own, pair.getPrivate());
@@ -87,35 +94,31 @@ public final class CertificateAuthority {
   }
 
   /**
-   * Makes a key and a certificate. A node's is for whoever is called and calls, anybody else's only
-   * for who calls.
+   * Creates a key and a certificate. Nodes may act as server and client, other names only as
+   * client.
    */
-  public void issue(NodeId name, Duration life) throws IOException {
+  public void issue(NodeId name, Duration validity) throws IOException {
     KeyPair pair = pair();
+    X500Name issuer = new X500Name(certificate.getSubjectX500Principal().getName());
+    X500Name subject = new X500Name("CN=" + name);
     X509Certificate issued =
-        sign(
-            new X500Name(certificate.getSubjectX500Principal().getName()),
-            key,
-            new X500Name("CN=" + name),
-            pair,
-            life,
-            builder -> mayTakePart(builder, name));
-    TlsCredentials tlsCredentials = TlsCredentials.in(folder, name);
-    Files.deleteIfExists(tlsCredentials.key()); // of an attempt that did not come to its end
-    PemFiles.write(tlsCredentials.key(), pair.getPrivate());
-    PemFiles.write(tlsCredentials.certificate(), issued);
+        sign(issuer, key, subject, pair, validity, builder -> addPeerExtensions(builder, name));
+    TlsCredentials credentials = TlsCredentials.in(folder, name);
+    Files.deleteIfExists(credentials.key()); // left by an interrupted attempt
+    PemFiles.write(credentials.key(), pair.getPrivate());
+    PemFiles.write(credentials.certificate(), issued);
   }
 
-  private interface Rights {
-    void into(X509v3CertificateBuilder builder) throws IOException;
+  private interface Extensions {
+    void addTo(X509v3CertificateBuilder builder) throws IOException;
   }
 
-  private static void mayOnlySign(X509v3CertificateBuilder builder) throws IOException {
+  private static void addAuthorityExtensions(X509v3CertificateBuilder builder) throws IOException {
     builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
     builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
   }
 
-  private static void mayTakePart(X509v3CertificateBuilder builder, NodeId name)
+  private static void addPeerExtensions(X509v3CertificateBuilder builder, NodeId name)
       throws IOException {
     KeyPurposeId[] purposes =
         name.isNode()
@@ -124,10 +127,8 @@ public final class CertificateAuthority {
     builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
     builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
     builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
-    builder.addExtension(
-        Extension.subjectAlternativeName,
-        false,
-        new GeneralNames(new GeneralName(GeneralName.dNSName, name.name())));
+    var names = new GeneralNames(new GeneralName(GeneralName.dNSName, name.name()));
+    builder.addExtension(Extension.subjectAlternativeName, false, names);
   }
 
   private static X509Certificate sign(
@@ -135,24 +136,18 @@ public final class CertificateAuthority {
       PrivateKey signing,
       X500Name subject,
       KeyPair pair,
-      Duration life,
-      Rights rights)
+      Duration validity,
+      Extensions extensions)
       throws IOException {
     Instant now = Instant.now();
-    X509v3CertificateBuilder builder =
-        new JcaX509v3CertificateBuilder(
-            issuer,
-            serial(),
-            Date.from(now.minus(EARLIER)),
-            Date.from(now.plus(life)),
-            subject,
-            pair.getPublic());
+    Date from = Date.from(now.minus(CLOCK_SKEW));
+    Date until = Date.from(now.plus(validity));
+    var builder =
+        new JcaX509v3CertificateBuilder(issuer, serial(), from, until, subject, pair.getPublic());
     try {
-      builder.addExtension(
-          Extension.subjectKeyIdentifier,
-          false,
-          new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
-      rights.into(builder);
+      var keyId = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic());
+      builder.addExtension(Extension.subjectKeyIdentifier, false, keyId);
+      extensions.addTo(builder);
       return new JcaX509CertificateConverter()
           .getCertificate(builder.build(new JcaContentSignerBuilder(SIGNATURE).build(signing)));
     } catch (GeneralSecurityException | OperatorCreationException e) {

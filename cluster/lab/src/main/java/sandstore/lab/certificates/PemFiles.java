@@ -3,11 +3,8 @@ package sandstore.lab.certificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -15,6 +12,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
+import sandstore.lab.process.LabHome;
 
 /** Keys and certificates as files (RFC 7468). None is ever overwritten. */
 final class PemFiles {
@@ -24,17 +22,10 @@ final class PemFiles {
 
   private PemFiles() {}
 
-  /** A folder that only its owner may look into; one that is there stays as it is. */
-  static void makePrivate(Path folder) throws IOException {
-    Files.createDirectories(folder.toAbsolutePath().getParent());
-    if (!Files.isDirectory(folder)) {
-      Files.createDirectory(folder, mode("rwx------"));
-    }
-  }
-
-  /** Nobody but its owner can read it, not for an instant. */
+  /** Only the owner can read the file, from the moment it is created. */
   static void write(Path file, PrivateKey key) throws IOException {
-    Files.writeString(Files.createFile(file, mode("rw-------")), text(KEY, key.getEncoded()));
+    Files.createFile(file, LabHome.permissions("rw-------"));
+    Files.writeString(file, text(KEY, key.getEncoded()));
   }
 
   static void write(Path file, X509Certificate certificate) throws IOException {
@@ -46,14 +37,8 @@ final class PemFiles {
   }
 
   private static String text(String label, byte[] der) {
-    Base64.Encoder lines = Base64.getMimeEncoder(LINE, new byte[] {'\n'});
-    return "-----BEGIN "
-        + label
-        + "-----\n"
-        + lines.encodeToString(der)
-        + "\n-----END "
-        + label
-        + "-----\n";
+    String body = Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(der);
+    return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
   }
 
   static X509Certificate certificate(Path file) throws IOException {
@@ -72,13 +57,5 @@ final class PemFiles {
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw new IOException(file + " is missing or damaged", e);
     }
-  }
-
-  private static FileAttribute<?>[] mode(String permissions) {
-    return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-        }
-        : new FileAttribute<?>[0];
   }
 }

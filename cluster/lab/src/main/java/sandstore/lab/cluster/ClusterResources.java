@@ -6,23 +6,23 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What goes along with a cluster, one of a kind, from when it is first asked for. */
+/** Objects that live as long as a cluster: one for each class, created at first use. */
 final class ClusterResources implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterResources.class);
 
   private final Map<Class<?>, AutoCloseable> all = new LinkedHashMap<>();
 
-  synchronized <T extends AutoCloseable> T of(Class<T> kind, Supplier<T> maker) {
-    return kind.cast(all.computeIfAbsent(kind, k -> maker.get()));
+  synchronized <T extends AutoCloseable> T of(Class<T> kind, Supplier<T> factory) {
+    return kind.cast(all.computeIfAbsent(kind, k -> factory.get()));
   }
 
   @Override
   public synchronized void close() {
-    for (AutoCloseable one : all.values()) {
+    for (AutoCloseable resource : all.values()) {
       try {
-        one.close();
+        resource.close();
       } catch (Exception e) {
-        LOG.error("does not leave", e);
+        LOG.error("failed to close {}", resource, e);
       }
     }
     all.clear();

@@ -8,16 +8,16 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 
 /**
- * What {@code up} was asked for.
+ * The parameters of {@code up}.
  *
  * @param topology {@code basic} (one node), {@code replicated} (2 to 5) or {@code raft} (1 to 15)
  * @param nodes how many; they are named {@code node1}, {@code node2}, ..
- * @param zones failure domains, over which the nodes are dealt in turn; from 1 to {@code nodes}
+ * @param zones failure domains, assigned round-robin; from 1 to {@code nodes}
  * @param replicas copies wanted of each chunk, from 1 to {@code nodes}
  * @param placement how nodes are chosen for the copies, one of {@link PlacementName#all}
  * @param chunkSize bytes, 64 KiB to 64 MiB
  * @param pace {@code fast}, {@code real}, {@code slow}, or in {@code raft} {@code manual}: no
- *     election timeout runs out, and messages wait for the lab's word
+ *     election timeout expires, and Raft messages are held
  */
 public record ClusterSpec(
     String topology,
@@ -37,75 +37,62 @@ public record ClusterSpec(
   /** The default first. */
   public static final List<String> PLACEMENTS = PlacementName.all();
 
-  private static final int MOST_VOTERS = 5;
-  private static final int SMALLEST_CHUNK = 64 << 10;
-  private static final int LARGEST_CHUNK = 64 << 20;
+  private static final int MAX_VOTERS = 5;
+  private static final int MIN_CHUNK_SIZE = 64 << 10;
+  private static final int MAX_CHUNK_SIZE = 64 << 20;
 
   /**
-   * @throws sandstore.lab.syntax.UsageException for what no cluster can be
+   * @throws UsageException if a value is out of range, or the values do not fit together
    */
   public ClusterSpec {
-    if (!TOPOLOGIES.contains(topology)) {
+    requireOneOf(TOPOLOGIES, topology, "topology", "topologies");
+    int min = topology.equals("replicated") ? 2 : 1;
+    int max = maxNodes(topology);
+    if (nodes < min || nodes > max) {
+      String allowed = min == max ? "one node" : min + " to " + max + " nodes";
       throw new UsageException(
-          "there is no topology " + topology, "topologies are " + String.join(", ", TOPOLOGIES));
-    }
-    int least = topology.equals("replicated") ? 2 : 1;
-    int most = mostNodes(topology);
-    if (nodes < least || nodes > most) {
-      throw new UsageException(
-          topology
-              + " runs "
-              + (least == most ? "one node" : least + " to " + most + " nodes")
-              + ", not "
-              + nodes,
+          topology + " runs " + allowed + ", not " + nodes,
           topology.equals("basic") ? "more nodes: up raft --nodes 3" : "");
     }
-    range("zones", zones, 1, nodes);
-    range("replicas", replicas, 1, nodes);
-    if (!PLACEMENTS.contains(placement)) {
-      throw new UsageException(
-          "there is no placement " + placement, "placements are " + String.join(", ", PLACEMENTS));
-    }
-    if (chunkSize < SMALLEST_CHUNK || chunkSize > LARGEST_CHUNK) {
+    requireRange("zones", zones, 1, nodes);
+    requireRange("replicas", replicas, 1, nodes);
+    requireOneOf(PLACEMENTS, placement, "placement", "placements");
+    if (chunkSize < MIN_CHUNK_SIZE || chunkSize > MAX_CHUNK_SIZE) {
       throw new UsageException("a chunk is 64KiB to 64MiB", "the usual size is 8MiB");
     }
-    if (!PACES.contains(pace)) {
-      throw new UsageException("there is no pace " + pace, "paces are " + String.join(", ", PACES));
-    }
+    requireOneOf(PACES, pace, "pace", "paces");
     if (pace.equals("manual") && !topology.equals("raft")) {
       throw new UsageException(
           "only raft has a pace manual", topology + " goes at the paces fast, real and slow");
     }
   }
 
-  /**
-   * The usual cluster of a topology, with as many nodes as asked for, or 0 for the usual number.
-   */
+  /** A cluster with default values. {@code nodes} is 0 for the default number. */
   public static ClusterSpec usual(String topology, int nodes) {
     int number = nodes != 0 ? nodes : topology.equals("basic") ? 1 : 3;
-    int replicas = Math.max(1, Math.min(3, number));
+    int zones = Math.max(1, number);
     return new ClusterSpec(
         topology,
         number,
-        Math.max(1, number),
-        replicas,
+        zones,
+        Math.min(3, zones),
         PlacementName.DEFAULT,
         DEFAULT_CHUNK_SIZE,
         "real");
   }
 
-  /** With as many nodes and zones; no more copies than nodes. */
+  /** Changes the number of nodes and zones, and limits the replicas to the nodes. */
   ClusterSpec resized(int newNodes, int newZones) {
     return new ClusterSpec(
         topology, newNodes, newZones, Math.min(replicas, newNodes), placement, chunkSize, pace);
   }
 
-  /** In {@code raft}: more voters make every commit slower and hardly anything safer. */
+  /** The largest number of Raft voters. More would slow every commit and add little safety. */
   public static int mostVoters() {
-    return MOST_VOTERS;
+    return MAX_VOTERS;
   }
 
-  private static int mostNodes(String topology) {
+  private static int maxNodes(String topology) {
     return switch (topology) {
       case "basic" -> 1;
       case "replicated" -> 5;
@@ -113,9 +100,20 @@ public record ClusterSpec(
     };
   }
 
-  private static void range(String what, int value, int least, int most) {
-    if (value < least || value > most) {
-      String allowed = least == most ? String.valueOf(least) : least + " to " + most;
+  private static void requireOneOf(List<String> known, String value, String noun, String plural) {
+    if (!known.contains(value)) {
+      throw new UsageException(
+          "there is no " + noun + " " + value, plural + " are " + String.join(", ", known));
+    }
+  }
+
+  boolean isRaft() {
+    return topology.equals("raft");
+  }
+
+  private static void requireRange(String what, int value, int min, int max) {
+    if (value < min || value > max) {
+      String allowed = min == max ? String.valueOf(min) : min + " to " + max;
       throw new UsageException(what + " must be " + allowed + " here, not " + value, "");
     }
   }
@@ -125,37 +123,37 @@ public record ClusterSpec(
     return IntStream.rangeClosed(1, nodes).mapToObj(NodeId::of).toList();
   }
 
-  /** {@code zone1}, {@code zone2}, .., dealt to the nodes in turn. */
+  /** {@code zone1}, {@code zone2}, .., assigned round-robin. */
   public String zoneOf(NodeId node) {
     return "zone" + ((node.number() - 1) % zones + 1);
   }
 
-  /** In {@code raft}: those that vote at the beginning; the others learn. */
+  /** The initial Raft voters. The other nodes are learners. */
   public List<NodeId> voters() {
-    return nodeIds().subList(0, Math.min(nodes, MOST_VOTERS));
+    return nodeIds().subList(0, Math.min(nodes, MAX_VOTERS));
   }
 
-  /** Nodes that are more than half of the voters. */
+  /** The size of a majority of the initial voters. */
   public int quorum() {
     return voters().size() / 2 + 1;
   }
 
   /**
-   * Copies without which no file is committed. Without consensus, one: whoever is left alone goes
-   * on acknowledging.
+   * The copies of each chunk that a commit needs. Without consensus it is one: the last node still
+   * acknowledges writes.
    */
   public int minReplicas() {
-    return topology.equals("raft") ? Math.min(2, replicas) : 1;
+    return isRaft() ? Math.min(2, replicas) : 1;
   }
 
-  /** No timeout fires, and whoever sits at the lab is the network. */
+  /** Whether election timers are off and the user delivers the messages. */
   public boolean manual() {
     return pace.equals("manual");
   }
 
   /**
-   * The election timeout that the pace stands for; in {@code manual}, where none fires, what else
-   * is measured by it.
+   * The election timeout of the pace. In {@code manual} it never expires, but other times derive
+   * from it.
    */
   public Duration electionTimeout() {
     return Duration.ofMillis(
@@ -166,12 +164,12 @@ public record ClusterSpec(
         });
   }
 
-  /** How often nodes let each other hear of them. */
+  /** The interval between heartbeats. */
   public Duration heartbeat() {
     return electionTimeout().dividedBy(10);
   }
 
-  /** True if a cluster of this shape can go on with the data of the other. */
+  /** Whether this cluster can use the data of the stored one. */
   boolean fits(ClusterSpec stored) {
     return topology.equals(stored.topology)
         && nodes == stored.nodes

@@ -7,7 +7,7 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.FileErrors;
 
-/** The cluster of a home, as it is now, and its file, which follows each change. */
+/** The current specification and members of a cluster. Every change is written to the home. */
 final class ClusterStateFile {
   private final Path file;
   private volatile StoredCluster stored;
@@ -21,16 +21,16 @@ final class ClusterStateFile {
     return stored.cluster();
   }
 
-  /** Follows the members: what a later {@code up} has to ask for. */
-  ClusterSpec clusterSpec() {
-    return stored.clusterSpec();
+  /** Changes with the members. A later {@code up} must match it. */
+  ClusterSpec spec() {
+    return stored.spec();
   }
 
   NodeList nodeList() {
     return stored.nodeList();
   }
 
-  /** The file has it when this returns. */
+  /** Writes the file before it returns. */
   synchronized void change(UnaryOperator<NodeList> change) {
     StoredCluster next = stored.with(change.apply(stored.nodeList()));
     try {

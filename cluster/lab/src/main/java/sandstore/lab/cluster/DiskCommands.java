@@ -12,59 +12,70 @@ import sandstore.wire.FileErrors;
 import sandstore.wire.NodeId;
 import sandstore.wire.unsynced.PowerFailure;
 
-/** What is done to the disks of nodes. */
-final class DiskCommands {
-  private final NodeProcesses nodeProcesses;
-  private final ProcessControl processControl;
-  private final ClusterStateFile book;
+/** Damages and wipes the disks of nodes. */
+public final class DiskCommands {
+  private final NodeProcesses processes;
+  private final ProcessControl control;
+  private final ClusterStateFile stateFile;
 
-  DiskCommands(NodeProcesses nodeProcesses, ProcessControl processControl, ClusterStateFile book) {
-    this.nodeProcesses = nodeProcesses;
-    this.processControl = processControl;
-    this.book = book;
+  DiskCommands(NodeProcesses processes, ProcessControl control, ClusterStateFile stateFile) {
+    this.processes = processes;
+    this.control = control;
+    this.stateFile = stateFile;
   }
 
-  Map<NodeId, PowerFailure> losePower(List<NodeId> nodes) throws InterruptedException {
-    processControl.losePower(nodes);
+  /**
+   * Kills the nodes at once, then removes what they had not forced to disk. An exited node loses
+   * its unforced data too.
+   *
+   * @return what each node lost
+   */
+  public Map<NodeId, PowerFailure> losePower(List<NodeId> nodes) throws InterruptedException {
+    control.losePower(nodes);
     Map<NodeId, PowerFailure> lost = new LinkedHashMap<>();
     for (NodeId node : nodes) {
       try {
-        lost.put(node, nodeProcesses.powerCut(node));
+        lost.put(node, processes.powerCut(node));
       } catch (IOException e) {
         throw failed(
-            "the power of "
-                + node
-                + " was cut, but not everything was taken from its disk: "
-                + FileErrors.describe(e),
-            e);
+            "the power of " + node + " was cut, but not everything was taken from its disk", e);
       }
     }
     return lost;
   }
 
-  List<DiskDamage.Place> corrupt(NodeId node, DiskDamage diskDamage) {
+  /**
+   * Damages files of a node, running or not. Returns the damaged places; none if it has no such
+   * file.
+   */
+  public List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage) {
     try {
-      return nodeProcesses.corrupt(node, diskDamage);
+      return processes.corrupt(node, damage);
     } catch (IOException e) {
-      throw failed("the disk of " + node + " cannot be written: " + FileErrors.describe(e), e);
+      throw failed("the disk of " + node + " cannot be written", e);
     }
   }
 
-  void wipe(NodeId node) {
-    if (nodeProcesses.process(node).isPresent()) {
+  /**
+   * Deletes the data of an exited node. A Raft node loses its vote and its log, so it must rejoin
+   * as a new generation.
+   */
+  public void wipe(NodeId node) {
+    if (processes.process(node).isPresent()) {
       throw new UsageException(node + " is running", "stop " + node + " first");
     }
-    if (book.clusterSpec().topology().equals("raft")) {
-      book.change(nodeList -> nodeList.changed(node, NodeList.Seat::emptied)); // before it is done
+    if (stateFile.spec().isRaft()) {
+      stateFile.change(
+          nodeList -> nodeList.changed(node, NodeList.Member::asWiped)); // before the data is gone
     }
     try {
-      nodeProcesses.wipe(node);
+      processes.wipe(node);
     } catch (IOException e) {
-      throw failed("the data of " + node + " cannot be removed: " + FileErrors.describe(e), e);
+      throw failed("the data of " + node + " cannot be removed", e);
     }
   }
 
   private static DefiniteFailure failed(String why, IOException e) {
-    return new DefiniteFailure(Failure.Code.INTERNAL, why, e);
+    return new DefiniteFailure(Failure.Code.INTERNAL, why + ": " + FileErrors.describe(e), e);
   }
 }

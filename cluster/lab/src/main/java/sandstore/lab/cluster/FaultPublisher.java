@@ -1,6 +1,7 @@
 package sandstore.lab.cluster;
 
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,9 +12,13 @@ import java.util.TreeMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
+import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.Address;
 import sandstore.proto.Event;
 import sandstore.proto.FaultCleared;
@@ -30,270 +35,263 @@ import sandstore.wire.Link;
 import sandstore.wire.NodeId;
 
 /**
- * The one whole set of orders, and its way to every running node.
+ * Keeps the fault configuration and sends it to every running node.
  *
- * <p>Each change makes a new version, which this process obeys first. A node has at most one call
- * under way; when it answers and there is a newer version by then, that is sent next. A paused node
- * answers when it goes on; one that is started gets the newest version in a file before its first
- * socket opens.
+ * <p>Each change makes a new version, which this process applies first. A node has at most one call
+ * in flight. After its answer it gets the newest version, if it lacks that. A paused node answers
+ * when it resumes. A starting node reads the newest version from a file before it opens a socket.
+ *
+ * <p>A change of rules waits up to 5 s, and returns the nodes that have applied it. For the other
+ * nodes it is pending.
  */
-final class FaultPublisher {
+public final class FaultPublisher {
   private static final long RETRY_MILLIS = 20;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final LocalEvents lab;
-  private final Consumer<Orders> obey;
+  private final EventFeed feed;
+  private final LocalEvents labEvents;
+  private final Consumer<Orders> applyLocally;
   private final ScheduledExecutorService timer;
   private final Map<Link, LinkRule> rules = new LinkedHashMap<>();
   private final Map<NodeId, NodeRule> nodeRules = new TreeMap<>();
-  private final Map<Link, LinkRule> secretRules = new LinkedHashMap<>();
-  private final Map<NodeId, NodeRule> secretNodeRules = new TreeMap<>();
-  private final Set<HoldRule> holds = new LinkedHashSet<>();
+  private final Map<Link, LinkRule> hiddenRules = new LinkedHashMap<>();
+  private final Map<NodeId, NodeRule> hiddenNodeRules = new TreeMap<>();
+  private Set<HoldRule> holds = Set.of();
   private final Map<NodeId, Address> addresses = new TreeMap<>();
-  private final Map<NodeId, Courier> couriers = new TreeMap<>();
+  private final Map<NodeId, Sender> senders = new TreeMap<>();
   private RepairSettings repair = RepairSettings.getDefaultInstance();
-  private Orders orders = Orders.getDefaultInstance();
+  private Orders config = Orders.getDefaultInstance();
 
-  /**
-   * @param obey makes this process itself follow the orders
-   */
-  FaultPublisher(LocalEvents lab, Consumer<Orders> obey, ScheduledExecutorService timer) {
-    this.lab = lab;
-    this.obey = obey;
+  FaultPublisher(
+      EventFeed feed,
+      LocalEvents labEvents,
+      Consumer<Orders> applyLocally,
+      ScheduledExecutorService timer) {
+    this.feed = feed;
+    this.labEvents = labEvents;
+    this.applyLocally = applyLocally;
     this.timer = timer;
   }
 
-  synchronized Orders orders() {
-    return orders;
+  synchronized Orders config() {
+    return config;
   }
 
-  /** Nodes are about to be started, and will most likely serve there. */
+  /** Publishes the likely addresses of nodes that are about to start. */
   synchronized void expect(Collection<Address> expected) {
-    boolean news = false;
+    boolean changed = false;
     for (Address address : expected) {
-      news |= !address.equals(addresses.put(new NodeId(address.getNode()), address));
+      changed |= !address.equals(addresses.put(new NodeId(address.getNode()), address));
     }
-    if (news) {
-      next();
+    if (changed) {
+      nextVersion();
       deliver();
     }
   }
 
   /**
-   * A node serves there now, and wants orders.
+   * Publishes the address of a node that listens, and keeps the node up to date from now on.
    *
-   * @param has the version that it was started with
-   * @return the version that says where it serves
+   * @param startVersion the version that the node started with
+   * @return the version that has the address
    */
-  synchronized long serves(Address address, FaultServiceStub node, long has) {
+  synchronized long register(Address address, FaultServiceStub node, long startVersion) {
     NodeId id = new NodeId(address.getNode());
     if (!address.equals(addresses.put(id, address))) {
-      next();
+      nextVersion();
     }
-    couriers.put(id, new Courier(node, has));
+    senders.put(id, new Sender(node, startVersion));
     deliver();
-    return orders.getVersion();
+    return config.getVersion();
   }
 
-  /** Its process has ended. Its port may be another's soon, so nobody is to call there. */
-  synchronized void gone(NodeId node) {
-    couriers.remove(node);
+  /** Removes the address of an exited node, because another process may get its port. */
+  synchronized void unregister(NodeId node) {
+    senders.remove(node);
     if (addresses.remove(node) != null) {
-      next();
+      nextVersion();
       deliver();
     }
   }
 
-  /**
-   * Changes the rules; of several for one link the last counts, and one that does nothing is none.
-   *
-   * @return the version that has them
-   */
-  synchronized long change(UnaryOperator<Collection<LinkRule>> change) {
-    Map<Link, LinkRule> before = new LinkedHashMap<>(rules);
-    Collection<LinkRule> wanted = change.apply(List.copyOf(rules.values()));
+  /** Changes the link rules. The last rule for a link counts. A rule without effect is removed. */
+  public Collection<NodeId> changeLinks(UnaryOperator<Collection<LinkRule>> change)
+      throws InterruptedException {
+    return awaitApplied(publish(() -> setLinks(change.apply(List.copyOf(rules.values())))));
+  }
+
+  private void setLinks(Collection<LinkRule> wanted) {
     rules.clear();
     for (LinkRule rule : wanted) {
-      Link link = link(rule);
-      rules.remove(link);
+      rules.remove(link(rule));
       if (!rule.equals(LinkRule.newBuilder().setFrom(rule.getFrom()).setTo(rule.getTo()).build())) {
-        rules.put(link, rule);
+        rules.put(link(rule), rule);
       }
     }
-    tellDifference(before);
-    next();
-    deliver();
-    return orders.getVersion();
   }
 
-  /**
-   * Changes how fast and how soon copies are made.
-   *
-   * @return the version that has it
-   */
-  synchronized long change(RepairSettings settings) {
-    repair = settings;
-    next();
-    deliver();
-    return orders.getVersion();
+  /** Changes the node rules. A rule without effect is removed. */
+  public Collection<NodeId> changeNodes(UnaryOperator<Collection<NodeRule>> change)
+      throws InterruptedException {
+    return awaitApplied(publish(() -> setNodes(change.apply(List.copyOf(nodeRules.values())))));
   }
 
-  private void tellDifference(Map<Link, LinkRule> before) {
-    before.forEach(
-        (link, rule) -> {
-          if (!rules.containsKey(link)) {
-            lab.tell(Event.newBuilder().setFaultCleared(FaultCleared.newBuilder().setRule(rule)));
-          }
-        });
-    rules.forEach(
-        (link, rule) -> {
-          if (!rule.equals(before.get(link))) {
-            lab.tell(Event.newBuilder().setFaultSet(FaultSet.newBuilder().setRule(rule)));
-          }
-        });
-  }
-
-  /**
-   * Changes what is wrong with nodes; a rule that does nothing is none.
-   *
-   * @return the version that has it
-   */
-  synchronized long changeNodes(UnaryOperator<Collection<NodeRule>> change) {
-    Map<NodeId, NodeRule> before = new TreeMap<>(nodeRules);
-    Collection<NodeRule> wanted = change.apply(List.copyOf(nodeRules.values()));
+  private void setNodes(Collection<NodeRule> wanted) {
     nodeRules.clear();
     wanted.stream()
         .filter(NodeFault::doesSomething)
         .forEach(rule -> nodeRules.put(new NodeId(rule.getNode()), rule));
-    tellNodeDifference(before);
-    next();
-    deliver();
-    return orders.getVersion();
   }
 
-  private void tellNodeDifference(Map<NodeId, NodeRule> before) {
-    before.forEach(
-        (node, rule) -> {
-          if (!nodeRules.containsKey(node)) {
-            lab.tell(
-                Event.newBuilder().setFaultCleared(FaultCleared.newBuilder().setNodeRule(rule)));
-          }
-        });
-    nodeRules.forEach(
-        (node, rule) -> {
-          if (!rule.equals(before.get(node))) {
-            lab.tell(Event.newBuilder().setFaultSet(FaultSet.newBuilder().setNodeRule(rule)));
-          }
-        });
+  /** Changes which messages are held. */
+  public Collection<NodeId> changeHolds(UnaryOperator<Collection<HoldRule>> change)
+      throws InterruptedException {
+    return awaitApplied(
+        publish(() -> holds = new LinkedHashSet<>(change.apply(List.copyOf(holds)))));
+  }
+
+  /** How soon and how fast the leader re-replicates chunks. */
+  public synchronized RepairSettings repairSettings() {
+    return repair;
   }
 
   /**
-   * Changes which messages wait for the lab's word.
+   * Changes the repair settings.
    *
-   * @return the version that has it
+   * @throws sandstore.wire.DefiniteFailure if a running node has not applied them after 5 s
    */
-  synchronized long changeHolds(UnaryOperator<Collection<HoldRule>> change) {
-    Set<HoldRule> before = new LinkedHashSet<>(holds);
-    Collection<HoldRule> wanted = change.apply(List.copyOf(holds));
-    holds.clear();
-    holds.addAll(wanted);
-    before.forEach(
-        rule -> {
-          if (!holds.contains(rule)) {
-            lab.tell(
-                Event.newBuilder().setFaultCleared(FaultCleared.newBuilder().setHoldRule(rule)));
-          }
-        });
-    holds.forEach(
-        rule -> {
-          if (!before.contains(rule)) {
-            lab.tell(Event.newBuilder().setFaultSet(FaultSet.newBuilder().setHoldRule(rule)));
-          }
-        });
-    next();
-    deliver();
-    return orders.getVersion();
+  public void setRepairSettings(RepairSettings settings) throws InterruptedException {
+    feed.must(
+        allApplied(publish(() -> repair = settings)), TIMEOUT, "not every node has the settings");
   }
 
   /**
-   * Gives out faults of which nobody is told. They stand beside those that everybody knows: no
-   * other change touches them, and what is ordered of the same link or node comes on top.
-   *
-   * @return the version that has them
+   * Adds faults that no event reports. Other changes do not remove them. A visible rule for the
+   * same link or node is merged over them.
    */
-  synchronized long seal(Collection<LinkRule> ofLinks, Collection<NodeRule> ofNodes) {
-    ofLinks.forEach(rule -> secretRules.put(link(rule), rule));
-    ofNodes.forEach(rule -> secretNodeRules.put(new NodeId(rule.getNode()), rule));
-    next();
+  void addHidden(Collection<LinkRule> ofLinks, Collection<NodeRule> ofNodes)
+      throws InterruptedException {
+    Runnable add =
+        () -> {
+          ofLinks.forEach(rule -> hiddenRules.put(link(rule), rule));
+          ofNodes.forEach(rule -> hiddenNodeRules.put(new NodeId(rule.getNode()), rule));
+        };
+    awaitApplied(publish(add));
+  }
+
+  /** Turns the hidden faults into visible ones, which {@code heal} removes. */
+  void revealHidden() {
+    publish(
+        () -> {
+          mergeHidden(rules, nodeRules);
+          hiddenRules.clear();
+          hiddenNodeRules.clear();
+        });
+  }
+
+  private void mergeHidden(Map<Link, LinkRule> links, Map<NodeId, NodeRule> nodes) {
+    hiddenRules.forEach(
+        (link, rule) -> links.merge(link, rule, (v, h) -> h.toBuilder().mergeFrom(v).build()));
+    hiddenNodeRules.forEach(
+        (node, rule) -> nodes.merge(node, rule, (v, h) -> h.toBuilder().mergeFrom(v).build()));
+  }
+
+  /**
+   * Makes a change, reports the difference as events, and sends the new version, which it returns.
+   */
+  private synchronized long publish(Runnable change) {
+    Map<Object, FaultSet> before = visibleFaults();
+    change.run();
+    Map<Object, FaultSet> after = visibleFaults();
+    for (var fault : before.entrySet()) {
+      if (!after.containsKey(fault.getKey())) {
+        labEvents.tell(Event.newBuilder().setFaultCleared(cleared(fault.getValue())));
+      }
+    }
+    for (var fault : after.entrySet()) {
+      if (!fault.getValue().equals(before.get(fault.getKey()))) {
+        labEvents.tell(Event.newBuilder().setFaultSet(fault.getValue()));
+      }
+    }
+    nextVersion();
     deliver();
-    return orders.getVersion();
+    return config.getVersion();
   }
 
-  /** From now on what was secret is a fault like others: told, shown, and healed with them. */
-  synchronized void unseal() {
-    Map<Link, LinkRule> known = new LinkedHashMap<>(rules);
-    Map<NodeId, NodeRule> knownOfNodes = new TreeMap<>(nodeRules);
-    secretRules.forEach((link, rule) -> rules.merge(link, rule, FaultPublisher::onTop));
-    secretNodeRules.forEach((node, rule) -> nodeRules.merge(node, rule, FaultPublisher::onTop));
-    secretRules.clear();
-    secretNodeRules.clear();
-    tellDifference(known);
-    tellNodeDifference(knownOfNodes);
-    next();
-    deliver();
+  /** The key is what a fault applies to: a link, a node, or the messages of a hold rule. */
+  private Map<Object, FaultSet> visibleFaults() {
+    Map<Object, FaultSet> all = new LinkedHashMap<>();
+    rules.forEach((link, rule) -> all.put(link, FaultSet.newBuilder().setRule(rule).build()));
+    nodeRules.forEach((id, rule) -> all.put(id, FaultSet.newBuilder().setNodeRule(rule).build()));
+    holds.forEach(rule -> all.put(rule, FaultSet.newBuilder().setHoldRule(rule).build()));
+    return all;
   }
 
-  private static LinkRule onTop(LinkRule known, LinkRule secret) {
-    return secret.toBuilder().mergeFrom(known).build();
+  private static FaultCleared.Builder cleared(FaultSet fault) {
+    FaultCleared.Builder cleared = FaultCleared.newBuilder();
+    if (fault.hasRule()) {
+      return cleared.setRule(fault.getRule());
+    }
+    return fault.hasNodeRule()
+        ? cleared.setNodeRule(fault.getNodeRule())
+        : cleared.setHoldRule(fault.getHoldRule());
   }
 
-  private static NodeRule onTop(NodeRule known, NodeRule secret) {
-    return secret.toBuilder().mergeFrom(known).build();
+  /** The caller must not hold this object's lock, because the answers of the nodes need it. */
+  private Collection<NodeId> awaitApplied(long version) throws InterruptedException {
+    var unused = feed.await(allApplied(version), TIMEOUT);
+    return feed.view().running().stream()
+        .filter(node -> node.ordersVersion() >= version)
+        .map(NodeView::id)
+        .toList();
+  }
+
+  private static Predicate<ClusterView> allApplied(long version) {
+    return view -> view.running().stream().allMatch(node -> node.ordersVersion() >= version);
   }
 
   private static Link link(LinkRule rule) {
     return new Link(new NodeId(rule.getFrom()), new NodeId(rule.getTo()));
   }
 
-  private void next() {
+  private void nextVersion() {
     Map<Link, LinkRule> ofLinks = new LinkedHashMap<>(rules);
     Map<NodeId, NodeRule> ofNodes = new TreeMap<>(nodeRules);
-    secretRules.forEach((link, rule) -> ofLinks.merge(link, rule, FaultPublisher::onTop));
-    secretNodeRules.forEach((node, rule) -> ofNodes.merge(node, rule, FaultPublisher::onTop));
-    orders =
+    mergeHidden(ofLinks, ofNodes);
+    config =
         Orders.newBuilder()
-            .setVersion(orders.getVersion() + 1)
+            .setVersion(config.getVersion() + 1)
             .addAllRules(ofLinks.values())
             .addAllNodeRules(ofNodes.values())
             .addAllHolds(holds)
             .addAllAddresses(addresses.values())
             .setRepair(repair)
             .build();
-    obey.accept(orders);
-    lab.tell(
-        Event.newBuilder()
-            .setOrdersObeyed(OrdersObeyed.newBuilder().setVersion(orders.getVersion())));
+    applyLocally.accept(config);
+    var applied = OrdersObeyed.newBuilder().setVersion(config.getVersion());
+    labEvents.tell(Event.newBuilder().setOrdersObeyed(applied));
   }
 
   private void deliver() {
-    couriers.values().forEach(Courier::go);
+    senders.values().forEach(Sender::send);
   }
 
-  /** Carries orders to one process. Guarded by the desk. */
-  private final class Courier implements StreamObserver<ObeyResponse> {
+  /** Sends the configuration to one process. Guarded by the publisher's lock. */
+  private final class Sender implements StreamObserver<ObeyResponse> {
     private final FaultServiceStub node;
-    private boolean underway;
-    private long answered;
+    private boolean inFlight;
+    private long appliedVersion;
 
-    Courier(FaultServiceStub node, long has) {
+    Sender(FaultServiceStub node, long startVersion) {
       this.node = node;
-      this.answered = has;
+      this.appliedVersion = startVersion;
     }
 
-    void go() {
-      if (!underway && answered < orders.getVersion() && couriers.containsValue(this)) {
-        underway = true;
+    void send() {
+      if (!inFlight && appliedVersion < config.getVersion() && senders.containsValue(this)) {
+        inFlight = true;
         try {
-          node.obey(orders, this);
+          node.obey(config, this);
         } catch (RuntimeException e) {
           onError(e); // its address went away meanwhile
         }
@@ -303,31 +301,31 @@ final class FaultPublisher {
     @Override
     public void onNext(ObeyResponse response) {
       synchronized (FaultPublisher.this) {
-        answered = Math.max(answered, response.getVersion());
+        appliedVersion = Math.max(appliedVersion, response.getVersion());
       }
     }
 
     @Override
     public void onCompleted() {
       synchronized (FaultPublisher.this) {
-        underway = false;
-        go();
+        inFlight = false;
+        send();
       }
     }
 
     @Override
     public void onError(Throwable t) {
       synchronized (FaultPublisher.this) {
-        underway = false;
-        if (couriers.containsValue(this)) {
-          var unused = timer.schedule(this::again, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        inFlight = false;
+        if (senders.containsValue(this)) {
+          var unused = timer.schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
         }
       }
     }
 
-    private void again() {
+    private void retry() {
       synchronized (FaultPublisher.this) {
-        go();
+        send();
       }
     }
   }

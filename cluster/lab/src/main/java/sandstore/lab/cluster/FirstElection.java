@@ -4,8 +4,6 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.event.EventFeed;
@@ -13,58 +11,50 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ElectRequest;
 import sandstore.proto.ElectResponse;
-import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.Orders;
 import sandstore.proto.Role;
 import sandstore.proto.TermRun;
-import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 
 /**
- * Gives a Raft cluster that has just been started its first leader without waiting for an election
- * timeout: as soon as a majority listens and can reach each other, the one with the most complete
- * log is made to campaign. That is only a nudge; who wins is decided by votes as always, and if
- * nobody does, the nodes' own timers do the same a little later.
+ * Gives a starting Raft cluster its first leader without waiting for an election timeout. As soon
+ * as a majority can reach each other, the node with the most up-to-date log is asked to campaign.
+ * Votes decide as always. If no node wins, the election timers start another election.
  */
 final class FirstElection {
   private static final Logger LOG = LoggerFactory.getLogger(FirstElection.class);
 
-  private final ClusterSpec clusterSpec;
+  private final ClusterSpec spec;
   private final List<NodeId> voters;
   private final EventFeed feed;
-  private final FaultPublisher desk;
-  private final Channels hand;
+  private final FaultPublisher faults;
+  private final NodeCalls calls;
 
-  /** Version of the first orders in which a majority has addresses; 0 = there is none yet. */
+  /** The first configuration version with the addresses of a majority; 0 if there is none yet. */
   private long reachable;
 
   FirstElection(
-      ClusterSpec clusterSpec,
-      List<NodeId> voters,
-      EventFeed feed,
-      FaultPublisher desk,
-      Channels hand) {
-    this.clusterSpec = clusterSpec;
-    this.voters = voters;
+      ClusterStateFile stateFile, EventFeed feed, FaultPublisher faults, NodeCalls calls) {
+    this.spec = stateFile.spec();
+    this.voters = stateFile.nodeList().voters();
     this.feed = feed;
-    this.desk = desk;
-    this.hand = hand;
+    this.faults = faults;
+    this.calls = calls;
   }
 
   /**
-   * Returns when some node leads, or the time is over. Each nudge is given twice as long as the one
-   * before: on a slow machine a second campaign would only undo the first.
+   * Returns when a node leads, or after the timeout. Each campaign gets twice the time of the one
+   * before: on a slow machine, a second campaign would only disrupt the first.
    */
   void run(Duration within) throws InterruptedException {
     long deadline = System.nanoTime() + within.toNanos();
-    Duration round = clusterSpec.electionTimeout();
-    for (int tries = 0; System.nanoTime() < deadline && !led(feed.view()); ) {
-      boolean ready = feed.await(view -> led(view) || !candidates(view).isEmpty(), round);
+    Duration round = spec.electionTimeout();
+    for (int tries = 0; System.nanoTime() < deadline && !hasLeader(feed.view()); ) {
+      boolean ready = feed.await(view -> hasLeader(view) || !candidates(view).isEmpty(), round);
       List<NodeView> candidates = candidates(feed.view());
-      if (ready && !led(feed.view()) && !candidates.isEmpty()) {
-        nudge(candidates.get(tries++ % candidates.size()).id());
-        boolean won = feed.await(FirstElection::led, round);
-        if (won) {
+      if (ready && !hasLeader(feed.view()) && !candidates.isEmpty()) {
+        campaign(candidates.get(tries++ % candidates.size()).id());
+        if (feed.await(FirstElection::hasLeader, round)) {
           return;
         }
         round = round.multipliedBy(2);
@@ -72,17 +62,17 @@ final class FirstElection {
     }
   }
 
-  private static boolean led(ClusterView view) {
+  private static boolean hasLeader(ClusterView view) {
     return view.leader().isPresent();
   }
 
   /**
-   * Those that could win now, the most complete log first: none before a majority listens, knows
-   * where the others of that majority are, and has said what is in its log.
+   * The nodes that could win now, the most up-to-date log first. Empty until a majority listens,
+   * knows each other's addresses, and has reported its logs.
    */
   private List<NodeView> candidates(ClusterView view) {
     if (reachable == 0) {
-      Orders now = desk.orders();
+      Orders now = faults.config();
       long known =
           now.getAddressesList().stream()
               .filter(address -> voters.contains(new NodeId(address.getNode())))
@@ -111,22 +101,19 @@ final class FirstElection {
     return terms.isEmpty() ? 0 : terms.get(terms.size() - 1).getTerm();
   }
 
-  private void nudge(NodeId node) {
+  private void campaign(NodeId node) {
     try {
       ElectResponse answer =
-          FaultServiceGrpc.newBlockingStub(hand.free(node))
-              .withDeadlineAfter(clusterSpec.electionTimeout().toMillis(), TimeUnit.MILLISECONDS)
-              .elect(ElectRequest.getDefaultInstance());
+          calls.faults(node, spec.electionTimeout()).elect(ElectRequest.getDefaultInstance());
       LOG.info("{} campaigns: {} {}", node, answer.getCampaigned(), answer.getReason());
     } catch (StatusRuntimeException e) {
-      LOG.info("{} was not made to campaign: {}", node, e.getStatus());
+      LOG.info("failed to make {} campaign: {}", node, e.getStatus());
     }
   }
 
-  /** A leader has applied an entry of its own term: all of the past is settled. */
+  /** Whether a leader has applied an entry of its own term, and so all earlier entries. */
   static boolean settled(ClusterView view) {
-    Optional<NodeView> leader = view.leader();
-    return leader.isPresent() && ownEntryApplied(leader.get());
+    return view.leader().filter(FirstElection::ownEntryApplied).isPresent();
   }
 
   private static boolean ownEntryApplied(NodeView leader) {

@@ -2,44 +2,49 @@ package sandstore.lab.cluster;
 
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import sandstore.lab.event.EventFeed;
+import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ElectRequest;
 import sandstore.proto.ElectResponse;
-import sandstore.proto.FaultServiceGrpc;
-import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 
-/** Makes a node stand for election, without waiting for its clock. */
-final class ForcedElection {
-  private static final Duration ANSWER = Duration.ofSeconds(5);
+/** Makes a node campaign before its election timeout expires. */
+public final class ForcedElection {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  private final ClusterSpec spec;
+  private final ProcessControl control;
   private final EventFeed feed;
-  private final Channels hand;
+  private final NodeCalls calls;
 
-  ForcedElection(EventFeed feed, Channels hand) {
+  ForcedElection(ClusterSpec spec, ProcessControl control, EventFeed feed, NodeCalls calls) {
+    this.spec = spec;
+    this.control = control;
     this.feed = feed;
-    this.hand = hand;
+    this.calls = calls;
   }
 
   /**
-   * Waits about an election timeout for what comes of it.
+   * Starts the election, and waits about one election timeout for a leader.
    *
-   * @return empty, or why it did not campaign
+   * @return empty, or why the node did not campaign
+   * @throws UsageException if the topology is not Raft, or the node is not running
    */
-  String of(NodeId node, ClusterSpec clusterSpec) throws InterruptedException {
-    // Who has just started has not heard of the term yet, and would stand for one that is over.
-    var heard = feed.await(view -> term(view, node) >= view.term(), clusterSpec.electionTimeout());
+  public String campaign(NodeId node) throws InterruptedException {
+    if (!spec.isRaft()) {
+      throw new UsageException(
+          "there are no elections in " + spec.topology(), "up raft has elections");
+    }
+    control.require(node);
+    // A node that has just started may not know the term, and would campaign in an old one.
+    var caughtUp = feed.await(view -> term(view, node) >= view.term(), spec.electionTimeout());
     long own = term(feed.view(), node);
     long before = feed.view().term();
     ElectResponse answer;
     try {
-      answer =
-          FaultServiceGrpc.newBlockingStub(hand.free(node))
-              .withDeadlineAfter(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
-              .elect(ElectRequest.getDefaultInstance());
+      answer = calls.faults(node, TIMEOUT).elect(ElectRequest.getDefaultInstance());
     } catch (StatusRuntimeException e) {
       return "it does not answer (" + e.getStatus().getCode() + ")";
     }
@@ -47,13 +52,9 @@ final class ForcedElection {
       return answer.getReason();
     }
     feed.must(
-        view -> term(view, node) > own, ANSWER, node + " campaigned, but no new term was seen");
-    var unused =
-        feed.await(
-            view -> view.leader().filter(l -> l.term() > before).isPresent(),
-            clusterSpec.manual()
-                ? Duration.ZERO
-                : clusterSpec.electionTimeout()); // its votes may wait
+        view -> term(view, node) > own, TIMEOUT, node + " campaigned, but no new term was seen");
+    Duration wait = spec.manual() ? Duration.ZERO : spec.electionTimeout(); // votes may be held
+    var unused = feed.await(view -> view.leader().filter(l -> l.term() > before).isPresent(), wait);
     return "";
   }
 

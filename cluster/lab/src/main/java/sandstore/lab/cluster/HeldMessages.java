@@ -7,81 +7,66 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Failure;
-import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.HeldFate;
 import sandstore.proto.ReleaseRequest;
-import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.MessageHolds;
 import sandstore.wire.NodeId;
 
 /**
- * Says what becomes of messages that wait, to the process that each waits in. Every verb returns
- * once the view shows what it did.
+ * Asks the process that holds a message to deliver, drop or duplicate it. Each method returns when
+ * the view shows the effect.
  */
 public final class HeldMessages {
-  private static final Duration ANSWER = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final EventFeed feed;
-  private final Channels hand;
+  private final NodeCalls calls;
   private final MessageHolds clients;
 
   /**
-   * @param hand reaches every node, whatever rules are in force
-   * @param clients what the lab's own client holds
+   * @param clients the messages that the lab's own clients hold
    */
-  HeldMessages(EventFeed feed, Channels hand, MessageHolds clients) {
+  HeldMessages(EventFeed feed, NodeCalls calls, MessageHolds clients) {
     this.feed = feed;
-    this.hand = hand;
+    this.calls = calls;
     this.clients = clients;
   }
 
-  /** In this order they go on their way; those that do not wait any more are left out. */
+  /** Delivers the messages in this order. Returns those that were still held. */
   public List<Held> deliver(List<Held> held) throws InterruptedException {
     return release(held, HeldFate.DELIVERED);
   }
 
-  /** They never arrive. */
+  /** Drops the messages. Returns those that were still held. */
   public List<Held> drop(List<Held> held) throws InterruptedException {
     return release(held, HeldFate.DROPPED);
   }
 
   private List<Held> release(List<Held> held, HeldFate fate) throws InterruptedException {
-    List<Held> done = new ArrayList<>();
-    for (List<Held> together : runs(held)) {
-      done.addAll(ask(together, ReleaseRequest.newBuilder().setFate(fate)));
-    }
+    List<Held> done = sendAll(held, ReleaseRequest.newBuilder().setFate(fate).build());
     feed.must(
         view -> done.stream().noneMatch(h -> view.heldMessagesView().held().contains(h)),
-        ANSWER,
-        "they were let go, but the events do not say so");
+        TIMEOUT,
+        "the messages were released, but no event shows it");
     return done;
   }
 
-  /**
-   * Each waits twice from now on.
-   *
-   * @return the copies
-   */
+  /** Duplicates the messages. Returns the copies, which are held too. */
   public List<Held> copy(List<Held> held) throws InterruptedException {
-    List<Held> done = new ArrayList<>();
     Map<NodeId, Long> newest = new LinkedHashMap<>();
     held.forEach(h -> newest.put(h.holder(), newest(feed.view(), h.holder())));
-    for (List<Held> together : runs(held)) {
-      done.addAll(ask(together, ReleaseRequest.newBuilder().setCopy(true)));
-    }
+    List<Held> done = sendAll(held, ReleaseRequest.newBuilder().setCopy(true).build());
     feed.must(
         view -> done.stream().allMatch(h -> !copies(view, h, newest).isEmpty()),
-        ANSWER,
-        "they were copied, but the events do not say so");
+        TIMEOUT,
+        "the messages were copied, but no event shows it");
     ClusterView view = feed.view();
     return done.stream().flatMap(h -> copies(view, h, newest).stream().limit(1)).toList();
   }
@@ -102,54 +87,45 @@ public final class HeldMessages {
         .toList();
   }
 
-  /** Those that follow each other and wait in the same process. */
-  private static List<List<Held>> runs(List<Held> held) {
-    List<List<Held>> runs = new ArrayList<>();
-    for (Held h : held) {
-      List<Held> last = runs.isEmpty() ? List.of() : runs.get(runs.size() - 1);
-      if (!last.isEmpty() && last.get(0).holder().equals(h.holder())) {
-        last.add(h);
-      } else {
-        runs.add(new ArrayList<>(List.of(h)));
+  /** Sends one request for each run of consecutive messages that the same process holds. */
+  private List<Held> sendAll(List<Held> held, ReleaseRequest request) {
+    List<Held> done = new ArrayList<>();
+    int start = 0;
+    for (int end = 1; end <= held.size(); end++) {
+      if (end == held.size() || !held.get(end).holder().equals(held.get(start).holder())) {
+        done.addAll(send(held.subList(start, end), request.toBuilder()));
+        start = end;
       }
     }
-    return runs;
+    return done;
   }
 
-  private List<Held> ask(List<Held> held, ReleaseRequest.Builder what) {
+  private List<Held> send(List<Held> held, ReleaseRequest.Builder request) {
     NodeId holder = held.get(0).holder();
     List<Long> numbers = held.stream().map(h -> h.message().getHeld()).toList();
     Collection<Long> done =
         holder.equals(NodeId.CLIENT)
-            ? askClient(numbers, what)
-            : askNode(holder, what.addAllHeld(numbers).build());
+            ? sendToClient(numbers, request)
+            : sendToNode(holder, request.addAllHeld(numbers).build());
     return held.stream().filter(h -> done.contains(h.message().getHeld())).toList();
   }
 
-  private Collection<Long> askClient(List<Long> numbers, ReleaseRequest.Builder what) {
-    return what.getCopy() ? clients.copy(numbers) : clients.release(numbers, what.getFate());
+  private Collection<Long> sendToClient(List<Long> numbers, ReleaseRequest.Builder request) {
+    return request.getCopy() ? clients.copy(numbers) : clients.release(numbers, request.getFate());
   }
 
-  private Collection<Long> askNode(NodeId holder, ReleaseRequest request) {
-    boolean paused =
-        feed.view().node(holder).filter(n -> n.process() == NodeView.Process.PAUSED).isPresent();
-    if (paused) {
+  private Collection<Long> sendToNode(NodeId holder, ReleaseRequest request) {
+    if (ProcessControl.state(feed.view(), holder) == NodeView.Process.PAUSED) {
       throw new UsageException(
           holder + " is paused, and the message waits in it", "resume " + holder + " first");
     }
     try {
-      return FaultServiceGrpc.newBlockingStub(hand.free(holder))
-          .withDeadlineAfter(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
-          .release(request)
-          .getHeldList();
+      return calls.faults(holder, TIMEOUT).release(request).getHeldList();
     } catch (StatusRuntimeException e) {
-      String ids =
-          request.getHeldList().stream()
-              .map(number -> holder + "." + number)
-              .collect(Collectors.joining(", "));
+      List<String> ids = request.getHeldList().stream().map(n -> holder + "." + n).toList();
       throw new DefiniteFailure(
           Failure.Code.UNREACHABLE,
-          holder + " does not answer; held shows whether it has let go of " + ids,
+          holder + " does not answer; held shows whether it released " + String.join(", ", ids),
           e);
     }
   }

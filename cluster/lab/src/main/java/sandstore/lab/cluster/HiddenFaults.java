@@ -1,6 +1,5 @@
 package sandstore.lab.cluster;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,51 +13,51 @@ import sandstore.lab.process.NodeProcess;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
-import sandstore.proto.Failure;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodePaused;
 import sandstore.proto.NodeRule;
 import sandstore.proto.RpcDropped;
-import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * Breaks one thing without telling anybody, until it is revealed: the view, the events, recordings
- * and all that is made of them know nothing of it but its effects. Threads may share it.
+ * Injects a fault that stays hidden until {@link #reveal}. The view, events and recordings show
+ * only its effects. Thread-safe.
  *
- * <p>The nodes are as honest as ever: what they see they tell. Only what they could know by the
- * lab's orders alone is kept back: that a message vanished by a rule.
+ * <p>Nodes still report all that they observe. The lab filters out only what they know from the
+ * fault configuration: that a rule dropped a message.
  */
 public final class HiddenFaults {
-  private static final Duration OBEYED = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final EventFilter eventFilter;
-  private final FaultPublisher desk;
-  private final NodeProcesses nodeProcesses;
+  private final FaultPublisher faults;
+  private final NodeProcesses processes;
+  private final DiskCommands disks;
   private final EventFeed feed;
-  private final LocalEvents lab;
-  private final AtomicBoolean kept = new AtomicBoolean();
+  private final LocalEvents labEvents;
+  private final AtomicBoolean active = new AtomicBoolean();
   private volatile @Nullable NodeProcess paused;
 
   HiddenFaults(
-      EventFilter eventFilter,
-      FaultPublisher desk,
-      NodeProcesses nodeProcesses,
+      FaultPublisher faults,
+      NodeProcesses processes,
+      DiskCommands disks,
       EventFeed feed,
-      LocalEvents lab) {
-    this.eventFilter = eventFilter;
-    this.desk = desk;
-    this.nodeProcesses = nodeProcesses;
+      LocalEvents labEvents) {
+    this.eventFilter = feed.eventFilter();
+    this.disks = disks;
+    this.faults = faults;
+    this.processes = processes;
     this.feed = feed;
-    this.lab = lab;
+    this.labEvents = labEvents;
   }
 
-  /** Rules of links; returns once all running nodes obey, or after 5 s. */
+  /** Adds link rules. Returns when all running nodes have applied them, or after 5 s. */
   public void links(List<LinkRule> rules) throws InterruptedException {
-    kept.set(true);
+    active.set(true);
     eventFilter.on(
         event -> event.hasRpcDropped() && rules.stream().anyMatch(r -> dropped(event, r)));
-    ordered(rules, List.of());
+    faults.addHidden(rules, List.of());
   }
 
   private static boolean dropped(Event event, LinkRule rule) {
@@ -68,31 +67,18 @@ public final class HiddenFaults {
     return from.equals(rule.getFrom()) && to.equals(rule.getTo());
   }
 
-  /** What is wrong with a node; returns once all running nodes obey, or after 5 s. */
+  /** Adds a node rule. Returns when all running nodes have applied it, or after 5 s. */
   public void node(NodeRule rule) throws InterruptedException {
-    kept.set(true);
-    ordered(List.of(), List.of(rule));
-  }
-
-  private void ordered(List<LinkRule> ofLinks, List<NodeRule> ofNodes) throws InterruptedException {
-    long version = desk.seal(ofLinks, ofNodes);
-    var unused =
-        feed.await(
-            view -> view.running().stream().allMatch(n -> n.ordersVersion() >= version), OBEYED);
+    active.set(true);
+    faults.addHidden(List.of(), List.of(rule));
   }
 
   /** SIGSTOP. */
   public void pause(NodeId node) throws InterruptedException {
     NodeProcess process =
-        nodeProcesses
-            .process(node)
-            .orElseThrow(() -> new UsageException(node + " is not running", ""));
-    kept.set(true);
-    try {
-      process.pause();
-    } catch (IOException e) {
-      throw new DefiniteFailure(Failure.Code.INTERNAL, String.valueOf(e.getMessage()), e);
-    }
+        processes.process(node).orElseThrow(() -> new UsageException(node + " is not running", ""));
+    active.set(true);
+    ProcessControl.signal(process::pause);
     paused = process;
   }
 
@@ -101,41 +87,34 @@ public final class HiddenFaults {
    *
    * @return what was damaged
    */
-  public List<DiskDamage.Place> corrupt(NodeId node, DiskDamage diskDamage) {
-    kept.set(true);
+  public List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage) {
+    active.set(true);
     eventFilter.on(Event::hasBytesFlipped);
     try {
-      return nodeProcesses.corrupt(node, diskDamage);
-    } catch (IOException e) {
-      throw new DefiniteFailure(
-          Failure.Code.INTERNAL, "the disk of " + node + " cannot be written: " + e, e);
+      return disks.corrupt(node, damage);
     } finally {
       eventFilter.off();
     }
   }
 
   /**
-   * From now on everybody knows: rules stand among the others, and are healed with them; a node
-   * that stands still is shown so.
+   * Makes the fault visible: the view shows the rules or the paused node, and {@code heal} removes
+   * the rules.
    */
   public void reveal() throws InterruptedException {
-    if (!kept.getAndSet(false)) {
+    if (!active.getAndSet(false)) {
       return;
     }
     eventFilter.off();
-    desk.unseal();
-    NodeProcess still = paused;
+    faults.revealHidden();
+    NodeProcess process = paused;
     paused = null;
-    if (still != null && nodeProcesses.process(still.node()).equals(Optional.of(still))) {
-      lab.tell(
-          Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(still.node().name())));
+    if (process != null && processes.process(process.node()).equals(Optional.of(process))) {
+      NodeId node = process.node();
+      labEvents.tell(
+          Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));
       var unused =
-          feed.await(
-              view ->
-                  view.node(still.node())
-                      .filter(n -> n.process() == NodeView.Process.RUNNING)
-                      .isEmpty(),
-              OBEYED);
+          feed.await(view -> ProcessControl.state(view, node) != NodeView.Process.RUNNING, TIMEOUT);
     }
   }
 }

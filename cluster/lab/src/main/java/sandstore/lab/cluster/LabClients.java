@@ -20,78 +20,71 @@ import sandstore.wire.Tls;
 import sandstore.wire.Token;
 
 /**
- * Whoever asks the cluster for files from this process: the lab's own client, whose operations
- * everybody is told of, and visitors. All are {@code client} in link rules, and obey them like
- * nodes.
+ * The store clients of this process: the lab's own, whose operations become events, and the
+ * unrecorded ones. Link rules apply to all of them under the name {@code client}.
  */
 final class LabClients implements AutoCloseable {
-  /** When a person carries the messages on which an answer depends. */
-  private static final Duration PATIENT = Duration.ofMinutes(10);
+  /** The timeout when the user delivers the messages. */
+  private static final Duration MANUAL_TIMEOUT = Duration.ofMinutes(10);
 
   private final Token token;
   private final Tls tls;
-  private final ClientEvents told;
+  private final ClientEvents events;
   private final Supplier<List<NodeId>> nodes;
   private final LinkGate gate = new LinkGate();
   private final Channels channels;
   private final StoreClient own;
-  private final Set<UnrecordedClient> visitors = ConcurrentHashMap.newKeySet();
+  private final Set<UnrecordedClient> unrecorded = ConcurrentHashMap.newKeySet();
 
-  /**
-   * @param patient whether a person carries messages
-   */
   LabClients(
-      Token token, Tls tls, ClientEvents told, Supplier<List<NodeId>> nodes, boolean patient) {
+      Token token, Tls tls, ClientEvents events, Supplier<List<NodeId>> nodes, boolean manual) {
     this.token = token;
     this.tls = tls;
-    this.told = told;
+    this.events = events;
     this.nodes = nodes;
-    channels = new Channels(NodeId.CLIENT, token, gate, told, tls);
+    channels = new Channels(NodeId.CLIENT, token, gate, events, tls);
     own =
-        patient
-            ? new StoreClient("client", channels, nodes, told, PATIENT)
-            : new StoreClient("client", channels, nodes, told);
+        manual
+            ? new StoreClient("client", channels, nodes, events, MANUAL_TIMEOUT)
+            : new StoreClient("client", channels, nodes, events);
   }
 
-  void obey(Orders orders) {
-    AddressBook book = AddressBook.of(orders.getAddressesList());
-    channels.follow(book);
-    visitors.forEach(unrecordedClient -> unrecordedClient.follow(book));
-    own.verify(verifies(orders));
-    visitors.forEach(unrecordedClient -> unrecordedClient.client().verify(verifies(orders)));
-    gate.obey(LinkRules.of(orders.getRulesList()));
-    gate.messageHolds().obey(HoldRules.of(orders.getHoldsList()));
+  void apply(Orders config) {
+    AddressBook addresses = AddressBook.of(config.getAddressesList());
+    channels.follow(addresses);
+    unrecorded.forEach(other -> other.follow(addresses));
+    own.verify(verifies(config));
+    unrecorded.forEach(other -> other.client().verify(verifies(config)));
+    gate.obey(LinkRules.of(config.getRulesList()));
+    gate.messageHolds().obey(HoldRules.of(config.getHoldsList()));
   }
 
-  private static boolean verifies(Orders orders) {
-    return orders.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeChecksum);
+  private static boolean verifies(Orders config) {
+    return config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeChecksum);
   }
 
   StoreClient own() {
     return own;
   }
 
-  /** Their messages that wait. */
+  /** The held messages of all these clients. */
   MessageHolds messageHolds() {
     return gate.messageHolds();
   }
 
   /**
-   * @param orders as they are now; newer ones come by {@link #obey}
+   * @param config the current fault configuration; {@link #apply} brings later ones
    */
-  UnrecordedClient visitor(String name, Orders orders) {
-    UnrecordedClient unrecordedClient =
-        new UnrecordedClient(
-            name,
-            new Channels(NodeId.CLIENT, token, gate, told, tls),
-            channels::book,
-            nodes.get(),
-            visitors);
-    unrecordedClient.client().verify(verifies(orders));
-    return unrecordedClient;
+  UnrecordedClient open(String name, Orders config) {
+    Channels connections = new Channels(NodeId.CLIENT, token, gate, events, tls);
+    var other = new UnrecordedClient(name, connections, nodes.get(), unrecorded::remove);
+    unrecorded.add(other);
+    other.follow(channels.book()); // after it is added, so that it misses no update
+    other.client().verify(verifies(config));
+    return other;
   }
 
-  /** Ends the lab's own client, whatever it waits for; visitors are closed by their makers. */
+  /** Closes the lab's own client, even if it waits. The others are closed by their owners. */
   @Override
   public void close() {
     gate.messageHolds().obey(HoldRules.NONE);

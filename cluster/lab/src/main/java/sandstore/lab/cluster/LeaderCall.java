@@ -2,66 +2,52 @@ package sandstore.lab.cluster;
 
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.EventFeed;
-import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Failure;
-import sandstore.proto.MemberServiceGrpc;
 import sandstore.proto.MemberServiceGrpc.MemberServiceBlockingStub;
-import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.Failures;
-import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
 /**
- * Asks whoever leads for one step of a change of members. Every step may be asked for again: it
- * says what is to be, and what is so already succeeds. So an unknown outcome is settled by asking
- * again, and only if nobody can be asked any more does it stay unknown.
+ * Sends one step of a membership change to the current leader. Steps are idempotent, so a retry
+ * resolves an unknown outcome. The outcome stays unknown only if no leader answers in time.
  */
-final class LeaderCall {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
-  private static final long ONE_CALL_MILLIS = 8_000;
-  private static final Duration PAUSE = Duration.ofMillis(200);
-
-  private final EventFeed feed;
-  private final Channels hand;
-
-  LeaderCall(EventFeed feed, Channels hand) {
-    this.feed = feed;
-    this.hand = hand;
-  }
+record LeaderCall(EventFeed feed, NodeCalls calls) {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(8);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
   /**
-   * @param what is asked for, in a few words
-   * @throws DefiniteFailure it was refused, or no leader was there to ask
-   * @throws UnknownOutcome it was begun, and nobody could say whether it holds
+   * @param what the request in a few words, for errors
+   * @throws DefiniteFailure if the leader refused, or there was none
+   * @throws UnknownOutcome if the step may have happened
    */
-  <T> T ask(String what, Function<MemberServiceBlockingStub, T> call) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+  <T> T send(String what, Function<MemberServiceBlockingStub, T> call) throws InterruptedException {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     StoreException last = null;
     boolean begun = false;
     while (true) {
       Duration left = Duration.ofNanos(deadline - System.nanoTime());
       NodeView leader = awaitLeader(left);
       if (leader == null) {
-        throw noMore(what, last, begun);
+        throw timedOut(what, last, begun);
       }
       try {
-        return call.apply(stub(leader.id()));
+        return call.apply(calls.members(leader.id(), CALL_TIMEOUT));
       } catch (StatusRuntimeException e) {
         last = Failures.fromStatus(e, true);
-        if (last instanceof DefiniteFailure && !elsewhere(last)) {
+        if (last instanceof DefiniteFailure && !isNotLeader(last)) {
           throw last;
         }
         begun |= last instanceof UnknownOutcome;
       }
       long term = leader.term();
-      var changed = feed.await(view -> view.term() > term, PAUSE);
+      var changed = feed.await(view -> view.term() > term, RETRY_DELAY);
     }
   }
 
@@ -69,26 +55,20 @@ final class LeaderCall {
     if (within.isNegative() || !feed.await(view -> view.leader().isPresent(), within)) {
       return null;
     }
-    ClusterView view = feed.view();
-    return view.leader().orElse(null);
+    return feed.view().leader().orElse(null);
   }
 
-  private static boolean elsewhere(StoreException e) {
+  private static boolean isNotLeader(StoreException e) {
     return e.failure().getCode() == Failure.Code.NOT_LEADER
         || e.failure().getCode() == Failure.Code.NO_LEADER;
   }
 
-  private static StoreException noMore(String what, @Nullable StoreException last, boolean begun) {
+  private static StoreException timedOut(
+      String what, @Nullable StoreException last, boolean begun) {
     String why = last == null ? "no node leads" : String.valueOf(last.failure().getMessage());
     return begun
-        ? new UnknownOutcome(
-            Failure.Code.TIMEOUT, what + ": it was begun, and nobody can say if it holds: " + why)
+        ? new UnknownOutcome(Failure.Code.TIMEOUT, what + ": it may have happened: " + why)
         : new DefiniteFailure(
             Failure.Code.NO_LEADER, what + ": nothing was changed, no majority decides: " + why);
-  }
-
-  MemberServiceBlockingStub stub(NodeId node) {
-    return MemberServiceGrpc.newBlockingStub(hand.free(node))
-        .withDeadlineAfter(ONE_CALL_MILLIS, TimeUnit.MILLISECONDS);
   }
 }

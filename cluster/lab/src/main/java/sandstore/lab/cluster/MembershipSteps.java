@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Predicate;
 import sandstore.lab.event.EventFeed;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.ConfigureRequest;
@@ -20,83 +21,66 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 
 /**
- * The single steps by which members of a Raft cluster change: each is asked of whoever leads, or
- * waits until the view shows what a step did.
+ * The steps of a membership change: calls to the leader, changes in the home, and waits for the
+ * view.
  */
-final class MembershipSteps {
-  private static final Duration SEEN = Duration.ofSeconds(10);
+record MembershipSteps(
+    ClusterStateFile stateFile, LabHome home, EventFeed feed, LeaderCall leader) {
+  private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Raft gives a transfer up after an election timeout, and the old leader goes on. */
-  private static final Duration TRANSFER = Duration.ofSeconds(3);
+  /** Raft aborts a transfer after an election timeout, and the old leader continues. */
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
-  private static final int TRANSFERS = 5;
+  private static final int TRANSFER_ATTEMPTS = 5;
 
-  private final ClusterStateFile book;
-  private final EventFeed feed;
-  private final LeaderCall leader;
-
-  MembershipSteps(ClusterStateFile book, EventFeed feed, LeaderCall leader) {
-    this.book = book;
-    this.feed = feed;
-    this.leader = leader;
-  }
-
-  void onlyRaft() {
-    if (!book.clusterSpec().topology().equals("raft")) {
+  void requireRaft() {
+    if (!stateFile.spec().isRaft()) {
       throw new UsageException(
-          "the nodes of " + book.clusterSpec().topology() + " are always the same ones",
+          "the nodes of " + stateFile.spec().topology() + " are always the same ones",
           "up raft has members that come and go");
     }
   }
 
-  /** The members as the leader has them, no older than this call. */
   TableResponse table() throws InterruptedException {
-    onlyRaft();
-    return leader.ask(
+    requireRaft();
+    return leader.send(
         "the table of members", stub -> stub.table(TableRequest.getDefaultInstance()));
   }
 
   void configure(Step step, NodeId node, long generation) throws InterruptedException {
-    var done =
-        leader.ask(
-            switch (step) {
-              case ADD_LEARNER -> node + " is to be a learner";
-              case ADD_VOTER -> node + " is to have a vote";
-              default -> node + " is to have no vote any more";
-            },
-            stub ->
-                stub.configure(
-                    ConfigureRequest.newBuilder()
-                        .setStep(step)
-                        .setNode(node.name())
-                        .setGeneration(generation)
-                        .build()));
+    String what =
+        switch (step) {
+          case ADD_LEARNER -> "adding " + node + " as a learner";
+          case ADD_VOTER -> "making " + node + " a voter";
+          default -> "removing the vote of " + node;
+        };
+    var request =
+        ConfigureRequest.newBuilder().setStep(step).setNode(node.name()).setGeneration(generation);
+    leader.send(what, stub -> stub.configure(request.build()));
   }
 
-  void decide(String what, Operation operation) throws InterruptedException {
-    ProposeResponse answer =
-        leader.ask(
-            what, stub -> stub.decide(ProposeRequest.newBuilder().setOperation(operation).build()));
+  void propose(String what, Operation.Builder operation) throws InterruptedException {
+    ProposeRequest request = ProposeRequest.newBuilder().setOperation(operation).build();
+    ProposeResponse answer = leader.send(what, stub -> stub.decide(request));
     if (answer.getResult().hasFailure()) {
       throw StoreException.of(answer.getResult().getFailure());
     }
   }
 
-  /** Hands leadership to a voter; returns when it is seen to lead. */
   void transfer(NodeId to) throws InterruptedException {
-    onlyRaft();
+    requireRaft();
     if (leads(feed.view(), to)) {
       return;
     }
-    for (int i = 0; i < TRANSFERS; i++) {
-      leader.ask(
+    for (int i = 0; i < TRANSFER_ATTEMPTS; i++) {
+      leader.send(
           "the transfer to " + to,
           stub -> stub.transfer(TransferRequest.newBuilder().setTo(to.name()).build()));
-      if (feed.await(view -> leads(view, to), TRANSFER)) {
+      if (feed.await(view -> leads(view, to), TRANSFER_TIMEOUT)) {
         return;
       }
-      // Asked again only of one who leads: as long as nobody does, the transfer may still succeed.
-      seen("the transfer to " + to + " is not over", view -> view.leader().isPresent());
+      // Retry only when a node leads. Until then the transfer may still succeed.
+      awaitView("the transfer to " + to + " is not over", view -> view.leader().isPresent());
       if (leads(feed.view(), to)) {
         return;
       }
@@ -110,17 +94,39 @@ final class MembershipSteps {
     return view.leader().filter(l -> l.id().equals(node)).isPresent();
   }
 
-  static boolean knows(ClusterView view, NodeId node) {
+  static boolean isPeer(ClusterView view, NodeId node) {
     return view.leader()
         .filter(l -> l.learners().contains(node) || l.voters().contains(node))
         .isPresent();
   }
 
-  void seen(String otherwise, Predicate<ClusterView> condition) throws InterruptedException {
-    feed.must(condition, SEEN, otherwise);
+  void awaitView(String otherwise, Predicate<ClusterView> condition) throws InterruptedException {
+    feed.must(condition, VIEW_TIMEOUT, otherwise);
   }
 
-  static DefiniteFailure cannot(String what, IOException e) {
+  String quorumText() {
+    int voters = feed.view().voters().size();
+    return "%s of %s %s must agree"
+        .formatted(voters / 2 + 1, voters, voters == 1 ? "voter" : "voters");
+  }
+
+  void archiveFolder(NodeId node) {
+    try {
+      home.archive(node);
+    } catch (IOException e) {
+      throw homeFailure("keep what " + node + " left behind", e);
+    }
+  }
+
+  void retireFolder(NodeId node, long generation) {
+    try {
+      home.retire(node, generation);
+    } catch (IOException e) {
+      throw homeFailure("mark the folder of " + node, e);
+    }
+  }
+
+  private static DefiniteFailure homeFailure(String what, IOException e) {
     return new DefiniteFailure(
         Failure.Code.INTERNAL, "the home cannot " + what + ": " + e.getMessage(), e);
   }

@@ -10,8 +10,10 @@ import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ChunkServiceGrpc.ChunkServiceBlockingStub;
+import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.FileServiceGrpc.FileServiceBlockingStub;
+import sandstore.proto.MemberServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc.ObserveServiceBlockingStub;
 import sandstore.proto.RepairServiceGrpc;
@@ -20,58 +22,68 @@ import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
 
 /**
- * Asks a node itself, whoever leads and whatever is wrong with the network: no fault touches these
- * calls. They end after 5 s, with what gRPC says of it, when the node does not answer.
+ * Stubs that call one node directly, leader or not. No link rule applies to them. Unless stated
+ * otherwise, a call fails with gRPC's status after 5 s.
  */
 public final class NodeCalls {
-  private static final Duration ANSWER = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** To begin may mean to ask every node something. */
-  private static final Duration BEGIN = Duration.ofSeconds(30);
+  /** Starting a repair may need a call to every node. */
+  private static final Duration REPAIR_TIMEOUT = Duration.ofSeconds(30);
 
-  private final Channels hand;
+  private final Channels channels;
 
-  /**
-   * @param hand the lab's own, which obey no link rules
-   */
-  NodeCalls(Channels hand) {
-    this.hand = hand;
+  NodeCalls(Channels channels) {
+    this.channels = channels;
   }
 
-  /** What it is like, and what is in its log. */
+  /** The node's state and log. */
   public ObserveServiceBlockingStub observe(NodeId node) {
-    return soon(ObserveServiceGrpc.newBlockingStub(hand.free(node)), ANSWER);
+    return withTimeout(ObserveServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
   }
 
-  /** How loudly it logs, and what it has measured. */
+  /** The node's log level and metrics. */
   public AdminServiceBlockingStub admin(NodeId node) {
-    return soon(AdminServiceGrpc.newBlockingStub(hand.free(node)), ANSWER);
+    return withTimeout(AdminServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
   }
 
   /** Its chunk store. */
   public ChunkServiceBlockingStub chunks(NodeId node) {
-    return soon(ChunkServiceGrpc.newBlockingStub(hand.free(node)), ANSWER);
+    return withTimeout(ChunkServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
   }
 
-  /** Whole files, as it knows them. */
+  /** The node's file metadata. */
   public FileServiceBlockingStub files(NodeId node) {
-    return soon(FileServiceGrpc.newBlockingStub(hand.free(node)), ANSWER);
+    return withTimeout(FileServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
   }
 
   /**
-   * To do something about copies, for at most 30 s.
+   * Starts repair work on the node. Waits at most 30 s.
    *
-   * @throws sandstore.wire.StoreException if it does not, or does not answer
+   * @throws sandstore.wire.StoreException if the node refuses or does not answer
    */
   public BeginResponse begin(NodeId node, BeginRequest request) {
     try {
-      return soon(RepairServiceGrpc.newBlockingStub(hand.free(node)), BEGIN).begin(request);
+      return withTimeout(RepairServiceGrpc.newBlockingStub(channels.free(node)), REPAIR_TIMEOUT)
+          .begin(request);
     } catch (StatusRuntimeException e) {
       throw Failures.fromStatus(e, true);
     }
   }
 
-  private static <S extends AbstractStub<S>> S soon(S stub, Duration within) {
+  FaultServiceGrpc.FaultServiceBlockingStub faults(NodeId node, Duration timeout) {
+    return withTimeout(FaultServiceGrpc.newBlockingStub(channels.free(node)), timeout);
+  }
+
+  MemberServiceGrpc.MemberServiceBlockingStub members(NodeId node, Duration timeout) {
+    return withTimeout(MemberServiceGrpc.newBlockingStub(channels.free(node)), timeout);
+  }
+
+  MemberServiceGrpc.MemberServiceFutureStub membersWithoutTimeout(NodeId node) {
+    return MemberServiceGrpc.newFutureStub(channels.free(node));
+  }
+
+  private static <S extends AbstractStub<S>> S withTimeout(S stub, Duration within) {
     return stub.withDeadlineAfter(within.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -14,19 +14,18 @@ import sandstore.wire.TlsCredentials;
 import sandstore.wire.settings.ListenAddress;
 
 /**
- * Where the nodes of a cluster listen, and by whose certificates they and the lab know each other.
+ * The address on which nodes listen, and the certificates of the nodes and the lab.
  *
  * @param host an address of this machine
  * @param certificates a folder that {@code certs} made; none only on loopback
  */
 public record NodeEndpoints(String host, Optional<Path> certificates) {
-  /** As usual: nobody but this machine reaches them, and the token is enough. */
+  /** The default. Only this machine reaches the nodes, so the token is enough. */
   public static final NodeEndpoints LOOPBACK =
       new NodeEndpoints(ListenAddress.LOOPBACK.host(), Optional.empty());
 
   /**
-   * @throws sandstore.lab.syntax.UsageException if the host is none, or is beyond loopback without
-   *     certificates, or these are not whole
+   * @throws UsageException if the host is unknown, or is not loopback and has no certificates
    */
   public NodeEndpoints {
     boolean loopback;
@@ -47,30 +46,30 @@ public record NodeEndpoints(String host, Optional<Path> certificates) {
    * @throws sandstore.lab.syntax.UsageException if there is no certificate for the node
    */
   ListenAddress listening(NodeId node) {
-    return new ListenAddress(host, certificates.map(folder -> papers(folder, node)));
+    return new ListenAddress(host, certificates.map(folder -> credentials(folder, node)));
   }
 
   /**
-   * How the lab, and its client, show who they are.
+   * The TLS settings of the lab and its clients.
    *
-   * @throws sandstore.lab.syntax.UsageException if its papers are not whole
+   * @throws UsageException if the lab's credentials are missing or damaged
    */
   Tls tls() {
     try {
-      return Tls.of(certificates.map(folder -> papers(folder, NodeId.LAB)));
+      return Tls.of(certificates.map(folder -> credentials(folder, NodeId.LAB)));
     } catch (IOException e) {
       throw new UsageException(
           String.valueOf(e.getMessage()), "certs DIR makes new ones in another folder");
     }
   }
 
-  private static TlsCredentials papers(Path folder, NodeId name) {
-    TlsCredentials tlsCredentials = TlsCredentials.in(folder, name);
-    if (!Files.exists(tlsCredentials.certificate())) {
+  private static TlsCredentials credentials(Path folder, NodeId name) {
+    TlsCredentials credentials = TlsCredentials.in(folder, name);
+    if (!Files.exists(credentials.certificate())) {
       throw new UsageException(
           "there is no certificate for " + name + " in " + folder,
           "certs " + folder + " --nodes 15 makes those that are missing");
     }
-    return tlsCredentials;
+    return credentials;
   }
 }

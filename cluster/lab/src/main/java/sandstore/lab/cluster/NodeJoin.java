@@ -1,12 +1,12 @@
 package sandstore.lab.cluster;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.EventFeed;
-import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -24,50 +24,20 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * A node joins: it is admitted to the table of members, gets the log as a learner, and then a vote.
- * What was cut short is taken up where it stopped.
+ * Adds a node: it enters the table of members, gets the log as a learner, and then gets a vote. An
+ * interrupted join continues where it stopped.
  */
-final class NodeJoin {
-  /**
-   * A learner that gets nothing for so long is given up. How long all of it takes is its affair.
-   */
+record NodeJoin(
+    NodeControl control,
+    ClusterStateFile stateFile,
+    FaultPublisher faults,
+    EventFeed feed,
+    MembershipSteps steps) {
+  /** The join fails if the learner makes no progress for this time. The total time has no limit. */
   private static final Duration NO_PROGRESS = Duration.ofSeconds(120);
 
-  private final Cluster cluster;
-  private final LabHome labHome;
-  private final ClusterStateFile book;
-  private final NodeProcesses nodeProcesses;
-  private final EventFeed feed;
-  private final MembershipSteps steps;
-
-  NodeJoin(
-      Cluster cluster,
-      LabHome labHome,
-      ClusterStateFile book,
-      NodeProcesses nodeProcesses,
-      EventFeed feed,
-      MembershipSteps steps) {
-    this.cluster = cluster;
-    this.labHome = labHome;
-    this.book = book;
-    this.nodeProcesses = nodeProcesses;
-    this.feed = feed;
-    this.steps = steps;
-  }
-
-  /**
-   * A new node, or one that has not got as far as it was to go.
-   *
-   * @param named null: the next number
-   * @param zone null: the one where it does most good
-   * @param learner it gets no vote, even if there are fewer than five voters
-   * @return which node it is
-   */
   NodeId add(
-      @Nullable NodeId named,
-      @Nullable String zone,
-      boolean learner,
-      MembershipChanges.Telling telling)
+      @Nullable NodeId named, @Nullable String zone, boolean learner, Consumer<String> report)
       throws InterruptedException {
     TableResponse table = steps.table();
     NodeId node = named == null ? next(table) : named;
@@ -75,50 +45,46 @@ final class NodeJoin {
       throw new UsageException(
           "a node is named node6 or the like, not " + Style.harmless(node.name()));
     }
-    if (book.nodeList().has(node)) {
-      goOn(node, zone, learner, telling);
+    if (stateFile.nodeList().has(node)) {
+      resume(node, zone, learner, report);
       return node;
     }
-    String home = zone == null ? book.nodeList().zoneForNew(node) : zone;
-    book.clusterSpec().resized(book.nodeList().nodes().size() + 1, 1); // refuses too many
-    nodeProcesses.requirePapers(node);
-    telling.step("now " + MembershipChanges.words(feed.view()));
-    join(node, home, generation(table, node, 0), !learner, telling);
+    String chosenZone = zone == null ? stateFile.nodeList().zoneForNew(node) : zone;
+    stateFile.spec().resized(stateFile.nodeList().nodes().size() + 1, 1); // refuses too many
+    control.requireCertificate(node);
+    report.accept("now " + steps.quorumText());
+    join(node, chosenZone, generation(table, node, 0), !learner, report);
     return node;
   }
 
-  private void goOn(
-      NodeId node, @Nullable String zone, boolean learner, MembershipChanges.Telling telling)
+  private void resume(NodeId node, @Nullable String zone, boolean learner, Consumer<String> report)
       throws InterruptedException {
-    NodeList.Seat seat = book.nodeList().seat(node);
-    if (zone != null && !zone.equals(seat.zone())) {
-      throw new UsageException(node + " is in " + seat.zone() + ", and stays there");
+    NodeList.Member member = stateFile.nodeList().member(node);
+    if (zone != null && !zone.equals(member.zone())) {
+      throw new UsageException(node + " is in " + member.zone() + ", and stays there");
     }
-    if (feed.view().voters().contains(node) && !seat.wiped()) {
+    if (feed.view().voters().contains(node) && !member.wiped()) {
       throw new UsageException(node + " is a member already, and votes", "member lists all");
     }
-    if (seat.wiped()) {
-      comeBack(node, telling);
+    if (member.wiped()) {
+      rejoin(node, report);
       return;
     }
-    if (nodeProcesses.process(node).isEmpty()) {
-      cluster.begin(node);
+    if (!control.hasProcess(node)) {
+      control.launch(node);
     }
-    enrol(node, !learner, telling);
+    addPeer(node, !learner, report);
   }
 
   private NodeId next(TableResponse table) {
-    int highest = 0;
-    for (NodeId node : book.nodeList().nodes()) {
-      highest = Math.max(highest, node.number());
-    }
+    int highest = stateFile.nodeList().nodes().stream().mapToInt(NodeId::number).max().orElse(0);
     for (MemberEntry entry : table.getMembersList()) {
       highest = Math.max(highest, new NodeId(entry.getNode()).number());
     }
     return NodeId.of(highest + 1);
   }
 
-  /** The one that it was admitted to and has not begun, or the one after its last. */
+  /** The generation that the node was admitted to but never started, or else the next one. */
   private static long generation(TableResponse table, NodeId node, long last) {
     for (MemberEntry entry : table.getMembersList()) {
       if (entry.getNode().equals(node.name())) {
@@ -130,107 +96,94 @@ final class NodeJoin {
     return last + 1;
   }
 
-  /** A node whose data was removed begins a new life, and its old one ends. */
-  void comeBack(NodeId node, MembershipChanges.Telling telling) throws InterruptedException {
-    NodeList.Seat seat = book.nodeList().seat(node);
+  /** Removes the old generation of a wiped node, and adds the next one. */
+  void rejoin(NodeId node, Consumer<String> report) throws InterruptedException {
+    NodeList.Member member = stateFile.nodeList().member(node);
     TableResponse table = steps.table();
-    steps.configure(Step.REMOVE, node, seat.generation());
-    steps.seen(node + " still votes", view -> !view.voters().contains(node));
-    telling.step(
-        node
-            + ", generation "
-            + seat.generation()
-            + ", has no vote any more: "
-            + MembershipChanges.words(feed.view()));
-    join(node, seat.zone(), generation(table, node, seat.generation()), seat.voter(), telling);
+    steps.configure(Step.REMOVE, node, member.generation());
+    steps.awaitView(node + " still votes", view -> !view.voters().contains(node));
+    report.accept(
+        "%s, generation %s, has no vote any more: %s"
+            .formatted(node, member.generation(), steps.quorumText()));
+    join(node, member.zone(), generation(table, node, member.generation()), member.voter(), report);
   }
 
   private void join(
-      NodeId node, String zone, long generation, boolean vote, MembershipChanges.Telling telling)
+      NodeId node, String zone, long generation, boolean vote, Consumer<String> report)
       throws InterruptedException {
-    steps.decide(
-        node + " is to be admitted",
-        Operation.newBuilder()
-            .setAdmitNode(
-                AdmitNode.newBuilder().setNode(node.name()).setZone(zone).setGeneration(generation))
-            .build());
-    try {
-      labHome.setAside(node);
-    } catch (IOException e) {
-      throw MembershipSteps.cannot("keep what " + node + " left behind", e);
-    }
-    book.change(r -> r.with(node, new NodeList.Seat(zone, generation, false, false, false)));
-    telling.step(node + " is admitted, generation " + generation + ", in " + zone);
-    doWithoutWhatOthersDo(node);
-    cluster.begin(node);
-    enrol(node, vote, telling);
-  }
-
-  /** What is switched off in the cluster is off on a new node, too. */
-  private void doWithoutWhatOthersDo(NodeId node) throws InterruptedException {
+    var admit = AdmitNode.newBuilder().setNode(node.name()).setZone(zone).setGeneration(generation);
+    steps.propose("admitting " + node, Operation.newBuilder().setAdmitNode(admit));
+    steps.archiveFolder(node);
+    stateFile.change(r -> r.with(node, new NodeList.Member(zone, generation, false, false, false)));
+    report.accept(node + " is admitted, generation " + generation + ", in " + zone);
     List<SafetySetting> off = SafetySetting.off(feed.view());
     if (!off.isEmpty()) {
-      var obeying =
-          cluster.nodeFaults(
-              rules -> {
-                NodeRule.Builder own = NodeFault.none(node.name()).toBuilder();
-                off.forEach(safetySetting -> safetySetting.set(own, true));
-                List<NodeRule> all = new ArrayList<>(rules);
-                all.removeIf(rule -> rule.getNode().equals(node.name())); // of its earlier life
-                all.add(own.build());
-                return all;
-              });
+      faults.changeNodes(rules -> withUnsafe(rules, node, off));
     }
+    control.launch(node);
+    addPeer(node, vote, report);
   }
 
-  /** A running node gets the log, and then, if it is to and may, a vote. */
-  private void enrol(NodeId node, boolean vote, MembershipChanges.Telling telling)
+  /** Safety settings that are off in the cluster are off on a new node too. */
+  private static List<NodeRule> withUnsafe(
+      Collection<NodeRule> rules, NodeId node, List<SafetySetting> off) {
+    NodeRule.Builder own = NodeFault.none(node.name()).toBuilder();
+    off.forEach(setting -> setting.set(own, true));
+    List<NodeRule> all = new ArrayList<>(rules);
+    all.removeIf(rule -> rule.getNode().equals(node.name())); // of an earlier generation
+    all.add(own.build());
+    return all;
+  }
+
+  /**
+   * Replicates the log to a running node. Then gives it a vote, if that is wanted and there is
+   * room.
+   */
+  private void addPeer(NodeId node, boolean vote, Consumer<String> report)
       throws InterruptedException {
-    long generation = book.nodeList().seat(node).generation();
+    long generation = stateFile.nodeList().member(node).generation();
     steps.configure(Step.ADD_LEARNER, node, generation);
-    steps.seen(node + " is not seen learning", view -> MembershipSteps.knows(view, node));
+    steps.awaitView(node + " is not seen learning", view -> MembershipSteps.isPeer(view, node));
     long target = feed.view().leader().map(NodeView::commitIndex).orElse(0L);
-    telling.step(node + " is a learner, and has " + target + " entries to get");
-    if (!catchesUp(node, target)) {
+    report.accept(node + " is a learner, and has " + target + " entries to get");
+    if (!awaitCatchUp(node, target)) {
       throw new DefiniteFailure(
           Failure.Code.UNREACHABLE,
           node + " is a learner, and does not get the log; member add " + node + " goes on");
     }
     long from = feed.view().node(node).map(NodeView::snapshotIndex).orElse(0L);
-    telling.step(
-        node
-            + " has them"
-            + (from > 0 ? ", the first " + from + " in a snapshot" : ", by the log"));
+    String how = from > 0 ? "the first " + from + " in a snapshot" : "by the log";
+    report.accept(node + " has them, " + how);
     if (!vote) {
       return;
     }
     if (feed.view().voters().size() >= ClusterSpec.mostVoters()) {
-      telling.step(node + " stays a learner: " + ClusterSpec.mostVoters() + " voters are enough");
+      report.accept(node + " stays a learner: " + ClusterSpec.mostVoters() + " voters are enough");
       return;
     }
     steps.configure(Step.ADD_VOTER, node, generation);
-    book.change(r -> r.changed(node, seat -> seat.votes(true)));
-    steps.seen(node + " is not seen voting", view -> view.voters().contains(node));
-    telling.step(node + " has a vote: " + MembershipChanges.words(feed.view()));
+    stateFile.change(r -> r.changed(node, member -> member.withVote(true)));
+    steps.awaitView(node + " is not seen voting", view -> view.voters().contains(node));
+    report.accept(node + " has a vote: " + steps.quorumText());
   }
 
   /** Waits while the node applies entries, or copies a snapshot. */
-  private boolean catchesUp(NodeId node, long target) throws InterruptedException {
+  private boolean awaitCatchUp(NodeId node, long target) throws InterruptedException {
     while (true) {
       long before = applied(feed.view(), node);
       if (before >= target) {
         return true;
       }
       boolean moved =
-          feed.await(view -> applied(view, node) > before || gone(view, node), NO_PROGRESS);
-      if (gone(feed.view(), node) || !(moved || copies(feed.view(), node))) {
+          feed.await(view -> applied(view, node) > before || hasExited(view, node), NO_PROGRESS);
+      if (hasExited(feed.view(), node) || !(moved || installsSnapshot(feed.view(), node))) {
         return false;
       }
     }
   }
 
   /** Whether the leader waits for the node to install a snapshot. */
-  private static boolean copies(ClusterView view, NodeId node) {
+  private static boolean installsSnapshot(ClusterView view, NodeId node) {
     return view.leader()
         .map(leader -> leader.replicators().get(node))
         .filter(replicator -> replicator.state().equals("Snapshot"))
@@ -241,7 +194,7 @@ final class NodeJoin {
     return view.node(node).filter(NodeView::alive).map(NodeView::appliedIndex).orElse(-1L);
   }
 
-  private static boolean gone(ClusterView view, NodeId node) {
+  private static boolean hasExited(ClusterView view, NodeId node) {
     return view.node(node).filter(n -> n.process() == NodeView.Process.EXITED).isPresent();
   }
 }

@@ -2,7 +2,6 @@ package sandstore.lab.cluster;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -11,46 +10,41 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 
 /**
- * The nodes of a cluster as its home has them: what the lab needs to start each again. Who belongs
- * to the cluster is decided in the cluster's own state; this follows it, and where the lab died in
- * the middle of a change, the same command goes on with it.
- *
- * @param seats by node, in order
+ * The nodes of a cluster as the home stores them, so that the lab can start them again. The
+ * replicated state decides the membership, and this list follows it. If the lab dies during a
+ * change, the same command completes it.
  */
-record NodeList(SortedMap<NodeId, Seat> seats) {
+record NodeList(SortedMap<NodeId, Member> members) {
   private static final String KEY = "member.";
 
   /**
-   * One node's place.
+   * One node.
    *
-   * @param zone failure domain
-   * @param generation which life of the node this is, from 1
-   * @param voter whether it had a vote when that was last changed
-   * @param founder whether it was there at the beginning, in this life
-   * @param wiped whether its data was removed: it has to come back as a new generation
+   * @param zone its failure domain
+   * @param generation from 1; grows each time the node rejoins without its data
+   * @param voter whether it had a vote after the last change
+   * @param founder whether this generation was in the initial configuration
+   * @param wiped whether its data was deleted, so that it must rejoin
    */
-  record Seat(String zone, long generation, boolean voter, boolean founder, boolean wiped) {
-    Seat votes(boolean now) {
-      return new Seat(zone, generation, now, founder, wiped);
+  record Member(String zone, long generation, boolean voter, boolean founder, boolean wiped) {
+    Member withVote(boolean now) {
+      return new Member(zone, generation, now, founder, wiped);
     }
 
-    Seat emptied() {
-      return new Seat(zone, generation, voter, founder, true);
+    Member asWiped() {
+      return new Member(zone, generation, voter, founder, true);
     }
 
     /** {@code zone1 1 voter founder}. */
     private String text() {
-      return zone
-          + " "
-          + generation
-          + (voter ? " voter" : "")
-          + (founder ? " founder" : "")
-          + (wiped ? " wiped" : "");
+      String flags =
+          (voter ? " voter" : "") + (founder ? " founder" : "") + (wiped ? " wiped" : "");
+      return zone + " " + generation + flags;
     }
 
-    private static Seat of(String text) {
+    private static Member of(String text) {
       List<String> words = List.of(text.split(" "));
-      return new Seat(
+      return new Member(
           words.get(0),
           Long.parseLong(words.get(1)),
           words.contains("voter"),
@@ -59,108 +53,98 @@ record NodeList(SortedMap<NodeId, Seat> seats) {
     }
   }
 
-  /** At the beginning: the first five vote, the rest learn. */
-  static NodeList of(ClusterSpec clusterSpec) {
-    TreeMap<NodeId, Seat> seats = new TreeMap<>();
-    List<NodeId> voters = clusterSpec.voters();
-    for (NodeId node : clusterSpec.nodeIds()) {
-      seats.put(node, new Seat(clusterSpec.zoneOf(node), 1, voters.contains(node), true, false));
+  /** The initial members: the first five are voters, the others learners. */
+  static NodeList of(ClusterSpec spec) {
+    TreeMap<NodeId, Member> members = new TreeMap<>();
+    List<NodeId> voters = spec.voters();
+    for (NodeId node : spec.nodeIds()) {
+      members.put(node, new Member(spec.zoneOf(node), 1, voters.contains(node), true, false));
     }
-    return new NodeList(seats);
+    return new NodeList(members);
   }
 
   /**
-   * What {@link #write} wrote; of a file without members, those of the shape.
+   * Reads what {@link #write} wrote. A file without members gives the initial members.
    *
-   * @throws IllegalArgumentException for what is no seat
+   * @throws IllegalArgumentException if an entry is malformed
    */
-  static NodeList read(Properties p, ClusterSpec clusterSpec) {
-    TreeMap<NodeId, Seat> seats = new TreeMap<>();
+  static NodeList read(Properties p, ClusterSpec spec) {
+    TreeMap<NodeId, Member> members = new TreeMap<>();
     for (String key : p.stringPropertyNames()) {
       if (key.startsWith(KEY)) {
         NodeId node = new NodeId(key.substring(KEY.length()));
         try {
-          seats.put(node, Seat.of(p.getProperty(key)));
+          members.put(node, Member.of(p.getProperty(key)));
         } catch (IndexOutOfBoundsException e) {
-          throw new IllegalArgumentException("no seat of " + node, e);
+          throw new IllegalArgumentException("incomplete entry for " + node, e);
         }
       }
     }
-    return seats.isEmpty() ? of(clusterSpec) : new NodeList(seats);
+    return members.isEmpty() ? of(spec) : new NodeList(members);
   }
 
   void write(Properties p) {
-    seats.forEach((node, seat) -> p.setProperty(KEY + node, seat.text()));
+    members.forEach((node, member) -> p.setProperty(KEY + node, member.text()));
   }
 
   List<NodeId> nodes() {
-    return List.copyOf(seats.keySet());
+    return List.copyOf(members.keySet());
   }
 
-  /** Those that vote, and have not lost what they knew. */
+  /** The voters, wiped or not. */
   List<NodeId> voters() {
-    return seats.entrySet().stream()
-        .filter(e -> e.getValue().voter())
-        .map(Map.Entry::getKey)
-        .toList();
+    return nodes().stream().filter(node -> member(node).voter()).toList();
   }
 
   List<NodeId> wiped() {
-    return seats.entrySet().stream()
-        .filter(e -> e.getValue().wiped())
-        .map(Map.Entry::getKey)
-        .toList();
+    return nodes().stream().filter(node -> member(node).wiped()).toList();
   }
 
   boolean has(NodeId node) {
-    return seats.containsKey(node);
+    return members.containsKey(node);
   }
 
-  Seat seat(NodeId node) {
-    Seat seat = seats.get(node);
-    if (seat == null) {
+  Member member(NodeId node) {
+    Member member = members.get(node);
+    if (member == null) {
       throw new UsageException("there is no " + node, "member lists all nodes");
     }
-    return seat;
+    return member;
   }
 
   String zoneOf(NodeId node) {
-    return seat(node).zone();
+    return member(node).zone();
   }
 
   List<String> zones() {
-    return seats.values().stream().map(Seat::zone).distinct().sorted().toList();
+    return members.values().stream().map(Member::zone).distinct().sorted().toList();
   }
 
-  /**
-   * Where a new node does most good: in a zone of its own if all have one, else in the smallest.
-   */
+  /** A new zone if every node has its own, else the smallest zone. */
   String zoneForNew(NodeId node) {
-    if (zones().size() == seats.size()) {
-      String own = "zone" + node.number();
-      if (!zones().contains(own)) {
-        return own;
-      }
+    String own = "zone" + node.number();
+    if (zones().size() == members.size() && !zones().contains(own)) {
+      return own;
     }
     return zones().stream().min(Comparator.comparingLong(this::population)).orElse("zone1");
   }
 
   private long population(String zone) {
-    return seats.values().stream().filter(s -> s.zone().equals(zone)).count();
+    return members.values().stream().filter(s -> s.zone().equals(zone)).count();
   }
 
-  NodeList with(NodeId node, Seat seat) {
-    TreeMap<NodeId, Seat> next = new TreeMap<>(seats);
-    next.put(node, seat);
+  NodeList with(NodeId node, Member member) {
+    TreeMap<NodeId, Member> next = new TreeMap<>(members);
+    next.put(node, member);
     return new NodeList(next);
   }
 
-  NodeList changed(NodeId node, UnaryOperator<Seat> change) {
-    return with(node, change.apply(seat(node)));
+  NodeList changed(NodeId node, UnaryOperator<Member> change) {
+    return with(node, change.apply(member(node)));
   }
 
   NodeList without(NodeId node) {
-    TreeMap<NodeId, Seat> next = new TreeMap<>(seats);
+    TreeMap<NodeId, Member> next = new TreeMap<>(members);
     next.remove(node);
     return new NodeList(next);
   }

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -36,124 +37,118 @@ import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.Orders;
 import sandstore.proto.PowerLost;
 import sandstore.wire.Channels;
+import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
 import sandstore.wire.events.EventLogFile;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.unsynced.PowerFailure;
 
 /**
- * The processes of one cluster. For each: written settings and orders, a start, a subscription to
- * its events once it listens, and at its end whatever it wrote down and had not told yet. Safe for
- * use by several threads.
+ * The processes of one cluster. For each node it writes the settings and the fault configuration,
+ * starts the process, and subscribes to its events. After an exit it reads the events that the node
+ * logged but did not send. Thread-safe.
  */
 final class NodeProcesses {
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcesses.class);
   private static final long STREAM_END_MILLIS = 1000;
 
-  private final LabHome labHome;
-  private final ClusterStateFile book;
-  private final NodeEndpoints doors;
-  private final NodeSpawner nodeSpawner;
-  private final Channels hand;
+  private final LabHome home;
+  private final ClusterStateFile stateFile;
+  private final NodeEndpoints endpoints;
+  private final NodeSpawner spawner;
+  private final Channels channels;
   private final EventFeed feed;
-  private final LocalEvents lab;
-  private final FaultPublisher desk;
+  private final LocalEvents labEvents;
+  private final FaultPublisher faults;
   private final ScheduledExecutorService timer;
-  private final Map<NodeId, Crew> crews = new ConcurrentHashMap<>();
+  private final Map<NodeId, Child> children = new ConcurrentHashMap<>();
   private final Map<NodeId, Integer> ports = new ConcurrentHashMap<>();
   private final Map<NodeId, Long> incarnations = new ConcurrentHashMap<>();
 
-  /** One process and what hangs on it. */
-  private static final class Crew {
-    final NodeProcess process;
-    final CompletableFuture<Optional<NodeSubscription>> attached = new CompletableFuture<>();
-    final CompletableFuture<Void> ended = new CompletableFuture<>();
-
-    /** Version of the orders that it was started with. */
-    final long orders;
-
-    Crew(NodeProcess process, long orders) {
-      this.process = process;
-      this.orders = orders;
-    }
-  }
+  /**
+   * One process and its subscription.
+   *
+   * @param configVersion of the fault configuration that it started with
+   */
+  private record Child(
+      NodeProcess process,
+      long configVersion,
+      CompletableFuture<Optional<NodeSubscription>> attached,
+      CompletableFuture<Void> ended) {}
 
   NodeProcesses(
-      LabHome labHome,
-      ClusterStateFile book,
-      NodeEndpoints doors,
-      NodeSpawner nodeSpawner,
-      Channels hand,
+      ClusterStateFile stateFile,
+      NodeEndpoints endpoints,
+      NodeSpawner spawner,
+      Channels channels,
       EventFeed feed,
-      LocalEvents lab,
-      FaultPublisher desk,
+      LocalEvents labEvents,
+      FaultPublisher faults,
       ScheduledExecutorService timer) {
-    this.labHome = labHome;
-    this.book = book;
-    this.doors = doors;
-    this.nodeSpawner = nodeSpawner;
-    this.hand = hand;
+    this.home = spawner.home();
+    this.stateFile = stateFile;
+    this.endpoints = endpoints;
+    this.spawner = spawner;
+    this.channels = channels;
     this.feed = feed;
-    this.lab = lab;
-    this.desk = desk;
+    this.labEvents = labEvents;
+    this.faults = faults;
     this.timer = timer;
   }
 
   /**
-   * Starts the node's process; everything else follows by itself. The node must not be running.
+   * Starts the node's process, and subscribes to it when it listens. The node must not be running.
    *
    * @throws IOException if its folder cannot be written, or no process started
    */
   synchronized NodeProcess spawn(NodeId node) throws IOException {
-    if (crews.containsKey(node)) {
+    if (children.containsKey(node)) {
       throw new UsageException(node + " is running already", "restart " + node + " ends it first");
     }
-    Files.createDirectories(labHome.folder(node));
+    Files.createDirectories(home.folder(node));
     writeSettings(node);
     if (ports.containsKey(node)) {
-      desk.expect(List.of(address(node, port(node))));
+      faults.expect(List.of(address(node, port(node))));
     }
-    Orders orders = desk.orders();
-    LabHome.replace(labHome.ordersFile(node), orders.toByteArray());
-    NodeProcess process = nodeSpawner.start(node);
-    Crew crew = new Crew(process, orders.getVersion());
-    crews.put(node, crew);
-    tellSpawned(process, incarnations.getOrDefault(node, 0L) + 1);
+    Orders config = faults.config();
+    LabHome.replace(home.faultConfigFile(node), config.toByteArray());
+    NodeProcess process = spawner.start(node);
+    Child child =
+        new Child(
+            process, config.getVersion(), new CompletableFuture<>(), new CompletableFuture<>());
+    children.put(node, child);
+    reportSpawned(process, incarnations.getOrDefault(node, 0L) + 1);
     var attaching =
         process
             .listening()
-            .handle((listening, failure) -> listening == null ? null : attach(crew, listening))
+            .handle((listening, failure) -> listening == null ? null : attach(child, listening))
             .whenComplete(
-                (nodeSubscription, failure) -> {
+                (subscription, failure) -> {
                   if (failure != null) {
                     LOG.error("{} cannot be observed", node, failure);
                   }
-                  crew.attached.complete(Optional.ofNullable(nodeSubscription));
+                  child.attached.complete(Optional.ofNullable(subscription));
                 });
-    var ending = process.onExit().thenRunAsync(() -> ended(crew), NodeProcesses::inOwnThread);
+    Executor ownThread = task -> new DaemonThreads("node-exit").newThread(task).start();
+    var ending = process.onExit().thenRunAsync(() -> ended(child), ownThread);
     return process;
   }
 
-  private void tellSpawned(NodeProcess process, long incarnation) {
-    lab.tell(
-        Event.newBuilder()
-            .setNodeSpawned(
-                NodeSpawned.newBuilder()
-                    .setNode(process.node().name())
-                    .setPid(process.pid())
-                    .setIncarnation(incarnation)));
+  private void reportSpawned(NodeProcess process, long incarnation) {
+    var spawned = NodeSpawned.newBuilder().setNode(process.node().name()).setPid(process.pid());
+    labEvents.tell(Event.newBuilder().setNodeSpawned(spawned.setIncarnation(incarnation)));
   }
 
-  /** All nodes are about to be started: each is told at once where the others will be. */
+  /** Chooses the ports of all nodes before they start, so that each knows its peers at once. */
   synchronized void reservePorts() throws IOException {
-    List<NodeId> nodes = book.nodeList().nodes();
+    List<NodeId> nodes = stateFile.nodeList().nodes();
     List<Integer> free = FreePorts.free(nodes.size());
     List<Address> addresses = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       ports.put(nodes.get(i), free.get(i));
       addresses.add(address(nodes.get(i), free.get(i)));
     }
-    desk.expect(addresses);
+    faults.expect(addresses);
   }
 
   private int port(NodeId node) {
@@ -161,129 +156,115 @@ final class NodeProcesses {
   }
 
   private Address address(NodeId node, int port) {
-    return Address.newBuilder()
-        .setNode(node.name())
-        .setHost(doors.listening(node).reached())
-        .setPort(port)
-        .build();
-  }
-
-  private static void inOwnThread(Runnable run) {
-    Thread thread = new Thread(run, "node-exit");
-    thread.setDaemon(true);
-    thread.start();
+    String host = endpoints.listening(node).reached();
+    return Address.newBuilder().setNode(node.name()).setHost(host).setPort(port).build();
   }
 
   /**
    * @throws sandstore.lab.syntax.UsageException if it has no certificate, where nodes need one
    */
-  void requirePapers(NodeId node) {
-    var unused = doors.listening(node);
+  void requireCertificate(NodeId node) {
+    var unused = endpoints.listening(node);
   }
 
   private void writeSettings(NodeId node) throws IOException {
-    ClusterSpec clusterSpec = book.clusterSpec();
-    NodeList nodeList = book.nodeList();
-    NodeList.Seat seat = nodeList.seat(node);
+    ClusterSpec spec = stateFile.spec();
+    NodeList nodeList = stateFile.nodeList();
+    NodeList.Member member = nodeList.member(node);
     NodeSettings settings =
         new NodeSettings(
-            book.cluster(),
+            stateFile.cluster(),
             node,
-            clusterSpec.topology(),
+            spec.topology(),
             nodeList.nodes(),
             nodeList.nodes().stream().map(nodeList::zoneOf).toList(),
-            clusterSpec.replicas(),
-            clusterSpec.minReplicas(),
-            clusterSpec.placement(),
-            clusterSpec.chunkSize(),
-            clusterSpec.manual() ? NodeSettings.NEVER : clusterSpec.electionTimeout(),
-            clusterSpec.heartbeat(),
-            labHome.folder(node),
-            labHome.tokenFile(),
+            spec.replicas(),
+            spec.minReplicas(),
+            spec.placement(),
+            spec.chunkSize(),
+            spec.manual() ? NodeSettings.NEVER : spec.electionTimeout(),
+            spec.heartbeat(),
+            home.folder(node),
+            home.tokenFile(),
             port(node),
-            !labHome.born(node),
-            seat.generation(),
-            seat.founder(),
-            doors.listening(node));
-    LabHome.replace(labHome.settingsFile(node), settings.toBytes());
+            !home.hasStarted(node),
+            member.generation(),
+            member.founder(),
+            endpoints.listening(node));
+    LabHome.replace(home.settingsFile(node), settings.toBytes());
   }
 
-  private NodeSubscription attach(Crew crew, Listening listening) {
-    NodeId node = crew.process.node();
-    remember(node); // before anyone can reach it
+  private NodeSubscription attach(Child child, Listening listening) {
+    NodeId node = child.process.node();
+    markStarted(node); // before the node is reachable
     if (listening.incarnation() <= incarnations.getOrDefault(node, 0L)) { // its folder was put back
-      tellSpawned(crew.process, listening.incarnation());
+      reportSpawned(child.process, listening.incarnation());
     }
     incarnations.put(node, listening.incarnation());
     ports.put(node, listening.port());
+    Address address = address(node, listening.port());
     long version =
-        desk.serves(
-            address(node, listening.port()),
-            FaultServiceGrpc.newStub(hand.free(node)),
-            crew.orders);
-    LOG.info("{} listens at {}, orders {}", node, listening.port(), version);
-    NodeSubscription nodeSubscription =
-        new NodeSubscription(
-            ObserveServiceGrpc.newStub(hand.free(node)),
-            listening.incarnation(),
-            feed,
-            crew.process::alive,
-            timer);
-    nodeSubscription.open();
-    return nodeSubscription;
+        faults.register(
+            address, FaultServiceGrpc.newStub(channels.free(node)), child.configVersion);
+    LOG.info("{} listens at {}, fault configuration {}", node, listening.port(), version);
+    var stub = ObserveServiceGrpc.newStub(channels.free(node));
+    var subscription =
+        new NodeSubscription(stub, listening.incarnation(), feed, child.process::alive, timer);
+    subscription.open();
+    return subscription;
   }
 
-  private void remember(NodeId node) {
+  private void markStarted(NodeId node) {
     try {
-      labHome.setBorn(node);
+      home.markStarted(node);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** What it told, then what it had only written down, then that it is gone: in this order. */
-  private void ended(Crew crew) {
-    NodeProcess process = crew.process;
+  /**
+   * Submits in this order: the events that the node sent, those that it only logged, and its exit.
+   */
+  private void ended(Child child) {
+    NodeProcess process = child.process;
     NodeId node = process.node();
     String reason = "";
     try {
-      Optional<NodeSubscription> subscription = crew.attached.join();
-      long told = subscription.map(this::awaitLast).orElse(0L);
-      desk.gone(node); // not sooner: it closes the connection on which its last events come
+      Optional<NodeSubscription> subscription = child.attached.join();
+      long received = subscription.map(this::awaitLast).orElse(0L);
+      faults.unregister(node); // not sooner: this closes the connection of the last events
       long incarnation = subscription.map(NodeSubscription::incarnation).orElse(0L);
-      reason = lastWords(node, incarnation, told);
-      nodeSpawner.ended(process);
+      reason = readLastEvents(node, incarnation, received);
+      spawner.ended(process);
     } catch (IOException | UncheckedIOException e) {
-      LOG.warn("what {} did last is not known", node, e);
+      LOG.warn("failed to read the last events of {}", node, e);
     } finally {
-      crews.remove(node, crew);
-      lab.tell(
-          Event.newBuilder()
-              .setNodeExited(
-                  NodeExited.newBuilder()
-                      .setNode(node.name())
-                      .setPid(process.pid())
-                      .setStatus(process.status())
-                      .setCause(process.cause() + reason)));
-      crew.ended.complete(null);
+      children.remove(node, child);
+      var exited = NodeExited.newBuilder().setNode(node.name()).setPid(process.pid());
+      exited.setStatus(process.status()).setCause(process.cause() + reason);
+      labEvents.tell(Event.newBuilder().setNodeExited(exited));
+      child.ended.complete(null);
     }
   }
 
-  private long awaitLast(NodeSubscription nodeSubscription) {
-    return nodeSubscription
+  private long awaitLast(NodeSubscription subscription) {
+    return subscription
         .ended()
-        .completeOnTimeout(nodeSubscription, STREAM_END_MILLIS, TimeUnit.MILLISECONDS)
+        .completeOnTimeout(subscription, STREAM_END_MILLIS, TimeUnit.MILLISECONDS)
         .join()
         .last();
   }
 
-  /** Answers why it ended itself, if its very last event says so. */
-  private String lastWords(NodeId node, long incarnation, long told) throws IOException {
+  /**
+   * Submits the logged events that were not received. Returns the disk failure among them as text,
+   * or empty.
+   */
+  private String readLastEvents(NodeId node, long incarnation, long received) throws IOException {
     String reason = "";
-    for (Event event : EventLogFile.read(labHome.eventsFile(node))) {
+    for (Event event : EventLogFile.read(home.eventsFile(node))) {
       if (event.getIncarnation() == incarnation) {
         reason = event.hasDiskFailed() ? ": the disk failed, " + problem(event) : reason;
-        if (event.getSequence() > told) {
+        if (event.getSequence() > received) {
           feed.submit(event);
         }
       }
@@ -296,109 +277,96 @@ final class NodeProcesses {
     return problem.substring(problem.lastIndexOf(": ") < 0 ? 0 : problem.lastIndexOf(": ") + 2);
   }
 
-  /** The node's process, from its start until its end was told. */
+  /** The node's process, from its start until its exit is reported. */
   Optional<NodeProcess> process(NodeId node) {
-    return Optional.ofNullable(crews.get(node)).map(crew -> crew.process);
+    return Optional.ofNullable(children.get(node)).map(child -> child.process);
   }
 
   /**
-   * Waits until all that the nodes have told by now has been submitted. A node that stands still or
-   * has not introduced itself yet is not asked, and one that does not answer is waited for so long
-   * only.
+   * Waits until all events that the nodes have emitted so far are submitted, or until the timeout.
+   * Skips nodes that are paused or do not listen yet.
    */
-  void hear(Duration atMost) throws InterruptedException {
-    CompletableFuture<?>[] heard =
-        crews.values().stream()
-            .filter(crew -> !crew.process.paused())
-            .flatMap(crew -> crew.attached.getNow(Optional.empty()).stream())
-            .map(nodeSubscription -> nodeSubscription.caughtUp(atMost))
+  void awaitEvents(Duration atMost) throws InterruptedException {
+    CompletableFuture<?>[] caughtUp =
+        children.values().stream()
+            .filter(child -> !child.process.paused())
+            .flatMap(child -> child.attached.getNow(Optional.empty()).stream())
+            .map(subscription -> subscription.caughtUp(atMost))
             .toArray(CompletableFuture<?>[]::new);
     try {
-      CompletableFuture.allOf(heard)
+      CompletableFuture.allOf(caughtUp)
           .completeOnTimeout(null, atMost.toNanos(), TimeUnit.NANOSECONDS)
           .get();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("nothing fails here", e);
+      throw new IllegalStateException("catching up never fails", e);
     }
   }
 
-  /** After this lab was itself stopped and goes on: paused nodes do not. */
-  void stayPaused() {
-    for (Crew crew : crews.values()) {
-      try {
-        crew.process.stayPaused();
-      } catch (IOException e) {
-        LOG.debug("{} has ended", crew.process.node(), e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
+  void restorePauses() {
+    children.values().forEach(child -> signalIfAlive(child, child.process::restorePause));
   }
 
-  /** Removes all that a node without a process has; it begins anew. */
+  /** Deletes the folder of an exited node. */
   void wipe(NodeId node) throws IOException {
-    labHome.remove(node);
+    home.remove(node);
     incarnations.remove(node);
   }
 
-  /** Takes from the disk of a node without a process what was not forced. */
+  /** Removes the unforced data from the disk of an exited node. */
   synchronized PowerFailure powerCut(NodeId node) throws IOException {
-    if (crews.containsKey(node)) {
+    if (children.containsKey(node)) {
       throw new UsageException(node + " was started meanwhile, and has its data");
     }
     PowerFailure lost =
-        Files.exists(labHome.folder(node))
-            ? PowerFailure.to(labHome.folder(node), new Random())
+        Files.exists(home.folder(node))
+            ? PowerFailure.to(home.folder(node), new Random())
             : new PowerFailure(0, 0, 0);
-    lab.tell(
-        Event.newBuilder()
-            .setPowerLost(
-                PowerLost.newBuilder()
-                    .setNode(node.name())
-                    .setFiles(lost.files())
-                    .setBytes(lost.bytes())
-                    .setNames(lost.names())));
+    var event = PowerLost.newBuilder().setNode(node.name());
+    event.setFiles(lost.files()).setBytes(lost.bytes()).setNames(lost.names());
+    labEvents.tell(Event.newBuilder().setPowerLost(event));
     return lost;
   }
 
-  List<DiskDamage.Place> corrupt(NodeId node, DiskDamage diskDamage) throws IOException {
-    List<DiskDamage.Place> places = diskDamage.to(labHome.folder(node));
+  List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage) throws IOException {
+    List<DiskDamage.Place> places = damage.to(home.folder(node));
     for (DiskDamage.Place place : places) {
-      lab.tell(
-          Event.newBuilder()
-              .setBytesFlipped(
-                  BytesFlipped.newBuilder()
-                      .setNode(node.name())
-                      .setFile(place.file())
-                      .setOffset(place.offset())
-                      .setBytes((int) place.bytes())
-                      .setGone(diskDamage.how() != DiskDamage.How.FLIP)));
+      var event = BytesFlipped.newBuilder().setNode(node.name());
+      event.setFile(place.file()).setOffset(place.offset()).setBytes((int) place.bytes());
+      event.setGone(damage.how() != DiskDamage.How.FLIP);
+      labEvents.tell(Event.newBuilder().setBytesFlipped(event));
     }
     return places;
   }
 
-  /** Ends all processes: in order first, then by force. Returns when they are gone. */
-  void end(long patienceMillis) {
-    List<Crew> left = List.copyOf(crews.values());
-    left.forEach(NodeProcesses::stop);
+  /**
+   * Sends SIGTERM to all processes, and SIGKILL after the timeout. Returns when all have exited.
+   */
+  void stopAll(long timeoutMillis) {
+    List<Child> left = List.copyOf(children.values());
+    left.forEach(child -> signalIfAlive(child, child.process::stop));
     CompletableFuture<Void> all =
         CompletableFuture.allOf(
-            left.stream().map(crew -> crew.ended).toArray(CompletableFuture<?>[]::new));
+            left.stream().map(child -> child.ended).toArray(CompletableFuture<?>[]::new));
     boolean orderly =
         all.thenApply(nothing -> true)
-            .completeOnTimeout(false, patienceMillis, TimeUnit.MILLISECONDS)
+            .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS)
             .join();
     if (!orderly) {
-      left.forEach(crew -> crew.process.kill());
+      left.forEach(child -> child.process.kill());
       all.join();
     }
   }
 
-  private static void stop(Crew crew) {
+  /** Sends a signal to a process. */
+  interface Signal {
+    void send() throws IOException, InterruptedException;
+  }
+
+  private static void signalIfAlive(Child child, Signal signal) {
     try {
-      crew.process.stop();
+      signal.send();
     } catch (IOException e) {
-      LOG.debug("{} had ended already", crew.process.node(), e);
+      LOG.debug("{} had ended already", child.process.node(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

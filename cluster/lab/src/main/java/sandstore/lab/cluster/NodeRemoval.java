@@ -1,12 +1,11 @@
 package sandstore.lab.cluster;
 
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
-import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -19,118 +18,79 @@ import sandstore.proto.RetireNode;
 import sandstore.proto.TableResponse;
 import sandstore.wire.NodeId;
 
-/** A node leaves for good: its vote goes first, then its process, then its name. */
-final class NodeRemoval {
-  private final Cluster cluster;
-  private final LabHome labHome;
-  private final ClusterStateFile book;
-  private final NodeProcesses nodeProcesses;
-  private final EventFeed feed;
-  private final LocalEvents lab;
-  private final MembershipSteps steps;
-
-  NodeRemoval(
-      Cluster cluster,
-      LabHome labHome,
-      ClusterStateFile book,
-      NodeProcesses nodeProcesses,
-      EventFeed feed,
-      LocalEvents lab,
-      MembershipSteps steps) {
-    this.cluster = cluster;
-    this.labHome = labHome;
-    this.book = book;
-    this.nodeProcesses = nodeProcesses;
-    this.feed = feed;
-    this.lab = lab;
-    this.steps = steps;
+/** Removes a node permanently: its vote, then its process, then its entry in the table. */
+record NodeRemoval(
+    NodeControl control,
+    ClusterStateFile stateFile,
+    EventFeed feed,
+    LocalEvents labEvents,
+    MembershipSteps steps) {
+  void remove(NodeId node, boolean force, Consumer<String> report) throws InterruptedException {
+    NodeList.Member member = stateFile.nodeList().member(node);
+    String loss = checkReplicaLoss(node, force, "");
+    requireEnoughNodes(node);
+    report.accept("now " + steps.quorumText() + (loss.isEmpty() ? "" : "; " + loss));
+    if (MembershipSteps.leads(feed.view(), node)) {
+      NodeId successor = successor(node);
+      steps.transfer(successor);
+      report.accept(successor + " leads now");
+    }
+    steps.configure(Step.REMOVE, node, member.generation());
+    stateFile.change(r -> r.changed(node, s -> s.withVote(false)));
+    steps.awaitView(
+        node + " is still seen in the configuration", view -> !MembershipSteps.isPeer(view, node));
+    report.accept(node + " has no vote any more: " + steps.quorumText());
+    if (control.hasProcess(node)) {
+      control.kill(node);
+    }
+    // A put may have placed replicas on the node since the first check.
+    checkReplicaLoss(node, force, "it has no vote and is stopped, and is a member still");
+    var retire = RetireNode.newBuilder().setNode(node.name()).setGeneration(member.generation());
+    steps.propose("retiring " + node, Operation.newBuilder().setRetireNode(retire));
+    steps.retireFolder(node, member.generation());
+    stateFile.change(r -> r.without(node));
+    var left = NodeLeft.newBuilder().setNode(node.name()).setGeneration(member.generation());
+    labEvents.tell(Event.newBuilder().setNodeLeft(left));
+    steps.awaitView(node + " is still seen", view -> view.node(node).isEmpty());
+    report.accept(node + " is stopped and left the cluster; its folder stays");
   }
 
   /**
-   * Takes a node out for good: its vote first, then its process, then its name. Its folder stays.
-   *
-   * @param force even if chunks are on it, whose copies there do not count any more then
+   * Describes the needed replicas on the node; empty if it has none. Only {@code force} allows
+   * their loss.
    */
-  void remove(NodeId node, boolean force, MembershipChanges.Telling telling)
+  private String checkReplicaLoss(NodeId node, boolean force, String soFar)
       throws InterruptedException {
-    NodeList.Seat seat = book.nodeList().seat(node);
-    String cost = refuseCost(node, force, "");
-    refuseUnsafe(node);
-    telling.step(
-        "now " + MembershipChanges.words(feed.view()) + (cost.isEmpty() ? "" : "; " + cost));
-    if (feed.view().leader().filter(l -> l.id().equals(node)).isPresent()) {
-      NodeId successor = successor(node);
-      steps.transfer(successor);
-      telling.step(successor + " leads now");
-    }
-    steps.configure(Step.REMOVE, node, seat.generation());
-    book.change(r -> r.changed(node, s -> s.votes(false)));
-    steps.seen(
-        node + " is still seen in the configuration", view -> !MembershipSteps.knows(view, node));
-    telling.step(node + " has no vote any more: " + MembershipChanges.words(feed.view()));
-    if (nodeProcesses.process(node).isPresent()) {
-      cluster.kill(node);
-    }
-    refuseCost(
-        node, force, "it has no vote and is stopped, and is a member still"); // put meanwhile
-    steps.decide(
-        node + " is to be retired",
-        Operation.newBuilder()
-            .setRetireNode(
-                RetireNode.newBuilder().setNode(node.name()).setGeneration(seat.generation()))
-            .build());
-    try {
-      labHome.retire(node, seat.generation());
-    } catch (IOException e) {
-      throw MembershipSteps.cannot("mark the folder of " + node, e);
-    }
-    book.change(r -> r.without(node));
-    lab.tell(
-        Event.newBuilder()
-            .setNodeLeft(
-                NodeLeft.newBuilder().setNode(node.name()).setGeneration(seat.generation())));
-    steps.seen(node + " is still seen", view -> view.node(node).isEmpty());
-    telling.step(node + " is stopped and left the cluster; its folder stays");
-  }
-
-  /** What is lost with the node, which only force allows; empty for nothing. */
-  private String refuseCost(NodeId node, boolean force, String soFar) throws InterruptedException {
-    String cost = cost(steps.table(), node);
-    if (!force && !cost.isEmpty()) {
+    String loss = loss(steps.table(), node);
+    if (!force && !loss.isEmpty()) {
       throw new UsageException(
-          cost + (soFar.isEmpty() ? "" : "; " + soFar),
-          "drain " + node + " has them copied; member remove " + node + " --force does without");
+          loss + (soFar.isEmpty() ? "" : "; " + soFar),
+          "drain " + node + " has them copied; member remove " + node + " --force loses them");
     }
-    return cost;
+    return loss;
   }
 
-  private String cost(TableResponse table, NodeId node) {
+  private String loss(TableResponse table, NodeId node) {
     return table.getHoldingsList().stream()
         .filter(h -> h.getNode().equals(node.name()) && h.getMissed() + h.getOnlyCopies() > 0)
-        .map(NodeRemoval::cost)
+        .map(NodeRemoval::loss)
         .findFirst()
         .orElse("");
   }
 
-  private static String cost(Holding holding) {
-    return holding.getNode()
-        + " has copies of "
-        + holding.getMissed()
-        + (holding.getMissed() == 1 ? " chunk that has" : " chunks that have")
-        + " too few others, "
-        + (holding.getOnlyCopies() == 0
-            ? "none of them the only one"
-            : holding.getOnlyCopies() + " of them the only one");
+  private static String loss(Holding holding) {
+    String chunks = holding.getMissed() == 1 ? "chunk that has" : "chunks that have";
+    String only = holding.getOnlyCopies() == 0 ? "none" : String.valueOf(holding.getOnlyCopies());
+    return "%s has copies of %s %s too few others, %s of them the only one"
+        .formatted(holding.getNode(), holding.getMissed(), chunks, only);
   }
 
-  private void refuseUnsafe(NodeId node) {
-    int left = book.nodeList().nodes().size() - 1;
-    if (left < book.clusterSpec().minReplicas() || left < 1) {
+  private void requireEnoughNodes(NodeId node) {
+    int left = stateFile.nodeList().nodes().size() - 1;
+    int copies = stateFile.spec().minReplicas();
+    if (left < copies) {
       throw new UsageException(
-          "with "
-              + left
-              + " nodes no file could be stored: each chunk needs copies on "
-              + book.clusterSpec().minReplicas(),
+          "with " + left + " nodes no file could be stored: each chunk needs copies on " + copies,
           "member add first");
     }
     ClusterView view = feed.view();
@@ -140,15 +100,8 @@ final class NodeRemoval {
     int needed = rest.size() / 2 + 1;
     if (view.voters().contains(node) && able < needed) {
       throw new UsageException(
-          "without "
-              + node
-              + ", "
-              + needed
-              + " of "
-              + rest.size()
-              + " voters must agree, and only "
-              + able
-              + " run",
+          "without %s, %s of %s voters must agree, and only %s run"
+              .formatted(node, needed, rest.size(), able),
           "start the others first");
     }
   }

@@ -2,7 +2,6 @@ package sandstore.lab.cluster;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import sandstore.lab.reply.Style;
@@ -11,18 +10,14 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
-/** Turns the words by which people name nodes into nodes, against one view. Pure. */
+/** Resolves words such as {@code leader} or {@code zone1} to nodes, against one view. Pure. */
 public final class NodeSelector {
   private final NodeList nodeList;
   private final ClusterView view;
 
-  private NodeSelector(NodeList nodeList, ClusterView view) {
+  NodeSelector(NodeList nodeList, ClusterView view) {
     this.nodeList = nodeList;
     this.view = view;
-  }
-
-  public static NodeSelector of(NodeList nodeList, ClusterView view) {
-    return new NodeSelector(nodeList, view);
   }
 
   public List<NodeId> nodes(List<String> targets) {
@@ -51,13 +46,7 @@ public final class NodeSelector {
   private List<NodeId> one(String word) {
     return switch (word) {
       case "all" -> nodeList.nodes();
-      case "leader" ->
-          List.of(
-              leader()
-                  .orElseThrow(
-                      () ->
-                          new UsageException(
-                              "no running node leads now", "wait leader != '' within 10s")));
+      case "leader" -> List.of(leader());
       case "followers" -> followers();
       case "follower" -> followers().subList(0, 1);
       case "any" -> running(node -> true, "no node is running").subList(0, 1);
@@ -65,8 +54,11 @@ public final class NodeSelector {
     };
   }
 
-  private Optional<NodeId> leader() {
-    return view.leader().map(NodeView::id);
+  private NodeId leader() {
+    String hint = "wait leader != '' within 10s";
+    return view.leader()
+        .orElseThrow(() -> new UsageException("no running node leads now", hint))
+        .id();
   }
 
   private List<NodeId> followers() {

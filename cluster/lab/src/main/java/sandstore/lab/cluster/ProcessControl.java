@@ -18,50 +18,61 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /**
- * What is done to the processes of nodes. Each verb returns once the view shows what it did; what
- * makes no sense now is a {@link sandstore.lab.syntax.UsageException}.
+ * Starts node processes and sends them signals. Each action returns when the view shows its effect,
+ * and throws {@link UsageException} if the node is in the wrong state.
  */
-final class ProcessControl {
-  private static final Duration ANSWER = Duration.ofSeconds(5);
-  private static final Duration START = Duration.ofSeconds(30);
+public final class ProcessControl implements NodeControl {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-  /** A process that a kill meets in an fsync goes only when the disk is done. */
-  private static final Duration GONE = Duration.ofSeconds(30);
+  /** A process that is killed during an fsync exits only when the disk is done. */
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Duration STOP = Duration.ofSeconds(5);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-  private final NodeProcesses nodeProcesses;
+  private final NodeProcesses processes;
   private final EventFeed feed;
-  private final FaultPublisher desk;
-  private final LocalEvents lab;
+  private final FaultPublisher faults;
+  private final LocalEvents labEvents;
 
   ProcessControl(
-      NodeProcesses nodeProcesses, EventFeed feed, FaultPublisher desk, LocalEvents lab) {
-    this.nodeProcesses = nodeProcesses;
+      NodeProcesses processes, EventFeed feed, FaultPublisher faults, LocalEvents labEvents) {
+    this.processes = processes;
     this.feed = feed;
-    this.desk = desk;
-    this.lab = lab;
+    this.faults = faults;
+    this.labEvents = labEvents;
   }
 
-  /** SIGKILL; returns when the view shows the process gone. */
-  void kill(NodeId node) throws InterruptedException {
+  @Override
+  public boolean hasProcess(NodeId node) {
+    return processes.process(node).isPresent();
+  }
+
+  @Override
+  public void requireCertificate(NodeId node) {
+    processes.requireCertificate(node);
+  }
+
+  /** Sends SIGKILL. Returns when the view shows that the process has exited. */
+  @Override
+  public void kill(NodeId node) throws InterruptedException {
     NodeProcess process = require(node);
     process.kill();
-    awaitGone(process);
+    awaitExit(process);
   }
 
-  /** All that run end at once, and stay without what they had not forced. */
+  /** Kills those of the nodes that run, all at once. */
   void losePower(List<NodeId> nodes) throws InterruptedException {
     List<NodeProcess> running =
-        nodes.stream().flatMap(node -> nodeProcesses.process(node).stream()).toList();
+        nodes.stream().flatMap(node -> processes.process(node).stream()).toList();
     running.forEach(NodeProcess::losePower);
     for (NodeProcess process : running) {
-      awaitGone(process);
+      awaitExit(process);
     }
   }
 
-  /** SIGTERM: the node closes its files in order; SIGKILL after 5 s. */
-  void stop(NodeId node) throws InterruptedException {
+  /** Sends SIGTERM, so that the node closes its files. Sends SIGKILL after 5 s. */
+  public void stop(NodeId node) throws InterruptedException {
     NodeProcess process = require(node);
     if (state(node) == Process.PAUSED) {
       throw new UsageException(
@@ -69,55 +80,61 @@ final class ProcessControl {
           "resume " + node + " first, or kill it");
     }
     signal(process::stop);
-    if (!feed.await(view -> gone(view, process), STOP)) {
+    if (!feed.await(view -> hasExited(view, process), STOP_TIMEOUT)) {
       process.kill();
-      awaitGone(process);
+      awaitExit(process);
     }
   }
 
-  void begin(NodeId node) throws InterruptedException {
+  @Override
+  public void launch(NodeId node) throws InterruptedException {
     NodeProcess process;
     try {
-      process = nodeProcesses.spawn(node);
+      process = processes.spawn(node);
     } catch (IOException e) {
       throw new DefiniteFailure(
           Failure.Code.INTERNAL, node + " cannot be started: " + e.getMessage(), e);
     }
-    feed.must(view -> ClusterStartup.decided(view, process), START, node + " has not started");
+    feed.must(
+        view -> ClusterStartup.hasStartedOrExited(view, process),
+        START_TIMEOUT,
+        node + " has not started");
     NodeView now = feed.view().nodes().get(node);
     if (now == null || now.process() == Process.EXITED) {
       throw ClusterStartup.notStarted(node, now == null ? "it is gone" : now.exitCause());
     }
   }
 
-  /** SIGSTOP: the process stands still, its connections stay open. */
-  void pause(NodeId node) throws InterruptedException {
+  /** Sends SIGSTOP. The node's connections stay open. */
+  public void pause(NodeId node) throws InterruptedException {
     NodeProcess process = require(node);
     if (state(node) == Process.PAUSED) {
       throw new UsageException(node + " is paused already", "resume " + node + " lets it go on");
     }
     signal(process::pause);
-    lab.tell(Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));
-    feed.must(view -> state(view, node) != Process.RUNNING, ANSWER, node + " is not seen paused");
+    labEvents.tell(Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));
+    feed.must(view -> state(view, node) != Process.RUNNING, TIMEOUT, node + " is not seen paused");
   }
 
-  /** SIGCONT; returns when the node has the newest orders, too. */
-  void resume(NodeId node) throws InterruptedException {
+  /** Sends SIGCONT. Returns when the node has applied the newest fault configuration. */
+  public void resume(NodeId node) throws InterruptedException {
     NodeProcess process = require(node);
     if (state(node) != Process.PAUSED) {
       throw new UsageException(node + " is not paused", "");
     }
     signal(process::resume);
-    lab.tell(Event.newBuilder().setNodeResumed(NodeResumed.newBuilder().setNode(node.name())));
-    long version = desk.orders().getVersion();
-    feed.must(view -> obeysOrIsGone(view, node, version), ANSWER, node + " does not answer");
+    labEvents.tell(
+        Event.newBuilder().setNodeResumed(NodeResumed.newBuilder().setNode(node.name())));
+    long version = faults.config().getVersion();
+    feed.must(view -> hasAppliedOrExited(view, node, version), TIMEOUT, node + " does not answer");
   }
 
-  private interface Signal {
-    void send() throws IOException, InterruptedException;
+  /** Sends SIGSTOP to paused nodes again, after the shell's {@code fg} has resumed all of them. */
+  public void restorePauses() {
+    processes.restorePauses();
   }
 
-  private static void signal(Signal signal) throws InterruptedException {
+  static void signal(NodeProcesses.Signal signal) throws InterruptedException {
     try {
       signal.send();
     } catch (IOException e) {
@@ -127,7 +144,7 @@ final class ProcessControl {
 
   /** The process of a node that runs. */
   NodeProcess require(NodeId node) {
-    return nodeProcesses
+    return processes
         .process(node)
         .orElseThrow(
             () -> new UsageException(node + " is not running", "start " + node + " starts it"));
@@ -137,23 +154,23 @@ final class ProcessControl {
     return state(feed.view(), node);
   }
 
-  private static Process state(ClusterView view, NodeId node) {
+  static Process state(ClusterView view, NodeId node) {
     return view.node(node).map(NodeView::process).orElse(Process.EXITED);
   }
 
-  private static boolean gone(ClusterView view, NodeProcess process) {
+  private static boolean hasExited(ClusterView view, NodeProcess process) {
     return view.node(process.node())
         .filter(n -> n.pid() != process.pid() || n.process() == Process.EXITED)
         .isPresent();
   }
 
-  private static boolean obeysOrIsGone(ClusterView view, NodeId node, long version) {
+  private static boolean hasAppliedOrExited(ClusterView view, NodeId node, long version) {
     return view.node(node)
         .filter(n -> n.ordersVersion() >= version || n.process() == Process.EXITED)
         .isPresent();
   }
 
-  private void awaitGone(NodeProcess process) throws InterruptedException {
-    feed.must(view -> gone(view, process), GONE, process.node() + " has not ended");
+  private void awaitExit(NodeProcess process) throws InterruptedException {
+    feed.must(view -> hasExited(view, process), EXIT_TIMEOUT, process.node() + " has not ended");
   }
 }

@@ -6,30 +6,27 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import sandstore.proto.MemberServiceGrpc;
-import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.SnapshotRequest;
 import sandstore.proto.SnapshotResponse;
 import sandstore.proto.StateRequest;
-import sandstore.wire.Channels;
 import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
 
 /**
- * Makes a node save a snapshot. That takes as long as the state is large, so it has no time limit:
- * the lab waits while the node answers other questions.
+ * Makes a node save a snapshot. The time grows with the state, so there is no timeout: the lab
+ * waits as long as the node answers other calls.
  */
 public final class SnapshotCall {
-  private static final long ANSWER_SECONDS = 5;
+  private static final long POLL_SECONDS = 5;
 
-  private final Channels hand;
+  private final NodeCalls calls;
 
-  SnapshotCall(Channels hand) {
-    this.hand = hand;
+  SnapshotCall(NodeCalls calls) {
+    this.calls = calls;
   }
 
   /**
-   * What a node has then.
+   * The node's snapshot after the call.
    *
    * @param index of the last entry in its snapshot
    * @param fresh false when that snapshot was there before, and nothing was new
@@ -39,9 +36,7 @@ public final class SnapshotCall {
   Saved save(NodeId node) throws InterruptedException {
     try {
       long before = snapshotIndex(node);
-      ListenableFuture<SnapshotResponse> saving =
-          MemberServiceGrpc.newFutureStub(hand.free(node))
-              .snapshot(SnapshotRequest.getDefaultInstance());
+      var saving = calls.membersWithoutTimeout(node).snapshot(SnapshotRequest.getDefaultInstance());
       try {
         long index = await(saving, node);
         return new Saved(index, index > before);
@@ -57,7 +52,7 @@ public final class SnapshotCall {
       throws InterruptedException {
     while (true) {
       try {
-        return saving.get(ANSWER_SECONDS, TimeUnit.SECONDS).getIndex();
+        return saving.get(POLL_SECONDS, TimeUnit.SECONDS).getIndex();
       } catch (TimeoutException e) {
         var unused = snapshotIndex(node); // throws when the node does not answer
       } catch (ExecutionException e) {
@@ -67,9 +62,6 @@ public final class SnapshotCall {
   }
 
   private long snapshotIndex(NodeId node) {
-    return ObserveServiceGrpc.newBlockingStub(hand.free(node))
-        .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
-        .state(StateRequest.getDefaultInstance())
-        .getSnapshotIndex();
+    return calls.observe(node).state(StateRequest.getDefaultInstance()).getSnapshotIndex();
   }
 }

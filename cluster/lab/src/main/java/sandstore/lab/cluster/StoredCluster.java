@@ -17,28 +17,25 @@ import sandstore.lab.text.TextFile;
 import sandstore.wire.chunk.PlacementName;
 
 /**
- * What cluster the folders of a home belong to, as {@code cluster.properties} says. The format is
- * the simplest that Java has: a JSON library would take longer to load than the first node takes to
- * be spawned.
+ * The content of {@code cluster.properties}: the cluster that the folders of a home belong to. It
+ * is a properties file, because a JSON library takes longer to load than a node takes to spawn.
  *
- * @param cluster id that every node's folder carries too; a letter first, as JRaft wants it
- * @param shape what {@code up} has to ask for to go on with it
- * @param roster its nodes
+ * @param cluster the id, which is also in every node's folder; JRaft requires a letter first
+ * @param spec what {@code up} must ask for to use the data
  */
-public record StoredCluster(String cluster, ClusterSpec clusterSpec, NodeList nodeList) {
+public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList) {
   private static final String FORMAT = "1";
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
-  public static StoredCluster fresh(ClusterSpec clusterSpec) {
+  public static StoredCluster fresh(ClusterSpec spec) {
     byte[] id = new byte[8];
     new SecureRandom().nextBytes(id);
-    return new StoredCluster(
-        "c" + HexFormat.of().formatHex(id), clusterSpec, NodeList.of(clusterSpec));
+    return new StoredCluster("c" + HexFormat.of().formatHex(id), spec, NodeList.of(spec));
   }
 
   /**
    * @throws IOException if the file cannot be read
-   * @throws sandstore.lab.syntax.UsageException if it says what no cluster can be
+   * @throws UsageException if the file is damaged
    */
   public static Optional<StoredCluster> read(Path file) throws IOException {
     if (!Files.exists(file)) {
@@ -46,11 +43,11 @@ public record StoredCluster(String cluster, ClusterSpec clusterSpec, NodeList no
     }
     Properties p = new Properties();
     try {
-      p.load(new StringReader(TextFile.read(file, MOST_BYTES).text()));
+      p.load(new StringReader(TextFile.read(file, MAX_BYTES).text()));
       if (!FORMAT.equals(p.getProperty("format"))) {
         throw new IllegalArgumentException("format " + p.getProperty("format"));
       }
-      ClusterSpec clusterSpec =
+      ClusterSpec spec =
           new ClusterSpec(
               p.getProperty("topology", ""),
               number(p, "nodes"),
@@ -60,8 +57,7 @@ public record StoredCluster(String cluster, ClusterSpec clusterSpec, NodeList no
               number(p, "chunkSizeBytes"),
               p.getProperty("pace", ""));
       return Optional.of(
-          new StoredCluster(
-              p.getProperty("cluster", ""), clusterSpec, NodeList.read(p, clusterSpec)));
+          new StoredCluster(p.getProperty("cluster", ""), spec, NodeList.read(p, spec)));
     } catch (IllegalArgumentException | BadTextException | UsageException e) {
       throw new UsageException(
           file + " is damaged: " + e.getMessage(),
@@ -70,22 +66,22 @@ public record StoredCluster(String cluster, ClusterSpec clusterSpec, NodeList no
   }
 
   /**
-   * @throws sandstore.lab.syntax.UsageException if a cluster of this shape cannot go on with its
-   *     data; says which can
+   * @throws UsageException if the requested cluster cannot use this data; the hint names one that
+   *     can
    */
-  public void refuseOther(ClusterSpec asked, Path home) {
-    if (asked.fits(clusterSpec)) {
+  public void requireCompatible(ClusterSpec asked, Path home) {
+    if (asked.fits(spec)) {
       return;
     }
-    boolean usual = clusterSpec.placement().equals(PlacementName.DEFAULT);
+    boolean usual = spec.placement().equals(PlacementName.DEFAULT);
     throw new UsageException(
-        (home + " holds the data of another cluster: " + clusterSpec.words())
-            + (" in " + clusterSpec.zones() + (clusterSpec.zones() == 1 ? " zone, " : " zones, "))
-            + (clusterSpec.replicas() + (clusterSpec.replicas() == 1 ? " replica" : " replicas"))
-            + (usual ? "" : ", " + clusterSpec.placement() + " placement"),
-        ("up " + clusterSpec.topology() + " --nodes " + clusterSpec.nodes())
-            + (" --zones " + clusterSpec.zones() + " --replicas " + clusterSpec.replicas())
-            + (usual ? "" : " --placement " + clusterSpec.placement())
+        (home + " holds the data of another cluster: " + spec.words())
+            + (" in " + spec.zones() + (spec.zones() == 1 ? " zone, " : " zones, "))
+            + (spec.replicas() + (spec.replicas() == 1 ? " replica" : " replicas"))
+            + (usual ? "" : ", " + spec.placement() + " placement"),
+        ("up " + spec.topology() + " --nodes " + spec.nodes())
+            + (" --zones " + spec.zones() + " --replicas " + spec.replicas())
+            + (usual ? "" : " --placement " + spec.placement())
             + " goes on with it; reset removes it");
   }
 
@@ -97,26 +93,26 @@ public record StoredCluster(String cluster, ClusterSpec clusterSpec, NodeList no
     Properties p = new Properties();
     p.setProperty("format", FORMAT);
     p.setProperty("cluster", cluster);
-    p.setProperty("topology", clusterSpec.topology());
-    p.setProperty("nodes", Integer.toString(clusterSpec.nodes()));
-    p.setProperty("zones", Integer.toString(clusterSpec.zones()));
-    p.setProperty("replicas", Integer.toString(clusterSpec.replicas()));
-    p.setProperty("placement", clusterSpec.placement());
-    p.setProperty("chunkSizeBytes", Integer.toString(clusterSpec.chunkSize()));
-    p.setProperty("pace", clusterSpec.pace());
+    p.setProperty("topology", spec.topology());
+    p.setProperty("nodes", Integer.toString(spec.nodes()));
+    p.setProperty("zones", Integer.toString(spec.zones()));
+    p.setProperty("replicas", Integer.toString(spec.replicas()));
+    p.setProperty("placement", spec.placement());
+    p.setProperty("chunkSizeBytes", Integer.toString(spec.chunkSize()));
+    p.setProperty("pace", spec.pace());
     nodeList.write(p);
     StringWriter text = new StringWriter();
     p.store(text, "the cluster whose data is in the folders beside");
     LabHome.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  public StoredCluster as(ClusterSpec newShape) {
-    return new StoredCluster(cluster, newShape, nodeList);
+  public StoredCluster withSpec(ClusterSpec newSpec) {
+    return new StoredCluster(cluster, newSpec, nodeList);
   }
 
-  /** With other nodes; the shape follows. */
+  /** Replaces the members, and adjusts the specification to them. */
   StoredCluster with(NodeList members) {
     return new StoredCluster(
-        cluster, clusterSpec.resized(members.seats().size(), members.zones().size()), members);
+        cluster, spec.resized(members.members().size(), members.zones().size()), members);
   }
 }

@@ -1,8 +1,7 @@
 package sandstore.lab.cluster;
 
 import java.util.List;
-import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import sandstore.client.Listener;
 import sandstore.client.StoreClient;
 import sandstore.wire.AddressBook;
@@ -10,33 +9,26 @@ import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 
 /**
- * A client of its own on the cluster, under the link rules of {@code client}, whose operations
- * nobody is told of: for loads that would drown the history. Threads may share it.
+ * A client whose operations are not recorded, for load that would flood the history. The link rules
+ * of {@code client} apply to it. Thread-safe.
  */
 public final class UnrecordedClient implements AutoCloseable {
-  private final Set<UnrecordedClient> present;
+  private final Consumer<UnrecordedClient> onClose;
   private final Channels channels;
   private final StoreClient client;
 
   /**
-   * @param channels its own, closed with it
-   * @param present whoever is to {@link #follow}; it is in there until it is closed
+   * @param channels are closed with this client
    */
   UnrecordedClient(
-      String name,
-      Channels channels,
-      Supplier<AddressBook> book,
-      List<NodeId> nodes,
-      Set<UnrecordedClient> present) {
-    this.present = present;
+      String name, Channels channels, List<NodeId> nodes, Consumer<UnrecordedClient> onClose) {
+    this.onClose = onClose;
     this.channels = channels;
     this.client = new StoreClient(name, channels, () -> nodes, Listener.NONE);
-    present.add(this);
-    follow(book.get()); // after it was added: a newer book comes by itself
   }
 
-  void follow(AddressBook book) {
-    channels.follow(book);
+  void follow(AddressBook addresses) {
+    channels.follow(addresses);
   }
 
   public StoreClient client() {
@@ -45,7 +37,7 @@ public final class UnrecordedClient implements AutoCloseable {
 
   @Override
   public void close() {
-    present.remove(this);
+    onClose.accept(this);
     client.close();
     channels.close();
   }

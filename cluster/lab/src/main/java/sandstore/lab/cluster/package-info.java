@@ -10,8 +10,8 @@
  * <p>Most methods return when the view shows the effect. They never trust that a signal or a
  * request was enough.
  *
- * <p>The files of a home that describe the cluster are read and written by {@code ClusterStateFile}
- * alone.
+ * <p>{@code StoredCluster} reads and writes the file that describes the cluster. No part depends on
+ * {@code Cluster}.
  */
 @NullMarked
 package sandstore.lab.cluster;

@@ -21,6 +21,7 @@ import sandstore.client.StoreClient;
 import sandstore.lab.CompilerFlags;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.bench.ResourceUsage;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.ClusterSpec;
@@ -50,12 +51,14 @@ final class SandstoreSide implements StoreSide {
 
   /** Starts the cluster. The home must hold nothing else. */
   static SandstoreSide start(LabSettings settings) throws IOException, InterruptedException {
-    Lab lab = new Lab(settings);
+    Lab lab = new LocalLab(settings);
     try {
-      lab.reset();
+      lab.lifecycle().reset();
       ClusterSpec spec = ClusterSpec.usual("raft", NODES);
       return new SandstoreSide(
-          lab, lab.up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.BOTH, (done, total, what) -> {}));
+          lab,
+          lab.lifecycle()
+              .up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.BOTH, (done, total, what) -> {}));
     } catch (Throwable e) {
       lab.close();
       throw e;

@@ -3,8 +3,8 @@ package sandstore.lab.doctor;
 /**
  * What one check found.
  *
- * @param about what was looked at, a word or two
- * @param found what is there, in a few words
+ * @param about the subject of the check, in a word or two
+ * @param found the observation, in a few words
  * @param remedy what to do; empty when all is well
  */
 public record CheckFinding(Level level, String about, String found, String remedy) {

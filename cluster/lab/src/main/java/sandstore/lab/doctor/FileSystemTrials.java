@@ -24,7 +24,7 @@ import sandstore.lab.doctor.CheckFinding.Level;
 
 /**
  * Tries every call that the lab and its nodes make on the file system of the home. Memory sticks,
- * network shares and encrypted folders lack some of them; the lab can do without a few.
+ * network shares and encrypted folders lack some of them. A few are optional.
  */
 final class FileSystemTrials {
   static final String ABOUT = "file system";
@@ -32,7 +32,7 @@ final class FileSystemTrials {
   private static final String ELSEWHERE = "; choose another place with --home DIR";
   private static final int MAPPED_BYTES = 4096;
 
-  private static final int REMOVALS = 20;
+  private static final int REMOVAL_ATTEMPTS = 20;
   private static final int REMOVAL_PAUSE_MILLIS = 50;
 
   /** Longer than any name that the lab gives to a file. */
@@ -50,48 +50,43 @@ final class FileSystemTrials {
   }
 
   /**
-   * @param call a name for it, in a few words
-   * @param level how bad it is when it fails
+   * @param name of the call, in a few words
+   * @param level the severity of a failure
    * @param meaning what the lab cannot do then, and what helps
    */
   record Trial(String name, Level level, String meaning, Call call) {}
 
+  private static Trial required(String name, String consequence, Call call) {
+    return new Trial(name, Level.PROBLEM, consequence + ELSEWHERE, call);
+  }
+
   static final List<Trial> ALL =
       List.of(
-          new Trial(
+          required(
               "writing a file and forcing it to the disk",
-              Level.PROBLEM,
-              "no node starts" + ELSEWHERE,
+              "no node starts",
               FileSystemTrials::force),
-          new Trial(
+          required(
               "renaming a file over another",
-              Level.PROBLEM,
-              "a node cannot replace its vote safely" + ELSEWHERE,
+              "a node cannot replace its vote safely",
               FileSystemTrials::replace),
-          new Trial(
+          required(
               "forcing a folder to the disk",
-              Level.PROBLEM,
-              "no node starts, since new names might be lost" + ELSEWHERE,
+              "no node starts, since new names might be lost",
               FileSystemTrials::forceFolder),
-          new Trial(
+          required(
               "locking a file",
-              Level.PROBLEM,
-              "no lab starts, since two could use one home" + ELSEWHERE,
+              "no lab starts, since two could use one home",
               FileSystemTrials::lock),
-          new Trial(
-              "mapping a file into memory",
-              Level.PROBLEM,
-              "a node cannot keep its events" + ELSEWHERE,
-              FileSystemTrials::map),
-          new Trial(
-              "cutting a file shorter",
-              Level.PROBLEM,
-              "a node cannot repair the end of its log" + ELSEWHERE,
+          required(
+              "mapping a file into memory", "a node cannot keep its events", FileSystemTrials::map),
+          required(
+              "truncating a file",
+              "a node cannot repair the end of its log",
               FileSystemTrials::truncate),
-          new Trial(
+          required(
               "a name of " + NAME_LENGTH + " characters",
-              Level.PROBLEM,
-              "chunks and logs cannot be stored" + ELSEWHERE,
+              "chunks and logs cannot be stored",
               folder -> create(folder.resolve("n".repeat(NAME_LENGTH)))),
           new Trial(
               "reading a file that was deleted while open",
@@ -131,19 +126,19 @@ final class FileSystemTrials {
         findings.add(CheckFinding.ok(ABOUT, type + ", can do all that a node needs"));
       }
     } catch (IOException e) {
-      findings.add(CheckFinding.problem(ABOUT, words(e), "nothing was tried" + ELSEWHERE));
+      findings.add(CheckFinding.problem(ABOUT, reason(e), "nothing was tried" + ELSEWHERE));
     }
     return findings;
   }
 
-  /** Empty if the call works. Throws if there can be no folder to try it in. */
+  /** Empty if the call works. Throws if the temporary folder cannot be created. */
   private static String problem(Path place, Call call) throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory(place, ".doctor");
     try {
       call.run(folder);
       return "";
     } catch (IOException e) {
-      return words(e);
+      return reason(e);
     } catch (UnsupportedOperationException e) {
       return "not supported";
     } finally {
@@ -151,8 +146,8 @@ final class FileSystemTrials {
     }
   }
 
-  /** The system's own words, without the paths before them. */
-  private static String words(IOException e) {
+  /** The system's error text, without paths. */
+  private static String reason(IOException e) {
     String reason = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
     return Objects.requireNonNullElse(reason, "refused");
   }
@@ -169,7 +164,7 @@ final class FileSystemTrials {
         }
         return;
       } catch (IOException | UncheckedIOException e) {
-        if (i == REMOVALS) {
+        if (i == REMOVAL_ATTEMPTS) {
           throw new IOException(folder + " cannot be removed", e);
         }
         System.gc();
@@ -182,7 +177,7 @@ final class FileSystemTrials {
     return Files.writeString(file, file.getFileName().toString(), US_ASCII);
   }
 
-  private static void must(boolean holds, String otherwise) throws IOException {
+  private static void require(boolean holds, String otherwise) throws IOException {
     if (!holds) {
       throw new IOException(otherwise);
     }
@@ -199,7 +194,7 @@ final class FileSystemTrials {
     Path old = create(folder.resolve("old"));
     Path fresh = create(folder.resolve("new"));
     Files.move(fresh, old, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    must(Files.readString(old, US_ASCII).equals("new"), "the old file is still there");
+    require(Files.readString(old, US_ASCII).equals("new"), "the old file is still there");
   }
 
   private static void forceFolder(Path folder) throws IOException {
@@ -212,7 +207,7 @@ final class FileSystemTrials {
   private static void lock(Path folder) throws IOException {
     try (FileChannel file = FileChannel.open(folder.resolve("lock"), NEW);
         FileLock lock = file.tryLock()) {
-      must(lock != null, "somebody else has the lock of a new file");
+      require(lock != null, "another process holds the lock of a new file");
     }
   }
 
@@ -223,7 +218,7 @@ final class FileSystemTrials {
       memory.put(1, (byte) 'x');
       ByteBuffer read = ByteBuffer.allocate(1);
       file.read(read, 1);
-      must(read.get(0) == 'x', "what is written to memory is not in the file");
+      require(read.get(0) == 'x', "what is written to memory is not in the file");
     }
   }
 
@@ -231,7 +226,7 @@ final class FileSystemTrials {
     try (FileChannel file = FileChannel.open(folder.resolve("a"), NEW)) {
       file.write(US_ASCII.encode("line"), 0);
       file.truncate(2);
-      must(file.size() == 2, "the file is as long as before");
+      require(file.size() == 2, "the file is as long as before");
     }
   }
 
@@ -239,7 +234,7 @@ final class FileSystemTrials {
     Path path = create(folder.resolve("deleted"));
     try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
       Files.delete(path);
-      must(file.read(ByteBuffer.allocate(1), 0) == 1, "it is empty");
+      require(file.read(ByteBuffer.allocate(1), 0) == 1, "it is empty");
     }
   }
 
@@ -247,7 +242,7 @@ final class FileSystemTrials {
     Path old = Files.createDirectory(folder.resolve("old"));
     create(old.resolve("a"));
     Files.move(old, folder.resolve("new"), StandardCopyOption.ATOMIC_MOVE);
-    must(Files.exists(folder.resolve("new").resolve("a")), "what was in it is gone");
+    require(Files.exists(folder.resolve("new").resolve("a")), "what was in it is gone");
   }
 
   private static void link(Path folder) throws IOException {
@@ -261,6 +256,6 @@ final class FileSystemTrials {
             folder.resolve("token"),
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(wanted)));
     String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
-    must(mode.equals(wanted), "its mode is " + mode);
+    require(mode.equals(wanted), "its mode is " + mode);
   }
 }

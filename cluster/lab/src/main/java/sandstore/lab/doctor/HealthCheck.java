@@ -26,13 +26,11 @@ public final class HealthCheck {
     this.environment = environment;
   }
 
-  /** Looks at everything; takes less than a second. */
+  /** Runs all checks, in less than a second. */
   public List<CheckFinding> run() throws InterruptedException {
     List<CheckFinding> findings = new ArrayList<>();
-    findings.add(
-        SystemFigures.java(
-            Runtime.version().feature(),
-            Runtime.version() + " in " + System.getProperty("java.home")));
+    String java = Runtime.version() + " in " + System.getProperty("java.home");
+    findings.add(SystemFigures.java(Runtime.version().feature(), java));
     findings.add(SystemFigures.processors(Runtime.getRuntime().availableProcessors()));
     findings.add(memory());
     CheckFinding writing = SystemTrials.write(home);
@@ -43,7 +41,9 @@ public final class HealthCheck {
     findings.add(disk());
     findings.add(SystemTrials.loopback());
     findings.add(SystemTrials.signals());
-    openFiles(findings);
+    if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
+      findings.add(SystemFigures.openFiles(unix.getMaxFileDescriptorCount()));
+    }
     findings.add(terminal());
     findings.add(SystemFigures.clock(Instant.now()));
     return findings;
@@ -53,7 +53,7 @@ public final class HealthCheck {
     long total =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     try {
-      // What counts as free on macOS says little; half of all is a fair guess there.
+      // The free memory of macOS says little. Half of the total is a fair estimate.
       long available = Files.exists(MEMORY_ON_LINUX) ? memoryOnLinux() : total / 2;
       return SystemFigures.memory(Math.min(total, available));
     } catch (IOException e) {
@@ -61,7 +61,7 @@ public final class HealthCheck {
     }
   }
 
-  /** What can be had without swapping, as the kernel estimates it. */
+  /** The kernel's estimate of the bytes that are available without swapping. */
   private static long memoryOnLinux() throws IOException {
     for (String line : Files.readAllLines(MEMORY_ON_LINUX)) {
       if (line.startsWith("MemAvailable:")) {
@@ -77,12 +77,6 @@ public final class HealthCheck {
       return SystemFigures.disk(Files.getFileStore(place).getUsableSpace(), place.toString());
     } catch (IOException e) {
       return CheckFinding.warn("disk", "cannot be read", "look with: df -h " + place);
-    }
-  }
-
-  private static void openFiles(List<CheckFinding> findings) {
-    if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-      findings.add(SystemFigures.openFiles(unix.getMaxFileDescriptorCount()));
     }
   }
 

@@ -8,12 +8,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/** Judges figures. Pure, so that each bound can be tested. */
+/**
+ * Compares the machine's resources with the lab's needs. Pure, so that each limit can be tested.
+ */
 final class SystemFigures {
-  /** What a node takes, measured, with room for its page cache. */
+  /** The measured memory of a node, with room for its page cache. */
   static final long NODE_BYTES = 150L << 20;
 
-  private static final long LEAST_DISK = 512L << 20;
+  private static final long MIN_DISK = 512L << 20;
   private static final long GOOD_DISK = 4L << 30;
   private static final Instant EARLIEST = Instant.parse("2025-01-01T00:00:00Z");
 
@@ -28,10 +30,7 @@ final class SystemFigures {
   static CheckFinding processors(int count) {
     return count >= 2
         ? ok("processors", Integer.toString(count))
-        : warn(
-            "processors",
-            "only one",
-            "use `up raft --pace slow`: leaders need to be heard in time");
+        : warn("processors", "only one", "use `up raft --pace slow`: heartbeats may be late");
   }
 
   static CheckFinding memory(long availableBytes) {
@@ -47,7 +46,7 @@ final class SystemFigures {
 
   static CheckFinding disk(long usableBytes, String where) {
     String found = mib(usableBytes) + " free at " + where;
-    if (usableBytes < LEAST_DISK) {
+    if (usableBytes < MIN_DISK) {
       return problem("disk", found, "free some, or choose another place with --home DIR");
     }
     return usableBytes < GOOD_DISK

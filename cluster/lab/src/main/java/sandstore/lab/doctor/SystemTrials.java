@@ -6,7 +6,6 @@ import static sandstore.lab.doctor.CheckFinding.problem;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -17,9 +16,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 
-/** Checks that try the thing itself. */
+/** Checks that perform the real operation. */
 final class SystemTrials {
-  private static final int PATIENCE_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 5;
 
   private SystemTrials() {}
 
@@ -57,9 +56,7 @@ final class SystemTrials {
   static CheckFinding loopback() {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         Socket client = new Socket()) {
-      client.connect(
-          new InetSocketAddress(server.getInetAddress(), server.getLocalPort()),
-          PATIENCE_SECONDS * 1000);
+      client.connect(server.getLocalSocketAddress(), TIMEOUT_SECONDS * 1000);
       return ok("loopback", server.getInetAddress().getHostAddress() + ", ports are free");
     } catch (IOException e) {
       return problem(
@@ -79,7 +76,7 @@ final class SystemTrials {
             new ProcessBuilder("sh", "-c", "kill -STOP \"$1\"", "sh", Long.toString(sleeper.pid()))
                 .redirectErrorStream(true)
                 .start();
-        boolean done = kill.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) && kill.exitValue() == 0;
+        boolean done = kill.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) && kill.exitValue() == 0;
         return done
             ? ok("signals", "processes can be started, stopped and killed")
             : problem("signals", "kill -STOP does not work", remedy);

@@ -1,10 +1,10 @@
 /**
- * What {@code doctor} looks at on this machine before anybody blames the cluster.
+ * The checks of {@code doctor}: can this machine run a cluster?
  *
- * <p>Each check tries the thing itself where that is cheap (binds a socket, writes and forces a
- * file, stops a process with SIGSTOP) and asks for figures where it is not. It answers with a
- * {@link sandstore.lab.doctor.CheckFinding}: fine, worth knowing, or a problem with what to do
- * about it. Nothing is changed: what a check makes it takes away again.
+ * <p>A check performs the real operation where that is cheap: it binds a socket, forces a file to
+ * disk, or sends SIGSTOP. Otherwise it reads a number from the system. It returns a {@link
+ * sandstore.lab.doctor.CheckFinding}: fine, a warning, or a problem with its remedy. Each check
+ * removes what it created.
  */
 @NullMarked
 package sandstore.lab.doctor;

@@ -41,7 +41,7 @@ public final class FailoverSuite implements BenchmarkSuite {
             bed.progress().accept("killing the leader, " + (i + 1) + " of " + KILLS);
             NodeId leader = cluster.view().leader().orElseThrow().id();
             long killed = System.nanoTime();
-            cluster.kill(leader);
+            cluster.processes().kill(leader);
             Call call = new Call(Optional.empty(), TIMEOUT, false);
             cluster.client().makeFolder("/after-kill-" + i, false, call);
             samples.add(TestBed.secondsSince(killed));

@@ -37,7 +37,7 @@ public final class IdleSuite implements BenchmarkSuite {
         (lab, cluster) -> {
           bed.progress().accept("watching 3 idle nodes for " + IDLE.toSeconds() + " s");
           ConcurrentLinkedQueue<Double> delays = new ConcurrentLinkedQueue<>();
-          long from = lab.events().last();
+          long from = lab.lifecycle().requireCluster().events().last();
           TestBed.listening(
               lab,
               (event, view) -> recordDelay(event, from, delays),

@@ -15,6 +15,7 @@ import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.DaemonThreads;
@@ -56,8 +57,8 @@ public final class MemorySuite implements BenchmarkSuite {
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
     List<MeasuredFigure> figures =
         bed.raft(NODES, (lab, cluster) -> putAndGet(cluster, bed.progress()));
-    try (Lab lab = new Lab(bed.settings())) {
-      lab.reset(); // frees 12 GiB
+    try (Lab lab = new LocalLab(bed.settings())) {
+      lab.lifecycle().reset(); // frees 12 GiB
     }
     return figures;
   }

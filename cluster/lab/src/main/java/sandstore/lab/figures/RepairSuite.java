@@ -64,7 +64,7 @@ public final class RepairSuite implements BenchmarkSuite {
         (event, view) -> onEvent(event),
         () -> {
           killedNanos.set(System.nanoTime());
-          cluster.kill(victim);
+          cluster.processes().kill(victim);
           return cluster.await(view -> repairedNanos.get() != 0, TIMEOUT);
         });
     return figures(TestBed.cpuSeconds(cluster) - before);

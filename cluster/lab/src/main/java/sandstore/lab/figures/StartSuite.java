@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.ClusterSpec;
 
 /** Measures the start of the prompt and of clusters. */
@@ -57,8 +58,8 @@ public final class StartSuite implements BenchmarkSuite {
     List<Double> all = new ArrayList<>();
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("starting " + nodes + " nodes, " + (i + 1) + " of " + bed.times());
-      try (Lab lab = new Lab(bed.settings())) {
-        lab.reset();
+      try (Lab lab = new LocalLab(bed.settings())) {
+        lab.lifecycle().reset();
         AtomicLong firstApplied = new AtomicLong();
         long started = System.nanoTime();
         TestBed.listening(
@@ -68,7 +69,7 @@ public final class StartSuite implements BenchmarkSuite {
                 firstApplied.compareAndSet(0, System.nanoTime());
               }
             },
-            () -> lab.up(ClusterSpec.usual("raft", nodes), (done, total, what) -> {}));
+            () -> lab.lifecycle().up(ClusterSpec.usual("raft", nodes), (done, total, what) -> {}));
         all.add(TestBed.secondsSince(started));
         applied.add((firstApplied.get() - started) / 1e9);
       }

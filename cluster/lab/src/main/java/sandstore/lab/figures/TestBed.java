@@ -5,6 +5,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.event.LabEvent;
@@ -31,9 +32,10 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
 
   /** Runs the body on a new Raft cluster, and stops the cluster afterwards. */
   public <T> T raft(int nodes, Body<T> body) throws IOException, InterruptedException {
-    try (Lab lab = new Lab(settings)) {
-      lab.reset();
-      return body.on(lab, lab.up(ClusterSpec.usual("raft", nodes), (done, total, what) -> {}));
+    try (Lab lab = new LocalLab(settings)) {
+      lab.lifecycle().reset();
+      return body.on(
+          lab, lab.lifecycle().up(ClusterSpec.usual("raft", nodes), (done, total, what) -> {}));
     }
   }
 

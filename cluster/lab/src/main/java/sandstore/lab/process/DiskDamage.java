@@ -8,23 +8,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import sandstore.wire.chunk.ChunkKey;
 
 /**
- * Harm to be done to files on a node's disk, as rot or a stray write would: behind the back of the
- * node, which may be running. Where the things are is the node's layout, and a test goes through
- * all of them.
+ * Damage to files of a node, like bit rot or a stray write. The node may be running, and gets no
+ * notice. The paths repeat the node's layout, and a test checks each of them.
  *
- * @param files in the node's folder; empty when there is no such thing
- * @param spots where in a file, by its size in bytes; for flips only
- * @param how what is done to each
+ * @param files finds the files in the node's folder; there may be none
+ * @param offsets where to flip bytes, given the size of the file in bytes
  */
-public record DiskDamage(Find files, Spots spots, How how) {
-  /** So many bytes that follow each other are inverted. */
+public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, How how) {
+  /** A flip inverts this many consecutive bytes. */
   public static final int BYTES = 4;
 
-  /** Of a chunk's file; behind it are the chunk's own bytes, if it has any. */
+  /** The header of a chunk file. The data follows it. */
   private static final int CHUNK_HEAD_BYTES = 4096;
 
   /** What is done to a file. */
@@ -36,75 +35,64 @@ public record DiskDamage(Find files, Spots spots, How how) {
     DELETE
   }
 
-  DiskDamage(Find files, Spots spots) {
-    this(files, spots, How.FLIP);
+  DiskDamage(FileFinder files, LongFunction<List<Long>> offsets) {
+    this(files, offsets, How.FLIP);
   }
 
-  /** The same files, harmed in another way. */
+  /** Another kind of damage to the same files. */
   public DiskDamage by(How other) {
-    return new DiskDamage(files, spots, other);
+    return new DiskDamage(files, offsets, other);
   }
 
   /** Finds files in a node's folder. */
-  public interface Find {
+  public interface FileFinder {
     List<Path> in(Path folder) throws IOException;
   }
 
-  /** Where in a file of this size. */
-  public interface Spots {
-    List<Long> in(long size);
-  }
-
   /**
-   * What was harmed.
+   * A damaged range.
    *
    * @param file relative to the node's folder
-   * @param offset of the first byte that is not what it was
-   * @param bytes how many were flipped, or are gone
+   * @param offset of the first changed byte
+   * @param bytes how many were flipped or removed
    */
   public record Place(String file, long offset, long bytes) {}
 
   /** The files of those chunks that are on the node. */
   public static DiskDamage chunks(List<ChunkKey> chunks) {
     return new DiskDamage(
-        folder ->
-            chunks.stream()
-                .map(chunk -> folder.resolve("chunks").resolve(chunk.toString()))
-                .filter(Files::exists)
-                .toList(),
+        folder -> existing(folder, chunks.stream().map(chunk -> "chunks/" + chunk)),
         size -> List.of(size > CHUNK_HEAD_BYTES ? size - BYTES : BYTES));
   }
 
   /** The newest file of the log. */
   public static DiskDamage log() {
-    return new DiskDamage(
-        folder ->
-            newest(Stream.of("raft/log", "journal/log").map(folder::resolve).toList(), ".log"),
-        size -> List.of(size / 2));
+    return newest(".log", "raft/log", "journal/log");
   }
 
   /** Term and vote, in each of the two slots that hold them; or the view number. */
   public static DiskDamage meta() {
     return new DiskDamage(
-        folder ->
-            Stream.of("raft/meta", "journal/standing")
-                .map(folder::resolve)
-                .filter(Files::exists)
-                .toList(),
+        folder -> existing(folder, Stream.of("raft/meta", "journal/standing")),
         size -> List.of(2L * BYTES, size / 2 + 2 * BYTES));
   }
 
   /** The newest snapshot of the namespace. */
   public static DiskDamage snapshot() {
-    return new DiskDamage(
-        folder ->
-            newest(
-                Stream.of("raft/snapshots", "journal").map(folder::resolve).toList(), "snapshot"),
-        size -> List.of(size / 2));
+    return newest("snapshot", "raft/snapshots", "journal");
   }
 
-  private static List<Path> newest(List<Path> folders, String suffix) throws IOException {
-    for (Path folder : folders) {
+  private static List<Path> existing(Path folder, Stream<String> names) {
+    return names.map(folder::resolve).filter(Files::exists).toList();
+  }
+
+  private static DiskDamage newest(String suffix, String... folders) {
+    return new DiskDamage(root -> findNewest(root, folders, suffix), size -> List.of(size / 2));
+  }
+
+  private static List<Path> findNewest(Path root, String[] folders, String suffix)
+      throws IOException {
+    for (Path folder : existing(root, Stream.of(folders))) {
       if (Files.isDirectory(folder)) {
         try (Stream<Path> all = Files.list(folder)) {
           List<Path> files = all.filter(p -> p.toString().endsWith(suffix)).sorted().toList();
@@ -115,7 +103,7 @@ public record DiskDamage(Find files, Spots spots, How how) {
     return List.of();
   }
 
-  /** Does it; answers where. */
+  /** Damages the files in a node's folder, and returns the damaged ranges. */
   public List<Place> to(Path folder) throws IOException {
     List<Place> done = new ArrayList<>();
     for (Path path : files.in(folder)) {
@@ -126,8 +114,8 @@ public record DiskDamage(Find files, Spots spots, How how) {
       }
       try (FileChannel file =
           FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-        for (long spot : spots.in(file.size())) {
-          long offset = Math.max(0, Math.min(spot, file.size() - BYTES));
+        for (long wanted : offsets.apply(file.size())) {
+          long offset = Math.max(0, Math.min(wanted, file.size() - BYTES));
           flip(file, offset);
           done.add(new Place(name, offset, BYTES));
         }

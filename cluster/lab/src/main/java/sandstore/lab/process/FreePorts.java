@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Ports that nobody listens on now. By the time a node wants its port, somebody may: then the
- * system chooses another, and the node says which.
+ * Finds ports that are free now. If another process takes one first, the node lets the system
+ * choose a port and reports it.
  */
 public final class FreePorts {
   private FreePorts() {}
 
-  /** So many different ones, on loopback. */
+  /** Returns {@code count} different ports on loopback. */
   public static List<Integer> free(int count) throws IOException {
     List<ServerSocket> held = new ArrayList<>();
     try {

@@ -1,5 +1,9 @@
 package sandstore.lab.process;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -12,12 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,28 +32,28 @@ import sandstore.wire.Token;
 import sandstore.wire.settings.NodeSettings;
 
 /**
- * The folder in which one lab keeps everything, held by an exclusive lock as long as it is open.
+ * The folder with all files of one lab. The lab holds an exclusive lock on it while it is open.
  *
  * <pre>
  * lab.lock            held by the lab; its text is the holder's process id
  * token               the secret of this home, readable by its owner only
- * door                where another terminal reaches the lab, readable by its owner only
+ * door                the port for lab attach, readable by its owner only
  * cluster.properties  what cluster the folders below belong to
  * pids                processes that were started and have not been seen to end
  * lab.log             the lab's own log
- * attached/lab.log    the log of whoever attached last
+ * attached/lab.log    the log of the terminal that attached last
  * trials/             clusters on which lessons are being tried, each with a home of its own
  * nodeN.born          this node has served in this cluster
- * nodeN.generationG/  what a former life of this node left behind when it was removed
+ * nodeN.generationG/  the folder of a removed generation of this node
  * nodeN/              one node: node.properties, orders, logs/, and what the node keeps
  * </pre>
  */
 public final class LabHome implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LabHome.class);
   private static final String LOCK = "lab.lock";
-  private static final String BORN = ".born";
-  private static final String ASIDE = ".generation";
-  private static final String DOOR = "door";
+  private static final String STARTED_SUFFIX = ".born";
+  private static final String ARCHIVE_SUFFIX = ".generation";
+  private static final String ATTACH_FILE = "door";
   private static final String TOKEN = "token";
 
   private final Path root;
@@ -70,38 +72,30 @@ public final class LabHome implements AutoCloseable {
   public static LabHome open(Path folder) throws IOException, HomeInUseException {
     Path root = folder.toAbsolutePath().normalize();
     makeFolder(root);
-    FileChannel channel =
-        FileChannel.open(
-            root.resolve(LOCK),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE);
+    FileChannel channel = FileChannel.open(root.resolve(LOCK), CREATE, READ, WRITE);
     if (tryLock(channel) == null) {
       channel.close();
       throw new HomeInUseException(root, Files.readString(root.resolve(LOCK)).strip());
     }
-    Files.deleteIfExists(root.resolve(DOOR)); // of a lab that was killed: others may have its port
+    Files.deleteIfExists(root.resolve(ATTACH_FILE)); // left by a killed lab; its port is stale
     channel.truncate(0);
     channel.write(
         StandardCharsets.US_ASCII.encode(Long.toString(ProcessHandle.current().pid())), 0);
-    LabHome labHome = new LabHome(root, channel);
-    labHome.removeTrials();
-    return labHome;
+    LabHome home = new LabHome(root, channel);
+    home.removeTrials();
+    return home;
   }
 
-  /** Those of a lab that was killed. */
+  /** Removes the trials that a killed lab left. */
   private void removeTrials() {
     try {
       removeTree(trials(root));
     } catch (IOException | UncheckedIOException e) {
-      LOG.info("what is left of trials stays until the next lab: {}", e.toString());
+      LOG.info("failed to remove old trials; the next lab tries again: {}", e.toString());
     }
   }
 
-  /**
-   * Makes the folder if it is missing. Only its owner can look into one that is made here; a folder
-   * that exists keeps its permissions.
-   */
+  /** Creates the folder, for its owner only. An existing folder keeps its permissions. */
   public static void makeFolder(Path root) throws IOException {
     Path parent = root.getParent();
     if (Files.isDirectory(root) || parent == null) {
@@ -109,7 +103,7 @@ public final class LabHome implements AutoCloseable {
     }
     Files.createDirectories(parent);
     try {
-      Files.createDirectory(root, ownerOnly("rwx------"));
+      Files.createDirectory(root, permissions("rwx------"));
     } catch (FileAlreadyExistsException e) {
       if (!Files.isDirectory(root)) { // else another lab was quicker
         throw e;
@@ -129,7 +123,7 @@ public final class LabHome implements AutoCloseable {
     return root;
   }
 
-  /** Below this folder whoever tries something may have further homes; it need not exist. */
+  /** The parent of the homes of lesson trials. It may not exist. */
   public static Path trials(Path home) {
     return home.resolve("trials");
   }
@@ -154,7 +148,7 @@ public final class LabHome implements AutoCloseable {
     return folder(node).resolve(NodeSettings.FILE);
   }
 
-  public Path ordersFile(NodeId node) {
+  public Path faultConfigFile(NodeId node) {
     return folder(node).resolve(NodeSettings.ORDERS_FILE);
   }
 
@@ -162,12 +156,12 @@ public final class LabHome implements AutoCloseable {
     return folder(node).resolve("events.log");
   }
 
-  /** What the process itself said on its standard error. */
+  /** The standard error of the node's process. */
   public Path errorFile(NodeId node) {
     return folder(node).resolve("logs").resolve("process.err");
   }
 
-  /** The token of this home, made when it is first asked for. */
+  /** The token of this home, created at first use. */
   public Token token() throws IOException {
     if (!Files.exists(tokenFile()) || Files.size(tokenFile()) == 0) {
       replaceSecret(tokenFile(), Token.random().hex());
@@ -183,66 +177,62 @@ public final class LabHome implements AutoCloseable {
     }
   }
 
-  /** Says on which port of loopback this home's lab can be reached; until {@link #close}. */
-  public synchronized void setDoor(int port) throws IOException {
+  /** Publishes the loopback port for {@code lab attach}, until {@link #close}. */
+  public synchronized void setAttachPort(int port) throws IOException {
     if (!lock.isOpen()) {
       throw new IOException(root + " is not held any more");
     }
-    replaceSecret(root.resolve(DOOR), Integer.toString(port));
+    replaceSecret(root.resolve(ATTACH_FILE), Integer.toString(port));
   }
 
   /** Like {@link #replace}, and only its owner can read it. */
   private static void replaceSecret(Path file, String line) throws IOException {
-    Path next = next(file);
-    Files.deleteIfExists(next);
-    Files.createFile(next, ownerOnly());
+    Path temporary = temporary(file);
+    Files.deleteIfExists(temporary);
+    Files.createFile(temporary, permissions("rw-------"));
     replace(file, (line + "\n").getBytes(StandardCharsets.US_ASCII));
   }
 
-  private static Path next(Path file) {
+  private static Path temporary(Path file) {
     return file.resolveSibling(file.getFileName() + ".next");
   }
 
-  /** Where the lab that holds a home can be reached, and by what token. */
-  public record Way(int port, Token token) {}
+  /** The port and the token that {@code lab attach} needs. */
+  public record AttachAddress(int port, Token token) {}
 
   /**
-   * The way to the lab that holds this home; empty while it has opened none.
+   * The address of the lab that holds this home; empty if it has not published one.
    *
-   * @throws IOException if it cannot be read, or says nonsense
+   * @throws IOException if a file is unreadable or damaged
    */
-  public static Optional<Way> door(Path folder) throws IOException {
+  public static Optional<AttachAddress> attachAddress(Path folder) throws IOException {
     String port;
     try {
-      port = Files.readString(folder.resolve(DOOR)).strip();
+      port = Files.readString(folder.resolve(ATTACH_FILE)).strip();
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
     if (!port.matches("[0-9]{1,5}")) {
-      throw new IOException(folder.resolve(DOOR) + " is damaged");
+      throw new IOException(folder.resolve(ATTACH_FILE) + " is damaged");
     }
-    return Optional.of(new Way(Integer.parseInt(port), token(folder.resolve(TOKEN))));
+    return Optional.of(new AttachAddress(Integer.parseInt(port), token(folder.resolve(TOKEN))));
   }
 
   /** The process id of the lab that holds this home, as that wrote it; empty if none does. */
   public static Optional<String> holder(Path folder) throws IOException {
     Path file = folder.resolve(LOCK);
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      try (FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
-        return free == null ? Optional.of(Files.readString(file).strip()) : Optional.empty();
-      } catch (OverlappingFileLockException e) {
-        return Optional.of(Files.readString(file).strip()); // this very process
-      }
+    try (FileChannel channel = FileChannel.open(file, READ);
+        FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
+      return free == null ? Optional.of(Files.readString(file).strip()) : Optional.empty();
+    } catch (OverlappingFileLockException e) {
+      return Optional.of(Files.readString(file).strip()); // this process holds it
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
   }
 
-  private static FileAttribute<?>[] ownerOnly() {
-    return ownerOnly("rw-------");
-  }
-
-  private static FileAttribute<?>[] ownerOnly(String permissions) {
+  /** Attributes for a new file with a mode such as {@code rw-------}; none without POSIX. */
+  public static FileAttribute<?>[] permissions(String permissions) {
     if (!FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
       return new FileAttribute<?>[0];
     }
@@ -251,59 +241,60 @@ public final class LabHome implements AutoCloseable {
   }
 
   /**
-   * Whether this node has run in this cluster before. Kept outside its folder, so that a folder
-   * that was emptied is not taken for a new one.
+   * Whether this node has run in this cluster before. The marker is outside the node's folder, so
+   * that an emptied folder does not look new.
    */
-  public boolean born(NodeId node) {
-    return Files.exists(bornFile(node));
+  public boolean hasStarted(NodeId node) {
+    return Files.exists(startedFile(node));
   }
 
-  public void setBorn(NodeId node) throws IOException {
-    Files.write(bornFile(node), new byte[0]);
+  public void markStarted(NodeId node) throws IOException {
+    Files.write(startedFile(node), new byte[0]);
   }
 
-  private Path bornFile(NodeId node) {
-    return root.resolve(node + BORN);
+  private Path startedFile(NodeId node) {
+    return root.resolve(node + STARTED_SUFFIX);
   }
 
   /**
-   * Replaces a small file whole: whoever reads it sees the old one or the new one.
+   * Replaces a small file atomically: a reader sees the old content or the new one.
    *
    * @throws IOException naming the file; the old one is still there
    */
   public static void replace(Path file, byte[] bytes) throws IOException {
-    Path next = next(file);
+    Path temporary = temporary(file);
     try {
-      Files.write(next, bytes);
+      Files.write(temporary, bytes);
     } catch (IOException e) {
-      Files.deleteIfExists(next);
+      Files.deleteIfExists(temporary);
       throw FileErrors.at(file, e);
     }
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    Files.move(
+        temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Marks the folder of a node that left for good: no process starts on it any more. */
+  /** Marks the folder of a removed node, so that no process starts on it again. */
   public void retire(NodeId node, long generation) throws IOException {
     Files.writeString(
         folder(node).resolve(NodeSettings.RETIRED_FILE), "generation " + generation + "\n");
   }
 
   /**
-   * Keeps what a node that left for good has as {@code nodeN.generationG}, if there is any, so that
-   * another life of it can begin in an empty folder.
+   * Renames a retired folder to {@code nodeN.generationG}, so that the next generation starts
+   * empty.
    */
-  public void setAside(NodeId node) throws IOException {
+  public void archive(NodeId node) throws IOException {
     Path retired = folder(node).resolve(NodeSettings.RETIRED_FILE);
     if (Files.exists(retired)) {
       String generation = Files.readString(retired).strip().replaceAll("[^0-9]", "");
-      Files.move(folder(node), root.resolve(node + ASIDE + generation));
-      Files.deleteIfExists(bornFile(node));
+      Files.move(folder(node), root.resolve(node + ARCHIVE_SUFFIX + generation));
+      Files.deleteIfExists(startedFile(node));
     }
   }
 
   /** Removes a node's folder and all in it; does nothing if there is none. */
   public void remove(NodeId node) throws IOException {
-    Files.deleteIfExists(bornFile(node));
+    Files.deleteIfExists(startedFile(node));
     removeTree(folder(node));
   }
 
@@ -313,14 +304,16 @@ public final class LabHome implements AutoCloseable {
     try (Stream<Path> entries = Files.list(root)) {
       for (Path entry : entries.toList()) {
         String name = entry.getFileName().toString();
-        int aside = name.indexOf(ASIDE);
+        int aside = name.indexOf(ARCHIVE_SUFFIX);
         if (aside > 0 && new NodeId(name.substring(0, aside)).isNode()) {
           removeTree(entry);
           continue;
         }
         NodeId node =
             new NodeId(
-                name.endsWith(BORN) ? name.substring(0, name.length() - BORN.length()) : name);
+                name.endsWith(STARTED_SUFFIX)
+                    ? name.substring(0, name.length() - STARTED_SUFFIX.length())
+                    : name);
         if (node.isNode()) {
           remove(node);
         }
@@ -329,23 +322,22 @@ public final class LabHome implements AutoCloseable {
   }
 
   private static void removeTree(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    List<Path> deepestFirst;
-    try (Stream<Path> tree = Files.walk(folder)) {
-      deepestFirst = tree.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path path : deepestFirst) {
-      Files.delete(path);
+    if (Files.exists(folder)) {
+      try (Stream<Path> tree = Files.walk(folder)) {
+        for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(path);
+        }
+      }
     }
   }
 
-  /** Gives the lock back. Its file stays: to remove it would let two labs hold two locks. */
+  /**
+   * Releases the lock. The lock file stays: without it, two labs could lock two different files.
+   */
   @Override
   public synchronized void close() throws IOException {
-    if (lock.isOpen()) { // else another lab may have it, and a door of its own
-      Files.deleteIfExists(root.resolve(DOOR));
+    if (lock.isOpen()) { // otherwise the file may belong to another lab
+      Files.deleteIfExists(root.resolve(ATTACH_FILE));
       lock.close();
     }
   }

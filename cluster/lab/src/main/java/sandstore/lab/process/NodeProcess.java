@@ -10,17 +10,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
 
 /** One process of a node, from its start to its end. */
 public final class NodeProcess {
   private static final Pattern LISTENING = Pattern.compile("LISTENING ([0-9]{1,5}) ([0-9]{1,18})");
   private static final String REFUSED = "REFUSED ";
-  private static final Pattern REMARK = Pattern.compile("Picked up |OpenJDK |WARNING: |SLF4J");
+  private static final Pattern JVM_NOTICE = Pattern.compile("Picked up |OpenJDK |WARNING: |SLF4J");
   private static final int SIGNALLED = 128;
 
   /**
-   * Where a node said that it listens.
+   * The port that a node reported.
    *
    * @param incarnation counts the starts on its folder
    */
@@ -30,7 +31,7 @@ public final class NodeProcess {
   private final Process process;
   private final Path errors;
   private final CompletableFuture<Listening> listening = new CompletableFuture<>();
-  private volatile String intent = "";
+  private volatile String causeByLab = "";
   private volatile String refusal = "";
   private volatile boolean paused;
 
@@ -40,11 +41,9 @@ public final class NodeProcess {
     this.errors = errors;
   }
 
-  /** Reads standard output to its end: an unread pipe would one day block the node. */
+  /** Reads standard output to its end, because a full pipe would block the node. */
   void listen() {
-    Thread reader = new Thread(this::readOutput, node + "-output");
-    reader.setDaemon(true);
-    reader.start();
+    new DaemonThreads(node + "-output").newThread(this::readOutput).start();
   }
 
   private void readOutput() {
@@ -88,22 +87,22 @@ public final class NodeProcess {
 
   /** SIGKILL. */
   public void kill() {
-    intent = "killed by the lab";
+    causeByLab = "killed by the lab";
     process.toHandle().destroyForcibly();
   }
 
-  /** SIGKILL, by way of a power failure. */
+  /** SIGKILL, reported as a power failure. */
   public void losePower() {
-    intent = "its power was cut by the lab";
+    causeByLab = "its power was cut by the lab";
     process.toHandle().destroyForcibly();
   }
 
   /**
-   * SIGTERM: it closes its files in order. A paused process would take the signal only when it goes
-   * on, so it goes on.
+   * SIGTERM: the node closes its files. A paused process is resumed, so that it can handle the
+   * signal.
    */
   public void stop() throws IOException, InterruptedException {
-    intent = "stopped by the lab";
+    causeByLab = "stopped by the lab";
     // Process.destroy would close our end of its input too, and that means "the lab is gone".
     process.toHandle().destroy();
     if (paused) {
@@ -111,20 +110,20 @@ public final class NodeProcess {
     }
   }
 
-  /** SIGSTOP: the process stands still, and nothing in it notices. */
+  /** SIGSTOP. The process cannot notice it. */
   public void pause() throws IOException, InterruptedException {
     signal("STOP");
     paused = true;
   }
 
-  /** SIGSTOP again, if it is to stand still: a shell's {@code fg} sends SIGCONT to all. */
-  public void stayPaused() throws IOException, InterruptedException {
+  /** Repeats SIGSTOP for a paused node: a shell's {@code fg} sends SIGCONT to the whole group. */
+  public void restorePause() throws IOException, InterruptedException {
     if (paused) {
       signal("STOP");
     }
   }
 
-  /** Whether it stands still by order. */
+  /** Whether the lab has paused it. */
   public boolean paused() {
     return paused;
   }
@@ -135,7 +134,7 @@ public final class NodeProcess {
     paused = false;
   }
 
-  /** By the shell's own kill, so that no program beside sh is needed. */
+  /** Uses the shell's built-in kill, so that only sh is needed. */
   private void signal(String name) throws IOException, InterruptedException {
     Process kill =
         new ProcessBuilder("sh", "-c", "kill -\"$1\" \"$2\"", "sh", name, Long.toString(pid()))
@@ -143,31 +142,28 @@ public final class NodeProcess {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
     if (!kill.waitFor(5, TimeUnit.SECONDS) || kill.exitValue() != 0) {
-      throw new IOException("process " + pid() + " took no SIG" + name);
+      throw new IOException("failed to send SIG" + name + " to process " + pid());
     }
   }
 
-  /** Exit status; 128 and the signal's number for one that a signal ended. */
+  /** The exit status; 128 plus the signal's number if a signal ended the process. */
   public int status() {
     return process.exitValue();
   }
 
-  /** Why it ended, in words, with its own last ones if it ended of itself. */
+  /** Why the process ended. Includes its error message, unless the lab ended it. */
   public String cause() {
     int status = status();
-    if (!intent.isEmpty()) {
-      return intent;
+    if (!causeByLab.isEmpty()) {
+      return causeByLab;
     }
     String how =
         status > SIGNALLED ? "ended by signal " + (status - SIGNALLED) : "exit status " + status;
-    return lastWords().map(words -> how + ": " + words).orElse(how);
+    return errorMessage().map(message -> how + ": " + message).orElse(how);
   }
 
-  /**
-   * Why it refused to start, or the first line that it wrote to its standard error, the Java
-   * machine's remarks left out.
-   */
-  public Optional<String> lastWords() {
+  /** Why it refused to start, or the first line on its standard error that is no JVM notice. */
+  private Optional<String> errorMessage() {
     if (!refusal.isEmpty()) {
       return Optional.of(refusal);
     }
@@ -175,7 +171,7 @@ public final class NodeProcess {
       return new String(Files.readAllBytes(errors), StandardCharsets.UTF_8)
           .lines()
           .map(String::strip)
-          .filter(line -> !line.isEmpty() && !REMARK.matcher(line).lookingAt())
+          .filter(line -> !line.isEmpty() && !JVM_NOTICE.matcher(line).lookingAt())
           .findFirst();
     } catch (IOException e) {
       return Optional.empty();

@@ -14,11 +14,11 @@ import sandstore.wire.NodeId;
  * @param command the program with its arguments, to which the settings file is added
  */
 public record NodeSpawner(
-    LabHome labHome, List<String> command, Watchdog watchdog, OrphanReaper orphanReaper) {
+    LabHome home, List<String> command, Watchdog watchdog, OrphanReaper reaper) {
   static final String MAIN = "sandstore.node.NodeMain";
 
-  /** Becomes the program while ignoring what the terminal sends: see the package's essay. */
-  private static final List<String> DEAF =
+  /** Ignores the terminal's signals, then executes the program. The package comment says why. */
+  private static final List<String> IGNORE_SIGNALS =
       List.of("sh", "-c", "trap '' INT QUIT HUP TSTP; exec \"$@\"", "sh");
 
   public NodeSpawner {
@@ -34,27 +34,24 @@ public record NodeSpawner(
     return command;
   }
 
-  /** The settings file of the node must be there. Returns at once; the process is recorded. */
+  /** Starts and records the process, without waiting for it. The settings file must exist. */
   public NodeProcess start(NodeId node) throws IOException {
-    Path errors = labHome.errorFile(node);
+    Path errors = home.errorFile(node);
     Files.createDirectories(errors.getParent());
-    List<String> whole = new ArrayList<>(DEAF);
+    List<String> whole = new ArrayList<>(IGNORE_SIGNALS);
     whole.addAll(command);
-    whole.add(labHome.settingsFile(node).toString());
+    whole.add(home.settingsFile(node).toString());
     ProcessBuilder builder = new ProcessBuilder(whole);
-    builder.directory(labHome.folder(node).toFile());
+    builder.directory(home.folder(node).toFile());
     builder.redirectError(errors.toFile());
-    speakEnglish(builder.environment());
+    useEnglishMessages(builder.environment());
     Process process = builder.start();
-    boolean recorded = false;
     try {
       watchdog.add(process.pid());
-      orphanReaper.started(process.toHandle());
-      recorded = true;
-    } finally {
-      if (!recorded) {
-        process.destroyForcibly(); // what nobody watches does not run
-      }
+      reaper.started(process.toHandle());
+    } catch (Throwable e) {
+      process.destroyForcibly(); // an unwatched process could outlive the lab
+      throw e;
     }
     NodeProcess started = new NodeProcess(node, process, errors);
     started.listen();
@@ -62,10 +59,10 @@ public record NodeSpawner(
   }
 
   /**
-   * The system's error texts are in English then, and can be recognised ({@link
-   * sandstore.wire.FileErrors}). The character set stays: file names depend on it.
+   * Selects English system errors, which {@link sandstore.wire.FileErrors} recognises. The
+   * character set stays, because file names depend on it.
    */
-  static void speakEnglish(Map<String, String> environment) {
+  static void useEnglishMessages(Map<String, String> environment) {
     String all = environment.getOrDefault("LC_ALL", "");
     if (!all.isEmpty()) {
       environment.put("LC_CTYPE", all);
@@ -76,7 +73,7 @@ public record NodeSpawner(
 
   /** Forgets a process that has ended. */
   public void ended(NodeProcess process) throws IOException {
-    orphanReaper.ended(process.pid());
+    reaper.ended(process.pid());
     watchdog.gone(process.pid());
   }
 }

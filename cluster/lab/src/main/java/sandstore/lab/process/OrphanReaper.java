@@ -15,17 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Keeps the record of processes that were started and have not been seen to end, and ends what a
- * lab before this one left behind. Safe for use by several threads.
+ * Records the running node processes in a file, and kills those that an earlier lab left.
+ * Thread-safe.
  */
 public final class OrphanReaper {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final Path file;
   private final Map<Long, ProcessIdentity> recorded = new LinkedHashMap<>();
 
-  public OrphanReaper(LabHome labHome) {
-    this.file = labHome.pidFile();
+  public OrphanReaper(LabHome home) {
+    this.file = home.pidFile();
   }
 
   /**
@@ -51,20 +51,19 @@ public final class OrphanReaper {
 
   private static void awaitEnd(ProcessHandle process) throws IOException, InterruptedException {
     try {
-      process.onExit().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      process.onExit().get(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException e) {
       throw new IOException("process " + process.pid() + " does not end by SIGKILL", e);
     }
   }
 
-  /** Notes a process; does nothing for one that has ended already. */
+  /** Records a process, unless it has ended already. */
   public synchronized void started(ProcessHandle process) {
-    ProcessIdentity.of(process)
-        .ifPresent(
-            processIdentity -> {
-              recorded.put(processIdentity.pid(), processIdentity);
-              save();
-            });
+    ProcessIdentity identity = ProcessIdentity.of(process).orElse(null);
+    if (identity != null) {
+      recorded.put(identity.pid(), identity);
+      save();
+    }
   }
 
   public synchronized void ended(long pid) {
@@ -75,7 +74,7 @@ public final class OrphanReaper {
 
   private void save() {
     StringBuilder lines = new StringBuilder();
-    recorded.values().forEach(processIdentity -> lines.append(processIdentity.line()).append('\n'));
+    recorded.values().forEach(identity -> lines.append(identity.line()).append('\n'));
     try {
       LabHome.replace(file, lines.toString().getBytes(StandardCharsets.US_ASCII));
     } catch (IOException e) {

@@ -2,13 +2,14 @@ package sandstore.lab.process;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * A process, told apart from every other that ever had its id.
+ * Identifies a process, although the system reuses process ids.
  *
- * @param started as the system says; it computes this from its own start, which it corrects when
- *     the clock is set, hence {@link #SLACK}
+ * @param started the system derives it from the boot time, which moves when the clock is set; see
+ *     {@link #SLACK}
  */
 record ProcessIdentity(long pid, Instant started) {
   /** Two readings of one process's start may differ by less than this. */
@@ -16,12 +17,8 @@ record ProcessIdentity(long pid, Instant started) {
 
   /** Empty if it has ended, or the system does not say when it started. */
   static Optional<ProcessIdentity> of(ProcessHandle process) {
-    return process
-        .info()
-        .startInstant()
-        .map(
-            instant ->
-                new ProcessIdentity(process.pid(), Instant.ofEpochMilli(instant.toEpochMilli())));
+    Optional<Instant> started = process.info().startInstant();
+    return started.map(at -> new ProcessIdentity(process.pid(), at.truncatedTo(ChronoUnit.MILLIS)));
   }
 
   /** The process, if it still runs. */
@@ -45,8 +42,7 @@ record ProcessIdentity(long pid, Instant started) {
     if (words.length != 2 || !words[0].matches("[0-9]{1,18}") || !words[1].matches("[0-9]{1,18}")) {
       return Optional.empty();
     }
-    return Optional.of(
-        new ProcessIdentity(
-            Long.parseLong(words[0]), Instant.ofEpochMilli(Long.parseLong(words[1]))));
+    Instant started = Instant.ofEpochMilli(Long.parseLong(words[1]));
+    return Optional.of(new ProcessIdentity(Long.parseLong(words[0]), started));
   }
 }

@@ -7,19 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A small shell beside the lab that outlives it, to kill what it left. It notes itself when each
- * process started, since it must compare with what it sees later itself. Safe for use by several
- * threads.
+ * A shell process that outlives the lab and kills the remaining nodes. It reads the start time of
+ * each process itself, so that it can compare times of the same format later. Thread-safe.
  */
 public final class Watchdog implements AutoCloseable {
   private static final String SCRIPT = "watchdog.sh";
 
   private final Process shell;
-  private final OutputStream orders;
+  private final OutputStream pipe;
 
   private Watchdog(Process shell) {
     this.shell = shell;
-    this.orders = shell.getOutputStream();
+    this.pipe = shell.getOutputStream();
   }
 
   public static Watchdog start() throws IOException {
@@ -38,30 +37,30 @@ public final class Watchdog implements AutoCloseable {
     }
   }
 
-  /** From soon after on, the process does not outlive this one. */
+  /** Registers a process that must not outlive the lab. Takes effect shortly after the call. */
   public void add(long pid) throws IOException {
-    tell("add " + pid);
+    send("add " + pid);
   }
 
-  /** It has ended; its id may be another's from now on. */
+  /** Forgets an exited process, because the system may reuse its id. */
   public void gone(long pid) throws IOException {
-    tell("gone " + pid);
+    send("gone " + pid);
   }
 
-  private synchronized void tell(String line) throws IOException {
-    orders.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
-    orders.flush();
+  private synchronized void send(String line) throws IOException {
+    pipe.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+    pipe.flush();
   }
 
   ProcessHandle handle() {
     return shell.toHandle();
   }
 
-  /** Ends it, and with it whatever is still recorded. */
+  /** Ends the watchdog, which kills all processes that are still registered. */
   @Override
   public void close() throws IOException {
     synchronized (this) {
-      orders.close();
+      pipe.close();
     }
     try {
       if (!shell.waitFor(5, TimeUnit.SECONDS)) {

@@ -1,8 +1,7 @@
 /**
- * Processes: how the lab starts nodes, how it sees their end, and how it makes sure that none
- * outlives it.
+ * Starts node processes, notices their exit, and ensures that none outlives the lab.
  *
- * <p>A node is ended with its lab in four ways, each for when the one before cannot act:
+ * <p>Four mechanisms end a node. Each covers a case in which the one before cannot act:
  *
  * <ol>
  *   <li>The lab stops it: SIGTERM, and SIGKILL after a while.
@@ -14,16 +13,14 @@
  *       pids} ({@link sandstore.lab.process.OrphanReaper}).
  * </ol>
  *
- * <p>Process ids are used again by the system, so an id alone is never enough to kill: each record
- * has the time at which the process started, and only if both match it is ours.
+ * <p>The system reuses process ids. So each record also has the start time, and a process is killed
+ * only if both match.
  *
- * <p>Signals that the terminal sends to all in the foreground (Ctrl-C, Ctrl-\, Ctrl-Z, hang-up) are
- * for the lab only. A node is started through a shell that ignores them and then becomes the node
- * by {@code exec}: ignored signals stay ignored, and Java leaves them so. What a person pauses is
- * SIGSTOP, which nothing can ignore.
+ * <p>Signals from the terminal (Ctrl-C, Ctrl-\, Ctrl-Z, hang-up) are for the lab only. A shell
+ * ignores them and then starts the node by {@code exec}, so the node ignores them too. {@code
+ * pause} uses SIGSTOP, which no process can ignore.
  *
- * <p>Nothing here knows what a node is, beyond its class name and the line by which it says where
- * it listens.
+ * <p>This package knows only a node's main class, its files, and the line that reports its port.
  */
 @NullMarked
 package sandstore.lab.process;

@@ -40,9 +40,9 @@ public final class Record implements LabCommand {
   private boolean force;
 
   @Override
-  public void run(CommandContext commandContext) throws IOException {
-    EventLog log = commandContext.lab().events();
-    Path path = commandContext.local(file);
+  public void run(CommandContext context) throws IOException {
+    EventLog log = context.cluster().events();
+    Path path = context.local(file);
     if (Files.exists(path) && !force) {
       throw new UsageException(path + " exists", "another name, or --force replaces it");
     }
@@ -53,26 +53,26 @@ public final class Record implements LabCommand {
       throw new UsageException("cannot write " + path + ": there is no such folder", "");
     }
     long bytes = Files.size(path);
-    commandContext.result(
+    context.result(
         "recording",
         Map.of("file", path.toString(), "events", events, "bytes", bytes),
         events + " events in " + path + " (" + (bytes + 1023) / 1024 + " KiB)");
   }
 
-  /** Until Ctrl-C, which is how one ends it, and no failure. */
+  /** Records until Ctrl-C, which is the normal end. */
   private static long follow(Path path, EventLog log) throws IOException {
     long upTo = log.last();
-    try (RecordingWriter recordingWriter =
+    try (RecordingWriter writer =
         new RecordingWriter(path, log.viewAt(upTo), upTo, System.nanoTime())) {
       try {
         while (true) {
           for (LabEvent event : log.awaitAfter(upTo, PAGE)) {
-            recordingWriter.add(event);
+            writer.add(event);
             upTo = event.order();
           }
         }
       } catch (InterruptedException enough) {
-        return recordingWriter.events();
+        return writer.events();
       }
     }
   }

@@ -19,33 +19,33 @@ import sandstore.lab.view.ViewCodec;
 import sandstore.proto.Event;
 import sandstore.proto.Picture;
 
-/** A recording that was read and found whole. Safe for use by several threads. */
+/** A recording whose checksums and length were verified. Thread-safe. */
 public final class Recording implements EventTimeline {
-  private static final int EVENTS_A_VIEW = 1000;
+  private static final int EVENTS_PER_VIEW = 1000;
 
   private final ByteBuffer file;
   private final long start;
   private final int count;
-  private final int[] places;
+  private final int[] offsets;
   private final ClusterView[] views;
-  private ClusterView near;
-  private long nearOrder;
+  private ClusterView cachedView;
+  private long cachedOrder;
 
-  private Recording(ByteBuffer file, long start, int count, int[] places, ClusterView first) {
+  private Recording(ByteBuffer file, long start, int count, int[] offsets, ClusterView first) {
     this.file = file;
     this.start = start;
     this.count = count;
-    this.places = places;
-    this.views = new ClusterView[count / EVENTS_A_VIEW + 1];
+    this.offsets = offsets;
+    this.views = new ClusterView[count / EVENTS_PER_VIEW + 1];
     views[0] = first;
-    near = first;
-    nearOrder = start;
+    cachedView = first;
+    cachedOrder = start;
   }
 
   /**
-   * Reads a recording whole, and checks it.
+   * Reads and verifies a file.
    *
-   * @throws UsageException if it is none, is damaged, or of a version that is not known
+   * @throws UsageException if it is not a recording, is damaged, or has an unknown version
    */
   public static Recording read(Path path) throws IOException {
     String name = Style.harmless(String.valueOf(path.getFileName()));
@@ -60,40 +60,39 @@ public final class Recording implements EventTimeline {
   }
 
   /**
-   * Reads one that is in memory, whole, and checks it.
+   * Like {@link #read(Path)}, for bytes in memory.
    *
-   * @param name for messages
-   * @throws UsageException if it is none, is damaged, or of a version that is not known
+   * @param name for error messages
    */
   public static Recording read(String name, byte[] bytes) {
     return read(name, ByteBuffer.wrap(bytes));
   }
 
   private static Recording read(String name, ByteBuffer file) {
-    magic(name, file);
+    verifyMagic(name, file);
     int at = RecordingFormat.MAGIC.length;
-    int[] places = new int[1024];
+    int[] offsets = new int[1024];
     int frames = 0;
     long start = 0;
     while (true) {
-      int length = head(name, file, at, frames);
+      int length = frameLength(name, file, at, frames);
       if (length == RecordingFormat.END) {
         break;
       }
-      check(name, file, at, RecordingFormat.STAMP + length, frames);
+      verifyChecksum(name, file, at, RecordingFormat.STAMP + length, frames);
       long order = file.getLong(at + RecordingFormat.HEAD);
       if (frames == 0) {
         start = order;
       } else if (order != start + frames) {
         throw damaged(name, "event " + frames + " is out of its order");
       }
-      if (frames == places.length) {
-        places = Arrays.copyOf(places, 2 * places.length);
+      if (frames == offsets.length) {
+        offsets = Arrays.copyOf(offsets, 2 * offsets.length);
       }
-      places[frames++] = at;
+      offsets[frames++] = at;
       at += RecordingFormat.HEAD + RecordingFormat.STAMP + length;
     }
-    check(name, file, at, Long.BYTES, frames);
+    verifyChecksum(name, file, at, Long.BYTES, frames);
     long count = file.getLong(at + RecordingFormat.HEAD);
     if (frames == 0 || count != frames - 1) {
       throw damaged(name, "it should hold " + count + " events and holds " + (frames - 1));
@@ -102,24 +101,21 @@ public final class Recording implements EventTimeline {
       throw damaged(name, "something follows its end");
     }
     try {
-      Picture picture = Picture.parseFrom(message(file, places[0]));
+      Picture picture = Picture.parseFrom(message(file, offsets[0]));
       ClusterView first = ViewCodec.view(picture, start);
-      return new Recording(file, start, (int) count, places, first);
+      return new Recording(file, start, (int) count, offsets, first);
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
       throw damaged(name, "its first picture cannot be read");
     }
   }
 
-  private static void magic(String name, ByteBuffer file) {
-    byte[] magic = new byte[RecordingFormat.MAGIC.length];
-    boolean whole = file.capacity() >= magic.length;
-    if (whole) {
-      file.get(0, magic);
-    }
+  private static void verifyMagic(String name, ByteBuffer file) {
+    byte[] first = new byte[Math.min(file.capacity(), 16)];
+    file.get(0, first);
+    byte[] magic = Arrays.copyOf(first, RecordingFormat.MAGIC.length);
+    boolean whole = first.length >= magic.length;
     int family = RecordingFormat.FAMILY.length;
     if (!whole || !Arrays.equals(magic, 0, family, RecordingFormat.FAMILY, 0, family)) {
-      byte[] first = new byte[Math.min(file.capacity(), 16)];
-      file.get(0, first);
       TextFile.refuseOtherKinds(name, first);
       throw new UsageException(name + " is no recording of this lab", "record FILE makes one");
     }
@@ -130,18 +126,18 @@ public final class Recording implements EventTimeline {
     }
   }
 
-  private static int head(String name, ByteBuffer file, int at, int frames) {
+  private static int frameLength(String name, ByteBuffer file, int at, int frames) {
     if (file.capacity() - at < RecordingFormat.HEAD) {
       throw cutOff(name, frames);
     }
     int length = file.getInt(at);
-    if (length < RecordingFormat.END || length > RecordingFormat.MOST) {
+    if (length < RecordingFormat.END || length > RecordingFormat.MAX_MESSAGE_BYTES) {
       throw damaged(name, "the length of event " + frames + " makes no sense");
     }
     return length;
   }
 
-  private static void check(String name, ByteBuffer file, int at, int length, int frames) {
+  private static void verifyChecksum(String name, ByteBuffer file, int at, int length, int frames) {
     if (file.capacity() - at - RecordingFormat.HEAD < length) {
       throw cutOff(name, frames);
     }
@@ -186,11 +182,9 @@ public final class Recording implements EventTimeline {
     if (order <= start || order > last()) {
       return Optional.empty();
     }
-    int at = places[(int) (order - start)];
+    int at = offsets[(int) (order - start)];
     try {
-      Event event = Event.parseFrom(message(file, at));
-      return Optional.of(
-          new LabEvent(order, file.getLong(at + RecordingFormat.HEAD + Long.BYTES), event));
+      return Optional.of(new LabEvent(order, nanos(order), Event.parseFrom(message(file, at))));
     } catch (InvalidProtocolBufferException e) {
       return Optional.of(new LabEvent(order, nanos(order), Event.getDefaultInstance()));
     }
@@ -199,10 +193,10 @@ public final class Recording implements EventTimeline {
   /** When the event was received, on the clock of the lab that recorded. */
   public long nanos(long order) {
     long there = Math.max(start, Math.min(last(), order));
-    return file.getLong(places[(int) (there - start)] + RecordingFormat.HEAD + Long.BYTES);
+    return file.getLong(offsets[(int) (there - start)] + RecordingFormat.HEAD + Long.BYTES);
   }
 
-  /** Order of the last event that was received by then; that of the beginning if none was. */
+  /** The number of the last event received by that time; {@code first() - 1} if there is none. */
   public long orderAt(long nanos) {
     long low = start;
     long high = last();
@@ -220,27 +214,24 @@ public final class Recording implements EventTimeline {
   @Override
   public synchronized ClusterView viewAt(long order) {
     long wanted = Math.max(start, Math.min(last(), order));
-    int slot = (int) ((wanted - start) / EVENTS_A_VIEW);
+    int slot = (int) ((wanted - start) / EVENTS_PER_VIEW);
     while (views[slot] == null) {
       slot--;
     }
-    long from = start + (long) slot * EVENTS_A_VIEW;
+    long from = start + (long) slot * EVENTS_PER_VIEW;
     ClusterView view = views[slot];
-    if (nearOrder <= wanted && nearOrder > from) {
-      from = nearOrder;
-      view = near;
+    if (cachedOrder <= wanted && cachedOrder > from) {
+      from = cachedOrder;
+      view = cachedView;
     }
     for (long i = from + 1; i <= wanted; i++) {
-      var event = event(i);
-      if (event.isPresent()) {
-        view = EventFold.fold(view, event.get().event());
-      }
-      if ((i - start) % EVENTS_A_VIEW == 0) {
-        views[(int) ((i - start) / EVENTS_A_VIEW)] = view;
+      view = EventFold.fold(view, event(i).orElseThrow().event());
+      if ((i - start) % EVENTS_PER_VIEW == 0) {
+        views[(int) ((i - start) / EVENTS_PER_VIEW)] = view;
       }
     }
-    near = view;
-    nearOrder = wanted;
+    cachedView = view;
+    cachedOrder = wanted;
     return view;
   }
 }

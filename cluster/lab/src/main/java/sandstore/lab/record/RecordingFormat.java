@@ -3,7 +3,7 @@ package sandstore.lab.record;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * The file: {@code SANDREC1}, a frame with the first picture, frames of events, an end. Numbers are
+ * The file: {@code SANDREC1}, a frame with the initial view, frames of events, an end. Numbers are
  * big-endian.
  *
  * <pre>
@@ -22,7 +22,7 @@ final class RecordingFormat {
   static final int STAMP = 16;
 
   static final int END = -1;
-  static final int MOST = 64 << 20;
+  static final int MAX_MESSAGE_BYTES = 64 << 20;
 
   private RecordingFormat() {}
 }

@@ -15,8 +15,8 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ViewCodec;
 
 /**
- * Writes a recording. The file has its name only when it is whole; until then it is {@code
- * NAME.unfinished}. Not thread-safe.
+ * Writes a recording to {@code NAME.unfinished}, and renames it when it is complete. Not
+ * thread-safe.
  */
 public final class RecordingWriter implements Closeable {
   private final Path file;
@@ -26,7 +26,7 @@ public final class RecordingWriter implements Closeable {
   private long last;
 
   /**
-   * @param start what was known before the first event
+   * @param start the view before the first event
    * @param order of the last event before it
    */
   public RecordingWriter(Path file, ClusterView start, long order, long nowNanos)
@@ -39,25 +39,25 @@ public final class RecordingWriter implements Closeable {
     frame(order, nowNanos, ViewCodec.of(start).toByteArray());
   }
 
-  /** Writes all that a timeline holds; returns how many events that were. */
-  public static long save(Path file, EventTimeline eventTimeline) throws IOException {
-    long last = eventTimeline.last();
-    long first = eventTimeline.first();
-    // the first moment whose view can be had
-    while (first > 1 && first <= last && eventTimeline.viewAt(first).topology().isEmpty()) {
+  /** Writes all events of a timeline, and returns their number. */
+  public static long save(Path file, EventTimeline timeline) throws IOException {
+    long last = timeline.last();
+    long first = timeline.first();
+    // Find the oldest event whose view is still available.
+    while (first > 1 && first <= last && timeline.viewAt(first).topology().isEmpty()) {
       first++;
     }
     long begin = first == 1 ? 0 : first;
-    long nanos = eventTimeline.event(Math.max(1, begin)).map(LabEvent::receivedNanos).orElse(0L);
-    ClusterView start = begin == 0 ? ClusterView.EMPTY : eventTimeline.viewAt(begin);
-    try (RecordingWriter recordingWriter = new RecordingWriter(file, start, begin, nanos)) {
+    long nanos = timeline.event(Math.max(1, begin)).map(LabEvent::receivedNanos).orElse(0L);
+    ClusterView start = begin == 0 ? ClusterView.EMPTY : timeline.viewAt(begin);
+    try (RecordingWriter writer = new RecordingWriter(file, start, begin, nanos)) {
       for (long i = begin + 1; i <= last; i++) {
-        var event = eventTimeline.event(i);
+        var event = timeline.event(i);
         if (event.isPresent()) {
-          recordingWriter.add(event.get());
+          writer.add(event.get());
         }
       }
-      return recordingWriter.events;
+      return writer.events;
     }
   }
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -40,7 +41,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
 
-/** A lab without a cluster, and a visitor, who are in one process here. */
+/** A lab without a cluster, and an attached terminal, in one process. */
 class AttachServerTest {
   @TempDir Path folder;
   private Path home;
@@ -50,7 +51,7 @@ class AttachServerTest {
   @BeforeEach
   void open() {
     home = folder.resolve("home");
-    lab = new Lab(new LabSettings(home, Path.of("java"), "", List.of(), folder));
+    lab = new LocalLab(new LabSettings(home, Path.of("java"), "", List.of(), folder));
     new AttachServer(lab).open();
   }
 
@@ -76,20 +77,20 @@ class AttachServerTest {
   }
 
   @Test
-  void whoOnlyLooksChangesNothing() throws Exception {
+  void aReadOnlyTerminalChangesNothing() throws Exception {
     try (AttachedLab attached = AttachedLab.to(home, folder, true)) {
       for (String line : List.of("up raft", "mkdir /a", "sample 1KiB", "next", "kill node1 &")) {
         CommandResult refused = attached.run(line, replies::add);
         if (line.endsWith("&")) {
-          await().until(() -> texts().contains("only looks"));
+          await().until(() -> texts().contains("is read-only"));
         } else {
-          assertThat(refused.message()).startsWith("this terminal only looks: ");
+          assertThat(refused.message()).startsWith("this terminal is read-only, ");
           assertThat(refused.status()).isEqualTo(2);
         }
       }
       assertThat(lab.cluster()).isEmpty();
       assertThat(folder.resolve("sample.bin")).doesNotExist();
-      assertThat(attached.run("status", replies::add).message()).doesNotContain("only looks");
+      assertThat(attached.run("status", replies::add).message()).doesNotContain("is read-only");
       assertThat(attached.run("help kill", replies::add)).isEqualTo(CommandResult.OK);
     }
   }
@@ -119,7 +120,7 @@ class AttachServerTest {
   }
 
   @Test
-  void localPathsAreTheVisitors() throws Exception {
+  void localPathsBelongToTheAttachedTerminal() throws Exception {
     Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
     try (AttachedLab attached = AttachedLab.to(home, elsewhere)) {
       assertThat(attached.run("sample 1KiB x", replies::add)).isEqualTo(CommandResult.OK);
@@ -143,7 +144,7 @@ class AttachServerTest {
   }
 
   @Test
-  void whoHangsUpStopsTheirCommand() throws Exception {
+  void aDisconnectStopsTheCommand() throws Exception {
     AttachedLab attached = attach();
     Thread person = new Thread(() -> attached.run("sample 4GiB huge", replies::add));
     person.setDaemon(true);
@@ -154,7 +155,7 @@ class AttachServerTest {
   }
 
   @Test
-  void aJobGoesOnAndIsHeardAfterTheLine() throws Exception {
+  void aJobRepliesAfterItsLineHasEnded() throws Exception {
     try (AttachedLab attached = attach()) {
       assertThat(attached.run("sample 1MiB x &", replies::add)).isEqualTo(CommandResult.OK);
       await().untilAsserted(() -> assertThat(texts()).contains("job 1 done: sample 1MiB x"));
@@ -178,19 +179,19 @@ class AttachServerTest {
   }
 
   @Test
-  void aBellIsAnsweredForTheTokenOnly() throws Exception {
-    LabHome.Way way = LabHome.door(home).orElseThrow();
-    assertThatThrownBy(() -> WakeupSocket.ring(way.port(), Token.random()))
+  void theWakeupSocketNeedsTheToken() throws Exception {
+    LabHome.AttachAddress address = LabHome.attachAddress(home).orElseThrow();
+    assertThatThrownBy(() -> WakeupSocket.requestServerPort(address.port(), Token.random()))
         .isInstanceOf(IOException.class)
         .hasMessage("the lab does not open for this token");
-    assertThat(WakeupSocket.ring(way.port(), way.token()))
-        .isEqualTo(WakeupSocket.ring(way.port(), way.token()));
+    assertThat(WakeupSocket.requestServerPort(address.port(), address.token()))
+        .isEqualTo(WakeupSocket.requestServerPort(address.port(), address.token()));
   }
 
   @Test
   void everyCallNeedsTheToken() throws Exception {
-    LabHome.Way way = LabHome.door(home).orElseThrow();
-    int port = WakeupSocket.ring(way.port(), way.token());
+    LabHome.AttachAddress address = LabHome.attachAddress(home).orElseThrow();
+    int port = WakeupSocket.requestServerPort(address.port(), address.token());
     assertThat(LabServiceGrpc.getServiceDescriptor().getMethods()).hasSize(2);
     try (Channels strange =
         new Channels(NodeId.CLIENT, Token.random(), new LinkGate(), RpcTap.SILENT)) {

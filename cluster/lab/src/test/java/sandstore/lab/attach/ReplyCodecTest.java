@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 
-/** What was said is what is heard. */
+/** Replies survive encoding and decoding. */
 class ReplyCodecTest {
   private static Reply heard(Reply said) {
     return ReplyCodec.reply(ReplyCodec.of(said)).orElseThrow();
@@ -48,14 +48,14 @@ class ReplyCodecTest {
   }
 
   @Test
-  void remarksProgressAndEndings() {
+  void notesProgressAndResults() {
     for (Reply said :
         List.of(
             new Reply.Note("a job"), new Reply.Progress("put /big", 5, 10, "bytes", "on node1"))) {
       assertThat(heard(said)).isEqualTo(said);
     }
     CommandResult ending = new CommandResult(3, "perhaps", "look");
-    assertThat(ReplyCodec.ending(ReplyCodec.of(ending).getEnding())).isEqualTo(ending);
+    assertThat(ReplyCodec.result(ReplyCodec.of(ending).getEnding())).isEqualTo(ending);
     assertThat(ReplyCodec.reply(ReplyCodec.of(ending))).isEmpty();
   }
 }

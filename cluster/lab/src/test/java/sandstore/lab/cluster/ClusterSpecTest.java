@@ -11,9 +11,9 @@ import sandstore.wire.NodeId;
 class ClusterSpecTest {
   @Test
   void nodesAreDealtToZonesInTurn() {
-    ClusterSpec clusterSpec =
+    ClusterSpec spec =
         new ClusterSpec("raft", 5, 2, 3, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
-    assertThat(clusterSpec.nodeIds().stream().map(clusterSpec::zoneOf))
+    assertThat(spec.nodeIds().stream().map(spec::zoneOf))
         .containsExactly("zone1", "zone2", "zone1", "zone2", "zone1");
   }
 
@@ -35,9 +35,9 @@ class ClusterSpecTest {
 
   @Test
   void fiveVoteAtTheMost() {
-    ClusterSpec clusterSpec = ClusterSpec.usual("raft", 7);
-    assertThat(clusterSpec.voters()).hasSize(5).doesNotContain(NodeId.of(6));
-    assertThat(clusterSpec.quorum()).isEqualTo(3);
+    ClusterSpec spec = ClusterSpec.usual("raft", 7);
+    assertThat(spec.voters()).hasSize(5).doesNotContain(NodeId.of(6));
+    assertThat(spec.quorum()).isEqualTo(3);
   }
 
   @Test

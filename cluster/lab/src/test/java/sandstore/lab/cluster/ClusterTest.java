@@ -19,6 +19,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -41,11 +42,12 @@ class ClusterTest {
 
   @BeforeAll
   static void up() throws InterruptedException {
-    lab = new Lab(TestNodes.settings(folder));
+    lab = new LocalLab(TestNodes.settings(folder));
     cluster =
-        lab.up(
-            ClusterSpec.usual("raft", 3),
-            (done, total, what) -> progress.add(done + " of " + total + ": " + what));
+        lab.lifecycle()
+            .up(
+                ClusterSpec.usual("raft", 3),
+                (done, total, what) -> progress.add(done + " of " + total + ": " + what));
     unheard = cluster.view().unheard();
   }
 
@@ -98,35 +100,37 @@ class ClusterTest {
 
   @Test
   @Order(2)
-  void aPausedNodeHasItsOrdersPendingUntilItGoesOn() throws InterruptedException {
+  void faultsArePendingUntilAPausedNodeResumes() throws InterruptedException {
     NodeId paused = follower();
-    cluster.pause(paused);
+    cluster.processes().pause(paused);
     assertThat(process(paused)).isEqualTo(Process.PAUSED);
-    assertThatThrownBy(() -> cluster.pause(paused)).isInstanceOf(UsageException.class);
-    assertThatThrownBy(() -> cluster.stop(paused)).isInstanceOf(UsageException.class);
+    assertThatThrownBy(() -> cluster.processes().pause(paused)).isInstanceOf(UsageException.class);
+    assertThatThrownBy(() -> cluster.processes().stop(paused)).isInstanceOf(UsageException.class);
 
     LinkRule cut =
         LinkRule.newBuilder().setFrom("client").setTo(paused.name()).setCut(true).build();
-    assertThat(cluster.faults(rules -> List.of(cut))).hasSize(2).doesNotContain(paused);
+    assertThat(cluster.faults().changeLinks(rules -> List.of(cut)))
+        .hasSize(2)
+        .doesNotContain(paused);
     assertThat(cluster.view().faults()).containsExactly(cut);
     assertThat(cluster.view().pending(cluster.view().node(paused).orElseThrow())).isTrue();
 
-    cluster.resume(paused);
+    cluster.processes().resume(paused);
     assertThat(cluster.view().pending(cluster.view().node(paused).orElseThrow())).isFalse();
-    assertThat(cluster.faults(rules -> List.of())).hasSize(3);
+    assertThat(cluster.faults().changeLinks(rules -> List.of())).hasSize(3);
     assertThat(cluster.view().faults()).isEmpty();
   }
 
   @Test
   @Order(3)
-  void aKilledNodeTellsItsEndAndComesBackWithItsData() throws InterruptedException {
+  void aKilledNodeIsReportedAndRestartsWithItsData() throws InterruptedException {
     NodeId killed = leader();
     long incarnation = cluster.view().node(killed).orElseThrow().incarnation();
-    cluster.kill(killed);
+    cluster.processes().kill(killed);
     assertThat(process(killed)).isEqualTo(Process.EXITED);
     assertThat(cluster.view().node(killed).orElseThrow().exitCause())
         .isEqualTo("killed by the lab");
-    assertThatThrownBy(() -> cluster.kill(killed))
+    assertThatThrownBy(() -> cluster.processes().kill(killed))
         .isInstanceOf(UsageException.class)
         .hasMessage(killed + " is not running");
     assertThat(cluster.await(v -> v.leader().isPresent(), LONG)).isTrue();
@@ -141,25 +145,25 @@ class ClusterTest {
     // It may not have heard of its successor's term yet, and is to stand for a new one all the
     // same.
     long term = cluster.view().term();
-    assertThat(cluster.elect(killed)).isEmpty();
+    assertThat(cluster.elections().campaign(killed)).isEmpty();
     assertThat(cluster.view().term()).isGreaterThan(term);
   }
 
   @Test
   @Order(4)
-  void whoeverIsElectedCampaigns() throws InterruptedException {
+  void electMakesAFollowerCampaign() throws InterruptedException {
     assertThat(cluster.await(FirstElection::settled, LONG)).isTrue();
     long term = cluster.view().term();
-    assertThat(cluster.elect(follower())).isEmpty();
+    assertThat(cluster.elections().campaign(follower())).isEmpty();
     assertThat(cluster.view().term()).isGreaterThan(term);
     assertThat(cluster.await(FirstElection::settled, LONG)).isTrue();
-    assertThat(cluster.elect(leader())).isNotEmpty();
+    assertThat(cluster.elections().campaign(leader())).isNotEmpty();
   }
 
   @Test
   @Order(5)
   void aRunningNodeIsNotWiped() {
-    assertThatThrownBy(() -> cluster.wipe(NodeId.of(1)))
+    assertThatThrownBy(() -> cluster.disks().wipe(NodeId.of(1)))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("is running");
   }
@@ -168,7 +172,7 @@ class ClusterTest {
   @Order(6)
   void everythingThatHappenedIsInOneOrder() throws InterruptedException {
     NodeId stopped = follower();
-    cluster.stop(stopped);
+    cluster.processes().stop(stopped);
     assertThat(cluster.view().node(stopped).orElseThrow().exitCause())
         .isEqualTo("stopped by the lab");
 

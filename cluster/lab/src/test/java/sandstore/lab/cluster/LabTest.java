@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
@@ -30,7 +31,7 @@ class LabTest {
 
   @BeforeEach
   void open() {
-    lab = new Lab(settings());
+    lab = new LocalLab(settings());
   }
 
   @AfterEach
@@ -39,21 +40,22 @@ class LabTest {
   }
 
   @Test
-  void aSecondLabOnOneHomeIsToldWhoHasIt() {
-    assertThatThrownBy(() -> new Lab(settings()))
+  void aSecondLabOnOneHomeReportsTheHolder() {
+    assertThatThrownBy(() -> new LocalLab(settings()))
         .isInstanceOf(UsageException.class)
         .hasMessage(
             home + " is in use by another lab (process " + ProcessHandle.current().pid() + ")");
     lab.close();
-    lab = new Lab(settings());
+    lab = new LocalLab(settings());
   }
 
   @Test
-  void dataOfAnotherShapeIsNotTouched() throws IOException {
+  void dataOfAnotherClusterIsNotTouched() throws IOException {
     StoredCluster.fresh(ClusterSpec.usual("raft", 5)).write(home.resolve("cluster.properties"));
     String before = Files.readString(home.resolve("cluster.properties"));
 
-    assertThatThrownBy(() -> lab.up(ClusterSpec.usual("raft", 3), (done, total, what) -> {}))
+    assertThatThrownBy(
+            () -> lab.lifecycle().up(ClusterSpec.usual("raft", 3), (done, total, what) -> {}))
         .isInstanceOfSatisfying(
             UsageException.class,
             e ->
@@ -67,24 +69,25 @@ class LabTest {
 
   @Test
   void resetRemovesTheDataAndNothingElse() throws Exception {
-    ClusterSpec clusterSpec = ClusterSpec.usual("raft", 3);
-    StoredCluster.fresh(clusterSpec).write(home.resolve("cluster.properties"));
+    ClusterSpec spec = ClusterSpec.usual("raft", 3);
+    StoredCluster.fresh(spec).write(home.resolve("cluster.properties"));
     Files.createDirectories(home.resolve("node1/chunks"));
     Files.writeString(home.resolve("node1/chunks/a"), "bytes");
     Files.writeString(home.resolve("history"), "mine");
 
-    assertThat(lab.stored()).contains(clusterSpec);
-    assertThat(lab.reset()).contains(clusterSpec);
+    assertThat(lab.lifecycle().stored()).contains(spec);
+    assertThat(lab.lifecycle().reset()).contains(spec);
 
-    assertThat(lab.stored()).isEmpty();
+    assertThat(lab.lifecycle().stored()).isEmpty();
     assertThat(home.resolve("node1")).doesNotExist();
     assertThat(home.resolve("history")).exists();
-    assertThat(lab.reset()).isEmpty();
+    assertThat(lab.lifecycle().reset()).isEmpty();
   }
 
   @Test
   void aClusterThatDoesNotStartLeavesNothing() {
-    assertThatThrownBy(() -> lab.up(ClusterSpec.usual("basic", 0), (done, total, what) -> {}))
+    assertThatThrownBy(
+            () -> lab.lifecycle().up(ClusterSpec.usual("basic", 0), (done, total, what) -> {}))
         .hasMessageContaining("node1 did not start: exit status");
     assertThat(lab.cluster()).isEmpty();
     assertThat(home.resolve("cluster.properties")).doesNotExist();

@@ -20,15 +20,16 @@ class NodeListTest {
   @Test
   void aHomeGoesOnWithThePresentMembers() throws Exception {
     Path file = folder.resolve("cluster.properties");
-    ClusterStateFile book =
+    ClusterStateFile stateFile =
         new ClusterStateFile(file, StoredCluster.fresh(ClusterSpec.usual("raft", 3)));
-    book.change(r -> r.with(NodeId.of(6), new NodeList.Seat("zone6", 1, false, false, false)));
-    book.change(r -> r.without(NodeId.of(1)));
-    book.change(r -> r.changed(NodeId.of(2), NodeList.Seat::emptied));
+    stateFile.change(
+        r -> r.with(NodeId.of(6), new NodeList.Member("zone6", 1, false, false, false)));
+    stateFile.change(r -> r.without(NodeId.of(1)));
+    stateFile.change(r -> r.changed(NodeId.of(2), NodeList.Member::asWiped));
 
     StoredCluster read = StoredCluster.read(file).orElseThrow();
-    assertThat(read.nodeList()).isEqualTo(book.nodeList());
-    assertThat(read.clusterSpec()).isEqualTo(ClusterSpec.usual("raft", 3));
+    assertThat(read.nodeList()).isEqualTo(stateFile.nodeList());
+    assertThat(read.spec()).isEqualTo(ClusterSpec.usual("raft", 3));
     assertThat(read.nodeList().nodes()).containsExactly(NodeId.of(2), NodeId.of(3), NodeId.of(6));
     assertThat(read.nodeList().wiped()).containsExactly(NodeId.of(2));
   }

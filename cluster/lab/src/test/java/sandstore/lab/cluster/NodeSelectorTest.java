@@ -45,9 +45,8 @@ class NodeSelectorTest {
   private static String nodes(String... words) {
     return String.join(
         " ",
-        NodeSelector.of(NodeList.of(SHAPE), view()).nodes(List.of(words)).stream()
-            .map(NodeId::name)
-            .toList());
+        new NodeSelector(NodeList.of(SHAPE), view())
+            .nodes(List.of(words)).stream().map(NodeId::name).toList());
   }
 
   @Test
@@ -64,7 +63,7 @@ class NodeSelectorTest {
 
   @Test
   void clientIsAnEndOfALinkOnly() {
-    assertThat(NodeSelector.of(NodeList.of(SHAPE), view()).ends(List.of("client", "leader")))
+    assertThat(new NodeSelector(NodeList.of(SHAPE), view()).ends(List.of("client", "leader")))
         .containsExactly(NodeId.CLIENT, NodeId.of(2));
     assertThatThrownBy(() -> nodes("client")).hasMessage("there is no node named client");
   }
@@ -82,7 +81,7 @@ class NodeSelectorTest {
     assertThatThrownBy(() -> nodes("zone3")).hasMessage("there is no zone3");
     assertThatThrownBy(() -> nodes(",")).hasMessage("no node is named");
     assertThatThrownBy(
-            () -> NodeSelector.of(NodeList.of(SHAPE), ClusterView.EMPTY).nodes(List.of("leader")))
+            () -> new NodeSelector(NodeList.of(SHAPE), ClusterView.EMPTY).nodes(List.of("leader")))
         .hasMessage("no running node leads now");
   }
 }

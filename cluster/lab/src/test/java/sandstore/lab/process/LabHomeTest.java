@@ -50,7 +50,7 @@ class LabHomeTest {
   }
 
   @Test
-  void anEmptyTokenThatAFullDiskLeftIsMadeAnew() throws Exception {
+  void anEmptyTokenThatAFullDiskLeftIsReplaced() throws Exception {
     try (LabHome labHome = LabHome.open(folder)) {
       Files.createFile(labHome.tokenFile());
       assertThat(labHome.token()).isEqualTo(labHome.token());
@@ -73,8 +73,8 @@ class LabHomeTest {
 
   @Test
   void aRecordOfAProcessIsReadAsItWasWritten() {
-    ProcessIdentity processIdentity = new ProcessIdentity(12, Instant.ofEpochMilli(1700000000123L));
-    assertThat(ProcessIdentity.parse(processIdentity.line())).contains(processIdentity);
+    ProcessIdentity identity = new ProcessIdentity(12, Instant.ofEpochMilli(1700000000123L));
+    assertThat(ProcessIdentity.parse(identity.line())).contains(identity);
     assertThat(ProcessIdentity.parse("12 17000000001x")).isEmpty();
     assertThat(ProcessIdentity.parse("12")).isEmpty();
   }

@@ -10,11 +10,11 @@ final class LabMain {
 
   public static void main(String[] args) throws Exception {
     LabHome labHome = LabHome.open(Path.of(args[0]));
-    NodeSpawner nodeSpawner =
+    NodeSpawner spawner =
         new NodeSpawner(
             labHome, NodeSpawnerTest.child(), Watchdog.start(), new OrphanReaper(labHome));
-    NodeProcess reader = NodeSpawnerTest.start(nodeSpawner, NodeId.of(1));
-    NodeProcess paused = NodeSpawnerTest.start(nodeSpawner, NodeId.of(2));
+    NodeProcess reader = NodeSpawnerTest.start(spawner, NodeId.of(1));
+    NodeProcess paused = NodeSpawnerTest.start(spawner, NodeId.of(2));
     reader.listening().join();
     paused.listening().join();
     paused.pause();

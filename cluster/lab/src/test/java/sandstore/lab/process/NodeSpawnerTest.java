@@ -29,8 +29,8 @@ class NodeSpawnerTest {
   @TempDir Path folder;
   private LabHome labHome;
   private Watchdog watchdog;
-  private OrphanReaper orphanReaper;
-  private NodeSpawner nodeSpawner;
+  private OrphanReaper reaper;
+  private NodeSpawner spawner;
 
   static List<String> child() {
     return List.of(
@@ -44,17 +44,17 @@ class NodeSpawnerTest {
         ChildMain.class.getName());
   }
 
-  static NodeProcess start(NodeSpawner nodeSpawner, NodeId node) throws IOException {
-    Files.createDirectories(nodeSpawner.labHome().folder(node));
-    return nodeSpawner.start(node);
+  static NodeProcess start(NodeSpawner spawner, NodeId node) throws IOException {
+    Files.createDirectories(spawner.home().folder(node));
+    return spawner.start(node);
   }
 
   @BeforeEach
   void open() throws Exception {
     labHome = LabHome.open(folder);
     watchdog = Watchdog.start();
-    orphanReaper = new OrphanReaper(labHome);
-    nodeSpawner = new NodeSpawner(labHome, child(), watchdog, orphanReaper);
+    reaper = new OrphanReaper(labHome);
+    spawner = new NodeSpawner(labHome, child(), watchdog, reaper);
   }
 
   @AfterEach
@@ -75,7 +75,7 @@ class NodeSpawnerTest {
 
   private NodeProcess startOne() {
     try {
-      return start(nodeSpawner, NodeId.of(1));
+      return start(spawner, NodeId.of(1));
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
@@ -84,7 +84,7 @@ class NodeSpawnerTest {
   @Test
   void theSystemSpeaksEnglishToANodeAndFileNamesKeepTheirCharacters() {
     Map<String, String> environment = new HashMap<>(Map.of("LC_ALL", "de_DE.UTF-8", "TERM", "vt"));
-    NodeSpawner.speakEnglish(environment);
+    NodeSpawner.useEnglishMessages(environment);
     assertThat(environment)
         .isEqualTo(Map.of("LC_CTYPE", "de_DE.UTF-8", "LC_MESSAGES", "C", "TERM", "vt"));
   }
@@ -133,8 +133,7 @@ class NodeSpawnerTest {
   void aNodeThatEndsOfItselfSaysWhy() throws Exception {
     Files.createDirectories(labHome.folder(NodeId.of(1)));
     String script = "echo 'the folder is of another cluster' >&2; exit 2";
-    NodeSpawner refusing =
-        new NodeSpawner(labHome, List.of("sh", "-c", script), watchdog, orphanReaper);
+    NodeSpawner refusing = new NodeSpawner(labHome, List.of("sh", "-c", script), watchdog, reaper);
     NodeProcess node = refusing.start(NodeId.of(1));
     node.onExit().join();
     assertThat(node.cause()).isEqualTo("exit status 2: the folder is of another cluster");
@@ -165,13 +164,13 @@ class NodeSpawnerTest {
   }
 
   @Test
-  void theReaperEndsWhatALabLeftAndNobodyElse() throws Exception {
+  void theReaperKillsOnlyWhatALabLeft() throws Exception {
     Process left = new ProcessBuilder("sleep", "600").start();
     Process other = new ProcessBuilder("sleep", "600").start();
     try {
       send("STOP", left.pid());
-      orphanReaper.started(left.toHandle());
-      // an id that the system gave to somebody else meanwhile
+      reaper.started(left.toHandle());
+      // an id that the system gave to another process meanwhile
       Files.writeString(
           labHome.pidFile(),
           Files.readString(labHome.pidFile()) + other.pid() + " 1000000000000\nhalf a li");

@@ -17,7 +17,7 @@ import sandstore.lab.view.EventFold;
 import sandstore.proto.Event;
 import sandstore.proto.NodeSpawned;
 
-/** A recording from anybody is played or refused. */
+/** An untrusted recording is played or refused. */
 final class FuzzedRecordingTest {
   private static final int RECORDINGS = 1500;
 

@@ -54,7 +54,7 @@ public final class ExportCommand implements LabCommand {
     Path path = context.local(file);
     ViewOptions options = ViewSettings.options(view, theme);
     try {
-      new Export(context.lab().events(), FrameSize.of(size), options)
+      new Export(context.cluster().events(), FrameSize.of(size), options)
           .write(path, System.nanoTime());
     } catch (NoSuchFileException e) {
       throw new UsageException("cannot write " + path + ": there is no such folder", "");

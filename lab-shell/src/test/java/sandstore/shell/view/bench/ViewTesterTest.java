@@ -8,11 +8,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 
 class ViewTesterTest {
   @Test
   void framesAndKeysAreMeasured(@TempDir Path home) throws Exception {
-    try (Lab lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    try (Lab lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
         ViewTester tester = new ViewTester(lab, "overview")) {
       ViewTester.Usage before = tester.usage();
       assertThat(tester.firstFrameMillis()).isPositive();

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
 import sandstore.lab.reply.Reply;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Theme;
@@ -37,7 +38,7 @@ class ViewFailuresTest {
 
   @BeforeEach
   void open() {
-    lab = new Lab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
+    lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
   }
 
   @AfterEach

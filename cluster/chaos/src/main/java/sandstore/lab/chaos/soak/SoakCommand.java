@@ -128,7 +128,7 @@ public final class SoakCommand implements LabCommand {
   }
 
   private void validate(CommandContext context) {
-    if (context.lab().cluster().isPresent() || context.lab().stored().isPresent()) {
+    if (context.lab().cluster().isPresent() || context.lab().lifecycle().stored().isPresent()) {
       throw new UsageException(
           "there is a cluster in " + context.lab().home() + ", and a soak makes its own",
           "lab --home OTHER soak, or down; reset");

@@ -78,9 +78,9 @@ public final class SoakTrial {
     } finally {
       boolean interrupted = Thread.interrupted();
       if (lab.cluster().isPresent()) {
-        lab.down();
+        lab.lifecycle().down();
       }
-      lab.reset();
+      lab.lifecycle().reset();
       if (interrupted) {
         Thread.currentThread().interrupt();
       }

@@ -24,10 +24,9 @@ import sandstore.lab.reply.Style;
     })
 public final class Attach implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) {
-    String line = "lab attach --home " + quoted(commandContext.lab().home().toString());
-    commandContext.result(
-        "attach", Map.of("line", line), "in another terminal: " + Style.STRONG.of(line));
+  public void run(CommandContext context) {
+    String line = "lab attach --home " + quoted(context.lab().home().toString());
+    context.result("attach", Map.of("line", line), "in another terminal: " + Style.STRONG.of(line));
   }
 
   private static String quoted(String path) {

@@ -66,9 +66,9 @@ public final class Certs implements LabCommand {
   private int days = 365;
 
   @Override
-  public void run(CommandContext commandContext) throws IOException {
+  public void run(CommandContext context) throws IOException {
     List<NodeId> owners = owners();
-    Path path = commandContext.local(folder);
+    Path path = context.local(folder);
     if (path.getParent() == null) {
       throw new UsageException("keys need a folder of their own, not " + path, "certs keys");
     }
@@ -85,7 +85,7 @@ public final class Certs implements LabCommand {
         made.isEmpty()
             ? "all certificates exist already"
             : "made " + made.size() + " certificates, valid for " + days + " days";
-    commandContext.result(
+    context.result(
         "certs",
         Map.of("folder", path.toString(), "made", made, "authority", found ? "found" : "made"),
         (found ? "found the authority; " : "made an authority; ") + certificates,

@@ -24,8 +24,8 @@ import sandstore.lab.syntax.UsageException;
     description = "Says what is wrong with this machine, and what to do about it.")
 public final class Doctor implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    examine(commandContext.lab().home(), commandContext.json(), commandContext::reply);
+  public void run(CommandContext context) throws InterruptedException {
+    examine(context.lab().home(), context.json(), context::reply);
   }
 
   /**

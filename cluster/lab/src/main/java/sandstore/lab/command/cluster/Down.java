@@ -16,10 +16,10 @@ import sandstore.lab.command.shared.NodeText;
     footer = {"  down", "  up"})
 public final class Down implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    List<String> nodes = NodeText.names(commandContext.cluster().nodes());
-    commandContext.lab().down();
-    commandContext.result(
+  public void run(CommandContext context) throws InterruptedException {
+    List<String> nodes = NodeText.names(context.cluster().nodes());
+    context.lab().lifecycle().down();
+    context.result(
         "down",
         Map.of("nodes", nodes),
         "down; the data stays (up uses it again, reset deletes it)");

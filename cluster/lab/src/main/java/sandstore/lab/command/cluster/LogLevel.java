@@ -52,20 +52,20 @@ public final class LogLevel implements LabCommand {
   private String subject = "";
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     String logger =
         subject.isEmpty() ? "sandstore" : subject.contains(".") ? subject : EVENT_LOGGERS + subject;
     String name = level.name().toLowerCase(Locale.ROOT);
     LogLevelRequest request = LogLevelRequest.newBuilder().setLogger(logger).setLevel(name).build();
-    List<NodeId> nodes = commandContext.nodes(List.of(target));
+    List<NodeId> nodes = context.nodes(List.of(target));
     List<String> text = new ArrayList<>();
     for (NodeId node : nodes) {
-      String before = commandContext.cluster().calls().admin(node).setLogLevel(request).getBefore();
+      String before = context.cluster().calls().admin(node).setLogLevel(request).getBefore();
       text.add(
           "%s logs %s at %s (before: %s)"
               .formatted(node, logger, name, before.toLowerCase(Locale.ROOT)));
     }
-    commandContext.result(
+    context.result(
         "loglevel", Map.of("nodes", NodeText.names(nodes), "logger", logger, "level", name), text);
   }
 }

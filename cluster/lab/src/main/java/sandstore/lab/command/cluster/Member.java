@@ -65,18 +65,18 @@ public final class Member implements LabCommand {
   private boolean force;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    MembershipChanges changes = commandContext.cluster().membershipChanges();
+  public void run(CommandContext context) throws InterruptedException {
+    MembershipChanges changes = context.cluster().membershipChanges();
     List<String> steps = new ArrayList<>();
     Consumer<String> report =
         step -> {
           steps.add(step);
-          commandContext.note(step);
+          context.note(step);
         };
     NodeId changed;
     switch (verb) {
       case "" -> {
-        list(commandContext);
+        list(context);
         return;
       }
       case "add" -> {
@@ -90,7 +90,7 @@ public final class Member implements LabCommand {
         if (node == null) {
           throw new UsageException("NODE is missing", "member remove node2");
         }
-        changed = commandContext.nodes(List.of(node)).get(0);
+        changed = context.nodes(List.of(node)).get(0);
         changes.remove(changed, force, report::accept);
       }
       default ->
@@ -98,7 +98,7 @@ public final class Member implements LabCommand {
               "member adds or removes, and cannot " + Style.harmless(verb),
               "member add, member remove node2");
     }
-    ClusterView view = commandContext.view();
+    ClusterView view = context.view();
     boolean added = verb.equals("add");
     String state = view.voters().contains(changed) ? " is a voter" : " is a learner";
     Map<String, Object> fields = new LinkedHashMap<>();
@@ -107,12 +107,13 @@ public final class Member implements LabCommand {
     fields.put("steps", steps);
     fields.put("voters", NodeText.names(view.voters()));
     String text = Style.NODE.of(changed) + (added ? state : " is no longer a member");
-    commandContext.result("member", fields, text + "; " + MembershipChanges.words(view));
+    context.result(
+        "member", fields, text + "; " + context.cluster().membershipChanges().quorumText());
   }
 
-  private static void list(CommandContext commandContext) throws InterruptedException {
-    Cluster cluster = commandContext.cluster();
-    ClusterView view = commandContext.view();
+  private static void list(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    ClusterView view = context.view();
     TableResponse table = cluster.membershipChanges().table();
     List<Map<String, Object>> members = new ArrayList<>();
     List<String> text = new ArrayList<>();
@@ -144,8 +145,7 @@ public final class Member implements LabCommand {
                   fields.get("zone"),
                   fields.get("process")));
     }
-    text.add(MembershipChanges.words(view));
-    commandContext.result(
-        "member", Map.of("members", members, "voters", table.getVotersList()), text);
+    text.add(cluster.membershipChanges().quorumText());
+    context.result("member", Map.of("members", members, "voters", table.getVotersList()), text);
   }
 }

@@ -15,8 +15,8 @@ import sandstore.lab.LabCommand;
     footer = {"  reset", "  up replicated"})
 public final class Reset implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
-    commandContext.lab().reset();
-    commandContext.result("reset", Map.of(), "the lab is empty; start one: up raft --nodes 5");
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    context.lab().lifecycle().reset();
+    context.result("reset", Map.of(), "the lab is empty; start one: up raft --nodes 5");
   }
 }

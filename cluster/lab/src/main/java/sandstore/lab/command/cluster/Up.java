@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.CompilerFlags;
 import sandstore.lab.LabCommand;
@@ -116,25 +117,24 @@ public final class Up implements LabCommand {
   private boolean lasting;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
+  public void run(CommandContext context) throws InterruptedException, IOException {
     ClusterSpec spec = spec();
     AtomicBoolean noted = new AtomicBoolean();
     long started = System.nanoTime();
-    commandContext
-        .lab()
-        .up(
-            spec,
-            new NodeEndpoints(bind, Optional.ofNullable(certificates).map(commandContext::local)),
-            lasting ? CompilerFlags.BOTH : CompilerFlags.USUAL,
-            (done, total, what) -> {
-              if (!noted.getAndSet(true)) { // the lab accepts the cluster before the first call
-                commandContext.note(MemoryCheck.words(spec.nodes()));
-              }
-              commandContext.progress("up", done, total, "nodes", what);
-            });
+    ClusterLifecycle lifecycle = context.lab().lifecycle();
+    lifecycle.up(
+        spec,
+        new NodeEndpoints(bind, Optional.ofNullable(certificates).map(context::local)),
+        lasting ? CompilerFlags.BOTH : CompilerFlags.USUAL,
+        (done, total, what) -> {
+          if (!noted.getAndSet(true)) { // the lab accepts the cluster before the first call
+            context.note(MemoryCheck.words(spec.nodes()));
+          }
+          context.progress("up", done, total, "nodes", what);
+        });
     double seconds = (System.nanoTime() - started) / 1e9;
-    ClusterView view = commandContext.view();
-    ClusterSpec running = commandContext.cluster().clusterSpec();
+    ClusterView view = context.view();
+    ClusterSpec running = context.cluster().clusterSpec();
     List<String> text = new ArrayList<>();
     text.add(
         String.format(Locale.ROOT, "%s is up in %.1f s: ", running.words(), seconds)
@@ -149,7 +149,7 @@ public final class Up implements LabCommand {
     fields.put("leader", view.leader().map(l -> l.id().name()).orElse(""));
     fields.put("seconds", seconds);
     fields.put("unheard", NodeText.names(view.unheard()));
-    commandContext.result("up", fields, text);
+    context.result("up", fields, text);
   }
 
   /** {@code node1 is leader in term 1}. */

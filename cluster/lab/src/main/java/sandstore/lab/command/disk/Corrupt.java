@@ -57,14 +57,10 @@ public final class Corrupt implements LabCommand {
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    NodeId node = NodeText.one(commandContext, target);
+  public void run(CommandContext context) throws InterruptedException {
+    NodeId node = NodeText.one(context, target);
     boolean exited =
-        commandContext
-            .view()
-            .node(node)
-            .filter(n -> n.process() == NodeView.Process.EXITED)
-            .isPresent();
+        context.view().node(node).filter(n -> n.process() == NodeView.Process.EXITED).isPresent();
     String detected =
         "detected when " + node + " starts: " + (exited ? "start " : "restart ") + node;
     String hint = "up raft has all three";
@@ -77,12 +73,12 @@ public final class Corrupt implements LabCommand {
         hint = "snapshot " + node + " makes one";
       }
       default -> {
-        damage = DiskDamage.chunks(chunks(commandContext));
+        damage = DiskDamage.chunks(chunks(context));
         hint = "chunks FILE shows which nodes have it";
         detected = "detected when a client or the scrubber reads the chunk there";
       }
     }
-    List<DiskDamage.Place> places = commandContext.cluster().corrupt(node, damage.by(how));
+    List<DiskDamage.Place> places = context.cluster().disks().corrupt(node, damage.by(how));
     if (places.isEmpty()) {
       throw new UsageException(node + " has no " + what + " on its disk", hint);
     }
@@ -96,17 +92,17 @@ public final class Corrupt implements LabCommand {
       fields.add(Map.of("file", place.file(), "offset", place.offset(), "bytes", place.bytes()));
     }
     text.add(Style.DIM.of(detected));
-    commandContext.result("corrupt", Map.of("node", node.name(), "places", fields), text);
+    context.result("corrupt", Map.of("node", node.name(), "places", fields), text);
   }
 
   /** The chunk of this id, or all chunks of this file. */
-  private List<ChunkKey> chunks(CommandContext commandContext) throws InterruptedException {
+  private List<ChunkKey> chunks(CommandContext context) throws InterruptedException {
     if (ChunkKey.isName(what)) {
       return List.of(ChunkKey.parse(what));
     }
-    StoreClient client = commandContext.cluster().client();
+    StoreClient client = context.cluster().client();
     Manifest manifest =
-        client.manifest(RemoteFiles.path(what), options.call(commandContext)).getManifest();
+        client.manifest(RemoteFiles.path(what), options.call(context)).getManifest();
     return manifest.getChunksList().stream().map(c -> ChunkKey.of(c.getId())).toList();
   }
 }

@@ -44,7 +44,7 @@ public final class DiskCommand implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     int state = 0;
     while (state < words.size() && !STATES.contains(words.get(state))) {
       state++;
@@ -52,10 +52,10 @@ public final class DiskCommand implements LabCommand {
     if (state == 0 || state == words.size()) {
       throw new UsageException("disk needs a node and a state", USAGE);
     }
-    List<NodeId> nodes = commandContext.nodes(words.subList(0, state));
+    List<NodeId> nodes = context.nodes(words.subList(0, state));
     UnaryOperator<NodeRule.Builder> fault =
         fault(words.get(state), words.subList(state + 1, words.size()));
-    new FaultReply(commandContext, "disk").changeNodes(nodes, rule -> fault.apply(healthy(rule)));
+    new FaultReply(context, "disk").changeNodes(nodes, rule -> fault.apply(healthy(rule)));
   }
 
   private static NodeRule.Builder healthy(NodeRule.Builder rule) {

@@ -31,9 +31,8 @@ public final class PowerLoss implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Map<NodeId, PowerFailure> losses =
-        commandContext.cluster().powerLoss(targets.nodes(commandContext));
+  public void run(CommandContext context) throws InterruptedException {
+    Map<NodeId, PowerFailure> losses = context.cluster().disks().losePower(targets.nodes(context));
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
     losses.forEach(
@@ -46,7 +45,7 @@ public final class PowerLoss implements LabCommand {
                   "bytes", loss.bytes(),
                   "names", loss.names()));
         });
-    commandContext.result("powerloss", Map.of("nodes", fields), text);
+    context.result("powerloss", Map.of("nodes", fields), text);
   }
 
   private static String describe(PowerFailure loss) {

@@ -40,13 +40,13 @@ public final class Skew implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     if (words.size() < 2) {
       throw new UsageException("skew needs a node and a duration", USAGE);
     }
-    List<NodeId> nodes = commandContext.nodes(words.subList(0, words.size() - 1));
+    List<NodeId> nodes = context.nodes(words.subList(0, words.size() - 1));
     long skew = millis(words.get(words.size() - 1));
-    new FaultReply(commandContext, "skew").changeNodes(nodes, rule -> rule.setSkewMillis(skew));
+    new FaultReply(context, "skew").changeNodes(nodes, rule -> rule.setSkewMillis(skew));
   }
 
   /** {@code -2m} is a duration, not an option. */

@@ -63,10 +63,10 @@ public final class Unsafe implements LabCommand {
   private String state = "";
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    ClusterView view = commandContext.cluster().view();
+  public void run(CommandContext context) throws InterruptedException {
+    ClusterView view = context.cluster().view();
     if (what == null) {
-      list(commandContext, SafetySetting.off(view));
+      list(context, SafetySetting.off(view));
       return;
     }
     String word = Style.harmless(what);
@@ -87,8 +87,7 @@ public final class Unsafe implements LabCommand {
     }
     List<NodeId> nodes = List.copyOf(view.nodes().keySet());
     String text = off ? describe(setting) : word + " is on again";
-    new FaultReply(commandContext, "unsafe")
-        .changeNodes(nodes, rule -> setting.set(rule, off), text);
+    new FaultReply(context, "unsafe").changeNodes(nodes, rule -> setting.set(rule, off), text);
   }
 
   private static void requireEffect(SafetySetting setting, String topology) {
@@ -108,14 +107,13 @@ public final class Unsafe implements LabCommand {
     return Style.BAD.of(setting.word() + " is off") + ": " + setting.meaning();
   }
 
-  private static void list(CommandContext commandContext, List<SafetySetting> off) {
+  private static void list(CommandContext context, List<SafetySetting> off) {
     List<String> text = new ArrayList<>();
     off.forEach(s -> text.add(describe(s) + Style.DIM.of("   unsafe " + s.word() + " on")));
     if (off.isEmpty()) {
       text.add("everything is on: acknowledged data is safe");
     }
-    commandContext.result(
-        "unsafe", Map.of("off", off.stream().map(SafetySetting::word).toList()), text);
+    context.result("unsafe", Map.of("off", off.stream().map(SafetySetting::word).toList()), text);
   }
 
   /** For completion. */

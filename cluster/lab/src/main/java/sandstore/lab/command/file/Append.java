@@ -43,19 +43,19 @@ public final class Append implements LabCommand {
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
-    commandContext.cluster();
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    context.cluster();
     if (text == null) {
       if (second == null) {
         throw new UsageException(
             "REMOTE is missing", "append LOCAL REMOTE, or append --text STRING REMOTE");
       }
-      try (LocalSource source = LocalSource.open(commandContext, first)) {
-        append(commandContext, source, RemoteFiles.target(second, RemoteFiles.name(first)));
+      try (LocalSource source = LocalSource.open(context, first)) {
+        append(context, source, RemoteFiles.target(second, RemoteFiles.name(first)));
       }
     } else if (second == null) {
       LocalSource source = LocalSource.of(text.getBytes(StandardCharsets.UTF_8));
-      append(commandContext, source, RemoteFiles.path(first));
+      append(context, source, RemoteFiles.path(first));
     } else {
       throw new UsageException("--text needs one path in the store", "append --text more /notes");
     }
@@ -65,11 +65,11 @@ public final class Append implements LabCommand {
    * The client repeats an attempt by itself if all bytes are in its memory. A longer source is read
    * again here.
    */
-  private void append(CommandContext commandContext, LocalSource source, String path)
+  private void append(CommandContext context, LocalSource source, String path)
       throws InterruptedException, IOException {
-    TransferReport report = new TransferReport(commandContext, "append " + path);
-    Call call = options.call(commandContext, source.length(), false);
-    StoreClient client = commandContext.cluster().client();
+    TransferReport report = new TransferReport(context, "append " + path);
+    Call call = options.call(context, source.length(), false);
+    StoreClient client = context.cluster().client();
     for (int attempt = 1; ; attempt++) {
       try {
         FileInfo info = client.append(source.stream(), path, call, report);

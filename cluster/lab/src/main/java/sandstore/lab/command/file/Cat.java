@@ -48,10 +48,10 @@ public final class Cat implements LabCommand {
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(remote);
-    StoreClient client = commandContext.cluster().client();
-    Call call = options.call(commandContext);
+    StoreClient client = context.cluster().client();
+    Call call = options.call(context);
     long length = client.stat(path, call).getInfo().getLength();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     if (!range.equals(Range.WHOLE)) {
@@ -66,6 +66,6 @@ public final class Cat implements LabCommand {
     }
     String text = bytes.toString(StandardCharsets.UTF_8);
     List<String> lines = text.lines().map(Style::harmless).toList();
-    commandContext.result("cat", Map.of("path", path, "text", text), lines);
+    context.result("cat", Map.of("path", path, "text", text), lines);
   }
 }

@@ -67,17 +67,17 @@ public final class Get implements LabCommand {
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
-    StoreClient client = commandContext.cluster().client();
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    StoreClient client = context.cluster().client();
     String path = RemoteFiles.path(remote);
-    Path to = target(commandContext, path);
+    Path to = target(context, path);
     Optional<NodeId> source =
-        Optional.ofNullable(from).map(name -> commandContext.nodes(List.of(name)).get(0));
-    TransferReport report = new TransferReport(commandContext, "get " + path);
+        Optional.ofNullable(from).map(name -> context.nodes(List.of(name)).get(0));
+    TransferReport report = new TransferReport(context, "get " + path);
     FileInfo info;
-    try (LocalTarget target = LocalTarget.open(to, commandContext)) {
-      long length = client.stat(path, options.call(commandContext)).getInfo().getLength();
-      Call call = options.call(commandContext, length);
+    try (LocalTarget target = LocalTarget.open(to, context)) {
+      long length = client.stat(path, options.call(context)).getInfo().getLength();
+      Call call = options.call(context, length);
       info =
           range.equals(Range.WHOLE)
               ? client.get(path, target.stream(), source, hashed ? call.withHash() : call, report)
@@ -88,11 +88,11 @@ public final class Get implements LabCommand {
     fields.put("local", to.toString());
     fields.put("seconds", report.seconds());
     String text = RemoteFiles.describe(info) + " -> " + to + " (" + report.summary() + ")";
-    commandContext.result("get", fields, text);
+    context.result("get", fields, text);
   }
 
   /** The local file to write. */
-  private Path target(CommandContext commandContext, String path) {
+  private Path target(CommandContext context, String path) {
     String name = RemoteFiles.name(path);
     if (name.isEmpty()) {
       throw new UsageException(
@@ -102,9 +102,9 @@ public final class Get implements LabCommand {
       throw new UsageException(
           "get writes a file, not standard output", "cat " + path + " shows the file");
     }
-    Path to = commandContext.local(local);
+    Path to = context.local(local);
     if (Files.isDirectory(to)) {
-      return commandContext.local(RemoteFiles.in(local, name));
+      return context.local(RemoteFiles.in(local, name));
     }
     if (local.endsWith("/")) {
       throw new UsageException("there is no local folder " + to, "make it first, or name a file");

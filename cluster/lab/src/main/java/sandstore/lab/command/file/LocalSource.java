@@ -70,19 +70,19 @@ interface LocalSource extends AutoCloseable {
    * @param typed a path, or {@code -} for standard input
    * @throws UsageException if there is no such file, or if it cannot be stored
    */
-  static LocalSource open(CommandContext commandContext, String typed)
+  static LocalSource open(CommandContext context, String typed)
       throws IOException, InterruptedException {
     if (LocalFiles.isStandardInput(typed)) {
-      return SpooledInput.of(standardInput(commandContext), "standard input", commandContext);
+      return SpooledInput.of(standardInput(context), "standard input", context);
     }
-    Path file = commandContext.local(typed);
+    Path file = context.local(typed);
     LocalFileKind kind = kind(file);
-    requireOwnDescriptor(commandContext, file, kind);
+    requireOwnDescriptor(context, file, kind);
     return switch (kind) {
-      case FILE -> ofFile(file, commandContext);
+      case FILE -> ofFile(file, context);
       case PIPE -> {
-        try (InputStream pipe = NamedPipe.reader(file, commandContext)) {
-          yield SpooledInput.of(pipe, file.toString(), commandContext);
+        try (InputStream pipe = NamedPipe.reader(file, context)) {
+          yield SpooledInput.of(pipe, file.toString(), context);
         }
       }
       case FOLDER -> {
@@ -103,8 +103,8 @@ interface LocalSource extends AutoCloseable {
     };
   }
 
-  private static InputStream standardInput(CommandContext commandContext) {
-    return commandContext
+  private static InputStream standardInput(CommandContext context) {
+    return context
         .input()
         .orElseThrow(
             () ->
@@ -130,17 +130,16 @@ interface LocalSource extends AutoCloseable {
    * Refuses file descriptors that the shell did not pass to the lab. The shell passes the pipes
    * that it makes for {@code <(..)}; under other numbers, the lab has files of its own.
    */
-  private static void requireOwnDescriptor(
-      CommandContext commandContext, Path file, LocalFileKind kind) {
+  private static void requireOwnDescriptor(CommandContext context, Path file, LocalFileKind kind) {
     boolean descriptor = DESCRIPTOR_FOLDERS.stream().anyMatch(file::startsWith);
-    if (descriptor && (commandContext.input().isEmpty() || kind != LocalFileKind.PIPE)) {
+    if (descriptor && (context.input().isEmpty() || kind != LocalFileKind.PIPE)) {
       throw new UsageException(
           file + " is another file in each process, and the lab is a process of its own",
           "copy it into a file first");
     }
   }
 
-  private static LocalSource ofFile(Path file, CommandContext commandContext)
+  private static LocalSource ofFile(Path file, CommandContext context)
       throws IOException, InterruptedException {
     long size = Files.size(file);
     if (size > PAGE_BYTES) {
@@ -155,7 +154,7 @@ interface LocalSource extends AutoCloseable {
         return of(Arrays.copyOf(start, (int) size));
       }
       InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), all);
-      return SpooledInput.of(whole, file.toString(), commandContext);
+      return SpooledInput.of(whole, file.toString(), context);
     }
   }
 }

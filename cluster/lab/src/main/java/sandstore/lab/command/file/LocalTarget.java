@@ -37,12 +37,12 @@ final class LocalTarget implements AutoCloseable {
   /**
    * @throws UsageException if no file can be written there; nothing has changed then
    */
-  static LocalTarget open(Path path, CommandContext commandContext)
+  static LocalTarget open(Path path, CommandContext context)
       throws IOException, InterruptedException {
     try {
       return switch (LocalFileKind.of(path)) {
         case FILE -> replacing(path.toRealPath());
-        case PIPE -> new LocalTarget(path, null, NamedPipe.writer(path, commandContext));
+        case PIPE -> new LocalTarget(path, null, NamedPipe.writer(path, context));
         case DEVICE -> new LocalTarget(path, null, Files.newOutputStream(path));
         case FOLDER ->
             throw new UsageException(path + " is a folder", "give the file another name");

@@ -53,15 +53,15 @@ public final class Ls implements LabCommand {
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(remote);
-    StoreClient client = commandContext.cluster().client();
+    StoreClient client = context.cluster().client();
     List<FileInfo> entries = new ArrayList<>();
     String last = after;
     ListResponse page;
     do {
       int size = Math.min(PAGE, limit - entries.size());
-      page = client.list(path, last, size, options.call(commandContext));
+      page = client.list(path, last, size, options.call(context));
       entries.addAll(page.getEntriesList());
       last = entries.isEmpty() ? "" : name(entries.get(entries.size() - 1));
     } while (page.getMore() && entries.size() < limit);
@@ -81,7 +81,7 @@ public final class Ls implements LabCommand {
     fields.put("more", page.getMore());
     fields.put("last", last);
     fields.put("stale", page.getStamp().getStale());
-    commandContext.result("ls", fields, text);
+    context.result("ls", fields, text);
   }
 
   private static String name(FileInfo info) {

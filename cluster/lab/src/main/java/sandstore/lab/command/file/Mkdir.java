@@ -29,9 +29,9 @@ public final class Mkdir implements LabCommand {
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(remote);
-    commandContext.cluster().client().makeFolder(path, parents, options.call(commandContext));
-    commandContext.result("mkdir", Map.of("path", path), "made " + path);
+    context.cluster().client().makeFolder(path, parents, options.call(context));
+    context.result("mkdir", Map.of("path", path), "made " + path);
   }
 }

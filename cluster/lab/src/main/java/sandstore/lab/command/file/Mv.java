@@ -37,9 +37,9 @@ public final class Mv implements LabCommand {
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    StoreClient client = commandContext.cluster().client();
-    Call call = options.call(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    StoreClient client = context.cluster().client();
+    Call call = options.call(context);
     String oldPath = RemoteFiles.path(from);
     String newPath = RemoteFiles.target(to, RemoteFiles.name(oldPath));
     try {
@@ -53,7 +53,6 @@ public final class Mv implements LabCommand {
       newPath = RemoteFiles.in(newPath, RemoteFiles.name(oldPath));
       client.rename(oldPath, newPath, replace, call);
     }
-    commandContext.result(
-        "mv", Map.of("from", oldPath, "to", newPath), oldPath + " is now " + newPath);
+    context.result("mv", Map.of("from", oldPath, "to", newPath), oldPath + " is now " + newPath);
   }
 }

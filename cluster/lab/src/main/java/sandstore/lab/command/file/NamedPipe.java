@@ -31,19 +31,19 @@ final class NamedPipe {
   private NamedPipe() {}
 
   /** Waits until another program writes into the pipe. */
-  static InputStream reader(Path pipe, CommandContext commandContext)
+  static InputStream reader(Path pipe, CommandContext context)
       throws IOException, InterruptedException {
-    return open(pipe, () -> Files.newInputStream(pipe), "writes into ", commandContext);
+    return open(pipe, () -> Files.newInputStream(pipe), "writes into ", context);
   }
 
   /** Waits until another program reads from the pipe. */
-  static OutputStream writer(Path pipe, CommandContext commandContext)
+  static OutputStream writer(Path pipe, CommandContext context)
       throws IOException, InterruptedException {
-    return open(pipe, () -> Files.newOutputStream(pipe), "reads from ", commandContext);
+    return open(pipe, () -> Files.newOutputStream(pipe), "reads from ", context);
   }
 
   private static <S extends Closeable> S open(
-      Path pipe, Callable<S> call, String does, CommandContext commandContext)
+      Path pipe, Callable<S> call, String does, CommandContext context)
       throws IOException, InterruptedException {
     FutureTask<S> opening = new FutureTask<>(call);
     Thread thread = new Thread(opening, "opens " + pipe);
@@ -53,7 +53,7 @@ final class NamedPipe {
       try {
         return opening.get(NOTE_AFTER_MILLIS, TimeUnit.MILLISECONDS);
       } catch (TimeoutException e) {
-        commandContext.note("waits for a program that " + does + pipe + "; Ctrl-C stops that");
+        context.note("waits for a program that " + does + pipe + "; Ctrl-C stops that");
         return opening.get();
       }
     } catch (InterruptedException e) {

@@ -64,14 +64,14 @@ public final class Put implements LabCommand {
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
-    commandContext.cluster();
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    context.cluster();
     if (text != null) {
       if (first == null || second != null) {
         throw new UsageException(
             "--text needs one path in the store", "put --text hello /greeting");
       }
-      put(commandContext, LocalSource.of(text.getBytes(StandardCharsets.UTF_8)), first, "");
+      put(context, LocalSource.of(text.getBytes(StandardCharsets.UTF_8)), first, "");
       return;
     }
     if (first == null) {
@@ -79,15 +79,13 @@ public final class Put implements LabCommand {
           "LOCAL is missing", "put LOCAL [REMOTE], or put --text STRING REMOTE");
     }
     String name =
-        LocalFiles.isStandardInput(first)
-            ? ""
-            : RemoteFiles.name(commandContext.local(first).toString());
+        LocalFiles.isStandardInput(first) ? "" : RemoteFiles.name(context.local(first).toString());
     String to = second == null ? name : second;
     if (to.isEmpty()) {
       throw new UsageException(first + " has no file name", "put " + first + " /name");
     }
-    try (LocalSource source = LocalSource.open(commandContext, first)) {
-      put(commandContext, source, to, name);
+    try (LocalSource source = LocalSource.open(context, first)) {
+      put(context, source, to, name);
     }
   }
 
@@ -96,25 +94,25 @@ public final class Put implements LabCommand {
    *
    * @param name of the source; empty if it has none, and then {@code to} must be a file
    */
-  private void put(CommandContext commandContext, LocalSource source, String to, String name)
+  private void put(CommandContext context, LocalSource source, String to, String name)
       throws InterruptedException, IOException {
     String path = RemoteFiles.target(to, name);
     try {
-      putFile(commandContext, source, path);
+      putFile(context, source, path);
     } catch (DefiniteFailure e) {
       if (e.code() != Failure.Code.IS_A_FOLDER || name.isEmpty() || to.endsWith("/")) {
         throw e;
       }
-      putFile(commandContext, source, RemoteFiles.in(path, name));
+      putFile(context, source, RemoteFiles.in(path, name));
     }
   }
 
-  private void putFile(CommandContext commandContext, LocalSource source, String path)
+  private void putFile(CommandContext context, LocalSource source, String path)
       throws InterruptedException, IOException {
-    TransferReport report = new TransferReport(commandContext, "put " + path);
+    TransferReport report = new TransferReport(context, "put " + path);
     long length = source.length();
-    Call call = options.call(commandContext, length, false);
-    StoreClient client = commandContext.cluster().client();
+    Call call = options.call(context, length, false);
+    StoreClient client = context.cluster().client();
     FileInfo info = client.put(source.stream(), length, path, ifEtag, call, report);
     report.uploaded("put", info, source.remark());
   }

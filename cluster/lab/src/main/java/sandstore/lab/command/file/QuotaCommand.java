@@ -49,9 +49,9 @@ public final class QuotaCommand implements LabCommand {
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(remote);
-    StoreClient client = commandContext.cluster().client();
+    StoreClient client = context.cluster().client();
     Quota.Builder quota = Quota.newBuilder();
     if (files != null) {
       if (files < 0) {
@@ -68,11 +68,11 @@ public final class QuotaCommand implements LabCommand {
     }
     FileInfo info =
         off || limits
-            ? client.setQuota(path, quota.build(), options.call(commandContext))
-            : client.stat(path, options.call(commandContext)).getInfo();
+            ? client.setQuota(path, quota.build(), options.call(context))
+            : client.stat(path, options.call(context)).getInfo();
     if (!info.getFolder()) {
       throw new UsageException(path + " is a file; a quota limits a folder");
     }
-    commandContext.result("quota", RemoteFiles.fields(info), RemoteFiles.describe(info));
+    context.result("quota", RemoteFiles.fields(info), RemoteFiles.describe(info));
   }
 }

@@ -29,9 +29,9 @@ public final class Rm implements LabCommand {
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(remote);
-    commandContext.cluster().client().remove(path, recursive, options.call(commandContext));
-    commandContext.result("rm", Map.of("path", path), "removed " + path);
+    context.cluster().client().remove(path, recursive, options.call(context));
+    context.result("rm", Map.of("path", path), "removed " + path);
   }
 }

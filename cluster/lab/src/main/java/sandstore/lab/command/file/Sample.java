@@ -45,23 +45,22 @@ public final class Sample implements LabCommand {
   private String name = "sample.bin";
 
   @Override
-  public void run(CommandContext commandContext) throws IOException, InterruptedException {
-    Path file = commandContext.local(name);
+  public void run(CommandContext context) throws IOException, InterruptedException {
+    Path file = context.local(name);
     if (!Files.exists(file)) {
-      make(commandContext, file);
-    } else if (!isThisSample(commandContext, file)) {
+      make(context, file);
+    } else if (!isThisSample(context, file)) {
       throw new UsageException(
           file + " exists already, and is another file",
           "give another name: sample 20MiB other.bin");
     }
-    commandContext.result(
+    context.result(
         "sample",
         Map.of("local", file.toString(), "length", size),
         file + ": " + Quantities.bytes(size));
   }
 
-  private void make(CommandContext commandContext, Path file)
-      throws IOException, InterruptedException {
+  private void make(CommandContext context, Path file) throws IOException, InterruptedException {
     LocalFiles.requireWritable(file);
     Path folder = Objects.requireNonNull(file.getParent());
     long free = Files.getFileStore(folder).getUsableSpace();
@@ -74,7 +73,7 @@ public final class Sample implements LabCommand {
     try (OutputStream out =
         new BufferedOutputStream(
             Files.newOutputStream(file, StandardOpenOption.CREATE_NEW), BLOCK_BYTES)) {
-      write(commandContext, out, file);
+      write(context, out, file);
     } catch (IOException | InterruptedException e) {
       Files.deleteIfExists(file);
       throw e;
@@ -82,19 +81,19 @@ public final class Sample implements LabCommand {
   }
 
   /** Whether the file has the bytes that a sample of this size has. */
-  private boolean isThisSample(CommandContext commandContext, Path file)
+  private boolean isThisSample(CommandContext context, Path file)
       throws IOException, InterruptedException {
     if (!Files.isRegularFile(file) || Files.size(file) != size) {
       return false;
     }
     HashingOutputStream sample =
         new HashingOutputStream(Hashing.sha256(), OutputStream.nullOutputStream());
-    write(commandContext, sample, file);
+    write(context, sample, file);
     return sample.hash().equals(MoreFiles.asByteSource(file).hash(Hashing.sha256()));
   }
 
   /** Writes pseudo-random bytes; the size is the seed. */
-  private void write(CommandContext commandContext, OutputStream out, Path file)
+  private void write(CommandContext context, OutputStream out, Path file)
       throws IOException, InterruptedException {
     SplittableRandom random = new SplittableRandom(size);
     byte[] block = new byte[BLOCK_BYTES];
@@ -105,7 +104,7 @@ public final class Sample implements LabCommand {
       random.nextBytes(block);
       out.write(block, 0, (int) Math.min(BLOCK_BYTES, size - done));
       if (done % (64L * BLOCK_BYTES) == 0) {
-        commandContext.progress("sample " + file.getFileName(), done, size, "bytes", "");
+        context.progress("sample " + file.getFileName(), done, size, "bytes", "");
       }
     }
   }

@@ -36,8 +36,8 @@ public final class Settle implements LabCommand {
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    StoreClient client = commandContext.cluster().client();
+  public void run(CommandContext context) throws InterruptedException {
+    StoreClient client = context.cluster().client();
     List<String> text = new ArrayList<>();
     List<Map<String, String>> fields = new ArrayList<>();
     @Nullable UnknownOutcome unknown = null;
@@ -45,7 +45,7 @@ public final class Settle implements LabCommand {
       String operation = name(question.operation());
       String outcome;
       try {
-        var unused = client.settle(question, options.call(commandContext));
+        var unused = client.settle(question, options.call(context));
         outcome = "ok";
         text.add(operation + ": it has happened, once");
       } catch (DefiniteFailure e) {
@@ -61,7 +61,7 @@ public final class Settle implements LabCommand {
     if (text.isEmpty()) {
       text.add("no operation has an unknown outcome");
     }
-    commandContext.result("settle", Map.of("operations", fields), text);
+    context.result("settle", Map.of("operations", fields), text);
     if (unknown != null) {
       throw unknown;
     }

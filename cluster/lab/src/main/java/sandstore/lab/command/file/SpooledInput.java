@@ -40,9 +40,9 @@ final class SpooledInput implements LocalSource {
    * @param name of the source, for messages
    * @throws UsageException if the input is larger than a quarter of the free space in the home
    */
-  static SpooledInput of(InputStream from, String name, CommandContext commandContext)
+  static SpooledInput of(InputStream from, String name, CommandContext context)
       throws IOException, InterruptedException {
-    Path home = commandContext.lab().home();
+    Path home = context.lab().home();
     long maxBytes = Files.getFileStore(home).getUsableSpace() / COPIES;
     FileChannel spool =
         FileChannel.open(
@@ -52,7 +52,7 @@ final class SpooledInput implements LocalSource {
             StandardOpenOption.WRITE,
             StandardOpenOption.DELETE_ON_CLOSE);
     try {
-      return new SpooledInput(spool, copy(from, spool, maxBytes, name, commandContext));
+      return new SpooledInput(spool, copy(from, spool, maxBytes, name, context));
     } catch (IOException | RuntimeException e) {
       spool.close();
       if (e instanceof ClosedByInterruptException) {
@@ -65,13 +65,9 @@ final class SpooledInput implements LocalSource {
 
   /** Returns how many bytes were copied. */
   private static long copy(
-      InputStream from,
-      FileChannel spool,
-      long maxBytes,
-      String name,
-      CommandContext commandContext)
+      InputStream from, FileChannel spool, long maxBytes, String name, CommandContext context)
       throws IOException {
-    TransferReport report = new TransferReport(commandContext, "read " + name);
+    TransferReport report = new TransferReport(context, "read " + name);
     OutputStream to = Channels.newOutputStream(spool);
     byte[] block = new byte[BLOCK_BYTES];
     long length = 0;
@@ -80,7 +76,7 @@ final class SpooledInput implements LocalSource {
       if (length > maxBytes) {
         throw new UsageException(
             "%s is larger than %s, a quarter of the free space in %s; nothing is stored"
-                .formatted(name, Quantities.bytes(maxBytes), commandContext.lab().home()),
+                .formatted(name, Quantities.bytes(maxBytes), context.lab().home()),
             "store it in parts, or start the lab with a --home on a larger disk");
       }
       to.write(block, 0, n);

@@ -31,9 +31,9 @@ public final class Stat implements LabCommand {
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    StoreClient client = commandContext.cluster().client();
-    StatResponse answer = client.stat(RemoteFiles.path(remote), options.call(commandContext));
+  public void run(CommandContext context) throws InterruptedException {
+    StoreClient client = context.cluster().client();
+    StatResponse answer = client.stat(RemoteFiles.path(remote), options.call(context));
     FileInfo info = answer.getInfo();
     ReadStamp stamp = answer.getStamp();
     Map<String, Object> fields = RemoteFiles.fields(info);
@@ -54,6 +54,6 @@ public final class Stat implements LabCommand {
     fields.put("node", stamp.getNode());
     fields.put("appliedIndex", stamp.getAppliedIndex());
     fields.put("stale", stamp.getStale());
-    commandContext.result("stat", fields, text);
+    context.result("stat", fields, text);
   }
 }

@@ -20,15 +20,15 @@ final class TransferReport implements Progress {
   /** For fewer bytes, a rate would measure the operation's latency. */
   private static final long MIN_BYTES_FOR_RATE = 1 << 20;
 
-  private final CommandContext commandContext;
+  private final CommandContext context;
   private final String task;
   private final long started = System.nanoTime();
   private long reported;
   private long moved;
   private OptionalInt copies = OptionalInt.empty();
 
-  TransferReport(CommandContext commandContext, String task) {
-    this.commandContext = commandContext;
+  TransferReport(CommandContext context, String task) {
+    this.context = context;
     this.task = task;
   }
 
@@ -38,7 +38,7 @@ final class TransferReport implements Progress {
     long now = System.nanoTime();
     if (now - reported >= INTERVAL_NANOS || bytes == total) {
       reported = now;
-      commandContext.progress(task, bytes, total, "bytes", detail);
+      context.progress(task, bytes, total, "bytes", detail);
     }
   }
 
@@ -57,7 +57,7 @@ final class TransferReport implements Progress {
     List<String> text = new ArrayList<>();
     text.add(RemoteFiles.describe(info) + " (" + summary() + ")");
     fields.put("seconds", seconds());
-    int replicas = commandContext.cluster().clusterSpec().replicas();
+    int replicas = context.cluster().clusterSpec().replicas();
     copies.ifPresent(c -> fields.put("copies", c));
     if (copies.orElse(replicas) < replicas) {
       String nodes = Quantities.count(copies.getAsInt(), "node", "nodes");
@@ -68,7 +68,7 @@ final class TransferReport implements Progress {
       text.add(Style.WARN.of(Style.harmless(remark)));
       fields.put("remark", remark);
     }
-    commandContext.result(kind, fields, text);
+    context.result(kind, fields, text);
   }
 
   double seconds() {

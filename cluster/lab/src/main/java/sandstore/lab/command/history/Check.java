@@ -117,22 +117,22 @@ public final class Check implements LabCommand {
   private record Caller(Function<String, Path> local, boolean json, Consumer<Reply> replies) {}
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
-    Caller caller = new Caller(commandContext::local, commandContext.json(), commandContext::reply);
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    Caller caller = new Caller(context::local, context.json(), context::reply);
     if (file != null) {
-      if (LocalFiles.isStandardInput(file) || isPipeOrDevice(commandContext.local(file))) {
+      if (LocalFiles.isStandardInput(file) || isPipeOrDevice(context.local(file))) {
         throw new UsageException(
             "at the prompt, check reads regular files only", "in a shell: lab check " + file);
       }
-      commandContext.passOn(judgeFile(file, caller));
+      context.passOn(judgeFile(file, caller));
       return;
     }
     if (format != null || init != null || failedCas != null) {
       throw new UsageException(
           "--format, --init and --failed-cas need a FILE", "check FILE --format edn");
     }
-    Cluster cluster = commandContext.cluster();
-    commandContext.passOn(
+    Cluster cluster = context.cluster();
+    context.passOn(
         judge(
             cluster.history(),
             HistoryValue.NIL,

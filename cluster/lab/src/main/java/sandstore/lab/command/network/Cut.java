@@ -23,9 +23,9 @@ public final class Cut implements LinkCommand {
   @Mixin private LinkParser words = new LinkParser();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Links links = words.links(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    Links links = words.links(context);
     Quantities.requireEnd(links.rest(), Links.USAGE);
-    links.change(new FaultReply(commandContext, "cut"), rule -> rule.setCut(true), "");
+    links.change(new FaultReply(context, "cut"), rule -> rule.setCut(true), "");
   }
 }

@@ -11,7 +11,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
-import sandstore.lab.Lab;
 import sandstore.lab.LabCommand;
 import sandstore.lab.cluster.HeldMessages;
 import sandstore.lab.command.script.ConditionOptions;
@@ -56,41 +55,39 @@ public final class Deliver implements LinkCommand {
   private @Nullable String until;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    HeldMessages heldMessages = commandContext.cluster().heldMessages();
+  public void run(CommandContext context) throws InterruptedException {
+    HeldMessages heldMessages = context.cluster().heldMessages();
     List<Held> delivered =
         until == null
-            ? heldMessages.deliver(HeldMessageNames.select(commandContext, words))
-            : deliverUntil(commandContext, until);
-    HeldMessageNames.reply(commandContext, "deliver", "delivered", delivered);
+            ? heldMessages.deliver(HeldMessageNames.select(context, words))
+            : deliverUntil(context, until);
+    HeldMessageNames.reply(context, "deliver", "delivered", delivered);
   }
 
-  private List<Held> deliverUntil(CommandContext commandContext, String condition)
+  private List<Held> deliverUntil(CommandContext context, String condition)
       throws InterruptedException {
-    Lab lab = commandContext.lab();
     Condition compiled = ConditionOptions.compiled(condition);
     Predicate<ClusterView> met =
-        view -> ConditionOptions.evaluate(commandContext, compiled, view).isTrue();
+        view -> ConditionOptions.evaluate(context, compiled, view).isTrue();
     List<Held> delivered = new ArrayList<>();
-    while (!met.test(lab.view())) {
-      if (!lab.await(view -> met.test(view) || isHeld(commandContext), NEXT_MESSAGE_TIMEOUT)) {
+    while (!met.test(context.view())) {
+      if (!context.await(view -> met.test(view) || isHeld(context), NEXT_MESSAGE_TIMEOUT)) {
         throw new ExpectationFailedException(
             "no more message was held, and this is not true: %s; saw %s"
                 .formatted(
-                    condition,
-                    ConditionOptions.evaluate(commandContext, compiled, lab.view()).saw()));
+                    condition, ConditionOptions.evaluate(context, compiled, context.view()).saw()));
       }
-      if (!lab.await(met, EFFECT_TIMEOUT) && isHeld(commandContext)) {
-        List<Held> next = HeldMessageNames.select(commandContext, words).subList(0, 1);
-        delivered.addAll(commandContext.cluster().heldMessages().deliver(next));
+      if (!context.await(met, EFFECT_TIMEOUT) && isHeld(context)) {
+        List<Held> next = HeldMessageNames.select(context, words).subList(0, 1);
+        delivered.addAll(context.cluster().heldMessages().deliver(next));
       }
     }
     return delivered;
   }
 
-  private boolean isHeld(CommandContext commandContext) {
+  private boolean isHeld(CommandContext context) {
     try {
-      return !HeldMessageNames.select(commandContext, words).isEmpty();
+      return !HeldMessageNames.select(context, words).isEmpty();
     } catch (UsageException e) {
       return false; // no such message yet
     }

@@ -30,9 +30,9 @@ public final class Drop implements LinkCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    List<Held> selected = HeldMessageNames.select(commandContext, words);
-    List<Held> dropped = commandContext.cluster().heldMessages().drop(selected);
-    HeldMessageNames.reply(commandContext, "drop", "dropped", dropped);
+  public void run(CommandContext context) throws InterruptedException {
+    List<Held> selected = HeldMessageNames.select(context, words);
+    List<Held> dropped = context.cluster().heldMessages().drop(selected);
+    HeldMessageNames.reply(context, "drop", "dropped", dropped);
   }
 }

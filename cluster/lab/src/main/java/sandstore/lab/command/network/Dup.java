@@ -29,8 +29,8 @@ public final class Dup implements LinkCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    List<Held> selected = HeldMessageNames.select(commandContext, words);
+  public void run(CommandContext context) throws InterruptedException {
+    List<Held> selected = HeldMessageNames.select(context, words);
     for (Held held : selected) {
       if (held.message().getReply() || held.message().getKind().equals("WriteChunk")) {
         throw new UsageException(
@@ -38,7 +38,7 @@ public final class Dup implements LinkCommand {
             "dup copies requests of one message");
       }
     }
-    List<Held> copies = commandContext.cluster().heldMessages().copy(selected);
-    HeldMessageNames.reply(commandContext, "dup", "also held:", copies);
+    List<Held> copies = context.cluster().heldMessages().copy(selected);
+    HeldMessageNames.reply(context, "dup", "also held:", copies);
   }
 }

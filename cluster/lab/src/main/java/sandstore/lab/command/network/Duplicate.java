@@ -21,11 +21,11 @@ public final class Duplicate implements LinkCommand {
   @Mixin private LinkParser words = new LinkParser();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Links links = words.links(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    Links links = words.links(context);
     double part = Quantities.percent(links.rest());
     links.change(
-        new FaultReply(commandContext, "duplicate"),
+        new FaultReply(context, "duplicate"),
         rule -> rule.setDuplicate(part),
         ", " + Math.round(part * 100) + " %");
   }

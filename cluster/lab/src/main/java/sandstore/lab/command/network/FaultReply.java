@@ -25,17 +25,17 @@ import sandstore.wire.NodeId;
  *
  * @param verb the name of the command
  */
-public record FaultReply(CommandContext commandContext, String verb) {
+public record FaultReply(CommandContext context, String verb) {
   void changeLinks(UnaryOperator<Collection<LinkRule>> change, String text)
       throws InterruptedException {
-    send(commandContext.cluster().faults(change), text);
+    send(context.cluster().faults().changeLinks(change), text);
   }
 
   /** Changes the faults of these nodes, and replies with all faults that they have now. */
   public void changeNodes(List<NodeId> nodes, UnaryOperator<NodeRule.Builder> change)
       throws InterruptedException {
     Collection<NodeId> updated = updateNodes(nodes, change);
-    ClusterView view = commandContext.view();
+    ClusterView view = context.view();
     String faults =
         nodes.stream()
             .map(n -> view.nodeFault(n).orElse(NodeFault.none(n.name())))
@@ -63,14 +63,14 @@ public record FaultReply(CommandContext commandContext, String verb) {
           }
           return byNode.values();
         };
-    return commandContext.cluster().nodeFaults(changeAll);
+    return context.cluster().faults().changeNodes(changeAll);
   }
 
   /**
    * @param updated the nodes that have the new rules already
    */
   void send(Collection<NodeId> updated, String text) {
-    ClusterView view = commandContext.view();
+    ClusterView view = context.view();
     List<NodeId> pending =
         view.nodes().keySet().stream().filter(n -> !updated.contains(n)).toList();
     // A node that has ended gets the rules when it starts; that needs no warning.
@@ -87,6 +87,6 @@ public record FaultReply(CommandContext commandContext, String verb) {
     fields.put("rules", StatusDocument.of(view).get("faults"));
     fields.put("nodeRules", view.nodeFaults().stream().map(NodeFault::describe).toList());
     fields.put("pending", NodeText.names(pending));
-    commandContext.result(verb, fields, lines);
+    context.result(verb, fields, lines);
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
@@ -48,10 +49,10 @@ public final class Heal implements LinkCommand {
   private List<String> words = List.of("all");
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     List<String> named = TypographicCharacters.arrows(words);
     if (named.equals(List.of("holds"))) {
-      removeHolds(commandContext, rule -> true);
+      removeHolds(context, rule -> true);
       return;
     }
     boolean all = named.equals(List.of("all"));
@@ -61,19 +62,19 @@ public final class Heal implements LinkCommand {
       links = link -> true;
       nodes = node -> true;
     } else if (Links.hasArrow(named)) {
-      Links parsed = Links.parse(commandContext, named);
+      Links parsed = Links.parse(context, named);
       Quantities.requireEnd(parsed.rest(), "like this: heal node1 <-> node2");
       links = parsed.links()::contains;
       nodes = node -> false;
     } else {
-      List<NodeId> ends = commandContext.ends(named);
+      List<NodeId> ends = context.ends(named);
       links = link -> ends.contains(link.from()) || ends.contains(link.to());
       nodes = ends::contains;
     }
     Predicate<NodeRule> nodeRules = rule -> nodes.test(new NodeId(rule.getNode()));
     Predicate<HoldRule> holds = rule -> all || isOfLink(rule, links);
 
-    ClusterView view = commandContext.view();
+    ClusterView view = context.view();
     List<HoldRule> allHolds = view.heldMessagesView().rules();
     List<NodeRule> allNodes = view.nodeFaults().stream().filter(NodeFault::isFault).toList();
     long holdsHealed = allHolds.stream().filter(holds).count();
@@ -81,15 +82,9 @@ public final class Heal implements LinkCommand {
     long linksHealed = view.faults().stream().map(FaultRules::link).filter(links).count();
     List<SafetySetting> off = all ? SafetySetting.off(view) : List.of();
     if (!off.isEmpty() || nodesHealed > 0) {
-      var unused =
-          commandContext
-              .cluster()
-              .nodeFaults(
-                  rules ->
-                      rules.stream()
-                          .map(r -> nodeRules.test(r) ? NodeFault.healed(r) : r)
-                          .map(r -> NodeFault.without(r, off))
-                          .toList());
+      UnaryOperator<NodeRule> heal =
+          rule -> NodeFault.without(nodeRules.test(rule) ? NodeFault.healed(rule) : rule, off);
+      context.cluster().faults().changeNodes(rules -> rules.stream().map(heal).toList());
     }
     List<String> text = new ArrayList<>();
     long faults = view.faults().size() + allNodes.size() + allHolds.size();
@@ -98,12 +93,12 @@ public final class Heal implements LinkCommand {
       text.add("healed: " + healed + " of " + faults + " faults removed");
     }
     off.forEach(setting -> text.add(setting.word() + " is on again"));
-    new FaultReply(commandContext, "heal")
+    new FaultReply(context, "heal")
         .changeLinks(
             rules -> FaultRules.without(rules, links),
             text.isEmpty() ? "there was nothing to heal" : String.join("; ", text));
     if (holdsHealed > 0) {
-      removeHolds(commandContext, holds); // last, so that no other fault stops the messages
+      removeHolds(context, holds); // last, so that no other fault stops the messages
     }
   }
 
@@ -114,25 +109,24 @@ public final class Heal implements LinkCommand {
   }
 
   /** Removes hold rules, and waits until the messages that they held are released. */
-  private static void removeHolds(CommandContext commandContext, Predicate<HoldRule> removed)
+  private static void removeHolds(CommandContext context, Predicate<HoldRule> removed)
       throws InterruptedException {
-    int before = commandContext.view().heldMessagesView().held().size();
+    int before = context.view().heldMessagesView().held().size();
     Collection<NodeId> updated =
-        commandContext.cluster().holds(rules -> rules.stream().filter(removed.negate()).toList());
-    HoldRules left = HoldRules.of(commandContext.view().heldMessagesView().rules());
-    var unused =
-        commandContext
+        context
             .cluster()
-            .await(
-                view ->
-                    view.heldMessagesView().held().stream()
-                        .filter(h -> updated.contains(h.holder()) || !h.holder().isNode())
-                        .allMatch(h -> isHeldBy(left, h)),
-                RELEASE_TIMEOUT);
-    int count = before - commandContext.view().heldMessagesView().held().size();
+            .faults()
+            .changeHolds(rules -> rules.stream().filter(removed.negate()).toList());
+    HoldRules left = HoldRules.of(context.view().heldMessagesView().rules());
+    Predicate<ClusterView> released =
+        view ->
+            view.heldMessagesView().held().stream()
+                .filter(h -> updated.contains(h.holder()) || !h.holder().isNode())
+                .allMatch(h -> isHeldBy(left, h));
+    var unused = context.cluster().await(released, RELEASE_TIMEOUT);
+    int count = before - context.view().heldMessagesView().held().size();
     if (count > 0) {
-      commandContext.note(
-          Quantities.count(count, "held message is", "held messages are") + " sent");
+      context.note(Quantities.count(count, "held message is", "held messages are") + " sent");
     }
   }
 

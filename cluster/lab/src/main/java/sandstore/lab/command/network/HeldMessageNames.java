@@ -31,9 +31,9 @@ public final class HeldMessageNames {
    *
    * @throws UsageException if no message is held, or none of these
    */
-  static List<Held> select(CommandContext commandContext, List<String> typed) {
+  static List<Held> select(CommandContext context, List<String> typed) {
     List<String> words = TypographicCharacters.arrows(typed);
-    HeldMessagesView view = commandContext.view().heldMessagesView();
+    HeldMessagesView view = context.view().heldMessagesView();
     if (view.held().isEmpty()) {
       throw new UsageException(
           "no message is held",
@@ -42,7 +42,7 @@ public final class HeldMessageNames {
               : "no process has sent one that a rule holds; held shows the rules");
     }
     if (Links.hasArrow(words)) {
-      return onLinks(commandContext, view.held(), words);
+      return onLinks(context, view.held(), words);
     }
     Set<Held> selected = new LinkedHashSet<>();
     for (String word : String.join(",", words).split(",+")) {
@@ -52,11 +52,9 @@ public final class HeldMessageNames {
   }
 
   /** {@code [KIND] A -> B}. A reply goes from the callee to the caller. */
-  private static List<Held> onLinks(
-      CommandContext commandContext, List<Held> all, List<String> words) {
+  private static List<Held> onLinks(CommandContext context, List<Held> all, List<String> words) {
     Optional<String> kind = RpcKinds.named(words.get(0));
-    Links links =
-        Links.parse(commandContext, kind.isEmpty() ? words : words.subList(1, words.size()));
+    Links links = Links.parse(context, kind.isEmpty() ? words : words.subList(1, words.size()));
     Quantities.requireEnd(links.rest(), USAGE);
     List<Held> selected =
         all.stream()
@@ -114,17 +112,17 @@ public final class HeldMessageNames {
    *
    * @param change {@code delivered}
    */
-  static void reply(CommandContext commandContext, String verb, String change, List<Held> changed) {
+  static void reply(CommandContext context, String verb, String change, List<Held> changed) {
     List<String> text = new ArrayList<>();
     changed.forEach(h -> text.add(change + " " + line(h)));
     if (changed.isEmpty()) {
       text.add("the message is not held any more");
     }
-    int left = commandContext.view().heldMessagesView().held().size();
+    int left = context.view().heldMessagesView().held().size();
     if (left > 0) {
       text.add(Style.DIM.of(Quantities.count(left, "message is", "messages are") + " held"));
     }
-    commandContext.result(
+    context.result(
         verb,
         Map.of(
             "messages", changed.stream().map(HeldMessageNames::fields).toList(), "waiting", left),

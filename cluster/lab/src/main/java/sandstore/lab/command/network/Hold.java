@@ -45,11 +45,11 @@ public final class Hold implements LinkCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    List<HoldRule> rules = HoldParser.parse(words).rules(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    List<HoldRule> rules = HoldParser.parse(words).rules(context);
     Collection<NodeId> updated =
-        commandContext.cluster().holds(existing -> withNew(existing, rules));
-    new FaultReply(commandContext, "hold")
+        context.cluster().faults().changeHolds(existing -> withNew(existing, rules));
+    new FaultReply(context, "hold")
         .send(updated, "held from now on: " + String.join("; ", HeldMessageSentences.rules(rules)));
   }
 

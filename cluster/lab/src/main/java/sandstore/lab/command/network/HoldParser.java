@@ -127,10 +127,10 @@ record HoldParser(boolean reply, List<String> kinds, List<String> link, List<Hol
     return terms;
   }
 
-  List<HoldRule> rules(CommandContext commandContext) {
+  List<HoldRule> rules(CommandContext context) {
     List<Link> links = List.of();
     if (!link.isEmpty()) {
-      Links parsed = Links.parse(commandContext, link);
+      Links parsed = Links.parse(context, link);
       Quantities.requireEnd(parsed.rest(), USAGE);
       links = parsed.links();
     }

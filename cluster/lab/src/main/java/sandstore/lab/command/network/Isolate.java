@@ -23,11 +23,11 @@ public final class Isolate implements LabCommand {
   private List<String> targets = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    List<NodeId> isolated = commandContext.ends(targets);
-    Set<NodeId> nodes = commandContext.view().nodes().keySet();
+  public void run(CommandContext context) throws InterruptedException {
+    List<NodeId> isolated = context.ends(targets);
+    Set<NodeId> nodes = context.view().nodes().keySet();
     List<Link> links = Links.bothWays(Links.between(isolated, nodes));
-    new FaultReply(commandContext, "isolate")
+    new FaultReply(context, "isolate")
         .changeLinks(
             rules -> FaultRules.change(rules, links, rule -> rule.setCut(true)),
             "isolated: " + NodeText.joined(isolated));

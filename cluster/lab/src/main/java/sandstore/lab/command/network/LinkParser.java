@@ -9,7 +9,7 @@ final class LinkParser {
   @Parameters(paramLabel = "LINK", arity = "1..*", description = "A -> B, or A <-> B")
   private List<String> words = List.of();
 
-  Links links(CommandContext commandContext) {
-    return Links.parse(commandContext, words);
+  Links links(CommandContext context) {
+    return Links.parse(context, words);
   }
 }

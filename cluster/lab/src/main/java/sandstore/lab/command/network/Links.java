@@ -38,7 +38,7 @@ record Links(List<Link> links, List<String> rest) {
   /**
    * @throws UsageException if the arrow, or a name on one side of it, is missing
    */
-  static Links parse(CommandContext commandContext, List<String> typed) {
+  static Links parse(CommandContext context, List<String> typed) {
     List<String> words = TypographicCharacters.arrows(typed);
     int arrow = 0;
     while (arrow < words.size() && !ARROWS.contains(words.get(arrow))) {
@@ -47,8 +47,8 @@ record Links(List<Link> links, List<String> rest) {
     if (arrow == 0 || arrow + 1 >= words.size()) {
       throw new UsageException("a link is two names and an arrow", USAGE);
     }
-    List<NodeId> from = commandContext.ends(words.subList(0, arrow));
-    List<NodeId> to = commandContext.ends(words.subList(arrow + 1, arrow + 2));
+    List<NodeId> from = context.ends(words.subList(0, arrow));
+    List<NodeId> to = context.ends(words.subList(arrow + 1, arrow + 2));
     List<Link> links = between(from, to);
     if (links.isEmpty()) {
       throw new UsageException("a node has no link to itself", USAGE);

@@ -17,11 +17,11 @@ public final class Lose implements LinkCommand {
   @Mixin private LinkParser words = new LinkParser();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Links links = words.links(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    Links links = words.links(context);
     double part = Quantities.percent(links.rest());
     links.change(
-        new FaultReply(commandContext, "lose"),
+        new FaultReply(context, "lose"),
         rule -> rule.setLoss(part),
         ", " + Math.round(part * 100) + " %");
   }

@@ -34,21 +34,21 @@ public final class Partition implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    List<List<NodeId>> groups = groups(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    List<List<NodeId>> groups = groups(context);
     String names = groups.stream().map(NodeText::joined).collect(Collectors.joining("  |  "));
-    new FaultReply(commandContext, "partition")
+    new FaultReply(context, "partition")
         .changeLinks(rules -> FaultRules.partition(rules, groups), "partitioned: " + names);
   }
 
-  private List<List<NodeId>> groups(CommandContext commandContext) {
+  private List<List<NodeId>> groups(CommandContext context) {
     List<List<NodeId>> groups = new ArrayList<>();
     Set<NodeId> named = new HashSet<>();
     for (String group : String.join(" ", TypographicCharacters.bars(words)).split("\\|", -1)) {
       if (group.isBlank()) {
         throw new UsageException("a side of the partition is empty", USAGE);
       }
-      List<NodeId> nodes = commandContext.ends(List.of(group));
+      List<NodeId> nodes = context.ends(List.of(group));
       for (NodeId node : nodes) {
         if (!named.add(node)) {
           throw new UsageException(node + " cannot be on two sides", USAGE);
@@ -57,7 +57,7 @@ public final class Partition implements LabCommand {
       groups.add(nodes);
     }
     List<NodeId> others =
-        commandContext.view().nodes().keySet().stream().filter(n -> !named.contains(n)).toList();
+        context.view().nodes().keySet().stream().filter(n -> !named.contains(n)).toList();
     if (!others.isEmpty()) {
       groups.add(others);
     }

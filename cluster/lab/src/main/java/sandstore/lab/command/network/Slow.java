@@ -17,11 +17,11 @@ public final class Slow implements LinkCommand {
   @Mixin private LinkParser words = new LinkParser();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Links links = words.links(commandContext);
+  public void run(CommandContext context) throws InterruptedException {
+    Links links = words.links(context);
     Quantities.Delay delay = Quantities.delay(links.rest());
     links.change(
-        new FaultReply(commandContext, "slow"),
+        new FaultReply(context, "slow"),
         rule -> rule.setDelayMillis(delay.millis()).setJitterMillis(delay.jitterMillis()),
         " by " + delay);
   }

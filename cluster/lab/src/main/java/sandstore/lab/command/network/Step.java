@@ -37,14 +37,14 @@ public final class Step implements LabCommand {
   private int steps = 1;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Cluster cluster = commandContext.cluster();
+  public void run(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
     List<Held> delivered = new ArrayList<>();
     do {
-      List<Held> oldest = HeldMessageNames.select(commandContext, List.of("first"));
+      List<Held> oldest = HeldMessageNames.select(context, List.of("first"));
       delivered.addAll(cluster.heldMessages().deliver(oldest));
     } while (delivered.size() < steps
         && cluster.await(v -> !v.heldMessagesView().held().isEmpty(), NEXT_MESSAGE_TIMEOUT));
-    HeldMessageNames.reply(commandContext, "step", "delivered", delivered);
+    HeldMessageNames.reply(context, "step", "delivered", delivered);
   }
 }

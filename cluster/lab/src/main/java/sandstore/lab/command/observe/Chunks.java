@@ -45,16 +45,16 @@ public final class Chunks implements LabCommand {
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     if (remote == null) {
-      ofNodes(commandContext);
+      ofNodes(context);
     } else {
-      ofFile(commandContext, RemoteFiles.path(remote));
+      ofFile(context, RemoteFiles.path(remote));
     }
   }
 
-  private static void ofNodes(CommandContext commandContext) {
-    Cluster cluster = commandContext.cluster();
+  private static void ofNodes(CommandContext context) {
+    Cluster cluster = context.cluster();
     ClusterView view = cluster.view();
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> nodes = new ArrayList<>();
@@ -72,15 +72,15 @@ public final class Chunks implements LabCommand {
     }
     FaultToleranceText.Summary summary = new FaultToleranceText(view).summary(cluster);
     text.addAll(summary.text());
-    commandContext.result("chunks", Map.of("nodes", nodes, "promises", summary.files()), text);
+    context.result("chunks", Map.of("nodes", nodes, "promises", summary.files()), text);
   }
 
-  private void ofFile(CommandContext commandContext, String path) throws InterruptedException {
-    Cluster cluster = commandContext.cluster();
-    ManifestResponse answer = cluster.client().manifest(path, options.call(commandContext));
+  private void ofFile(CommandContext context, String path) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    ManifestResponse answer = cluster.client().manifest(path, options.call(context));
     FileInfo info = answer.getManifest().getInfo();
     List<ChunkRef> chunks = answer.getManifest().getChunksList();
-    ClusterView view = commandContext.view();
+    ClusterView view = context.view();
     Map<NodeId, Map<ChunkKey, ChunkState.Condition>> found = new HashMap<>();
     view.running().forEach(n -> found.put(n.id(), conditions(cluster, n.id(), chunks)));
     FaultToleranceText toleranceText = new FaultToleranceText(view);
@@ -103,7 +103,7 @@ public final class Chunks implements LabCommand {
     fields.putAll(toleranceText.fields(tolerance));
     fields.put("sentences", sentences);
     fields.put("placement", chunks.stream().map(c -> placement(c, found)).toList());
-    commandContext.result("chunks", fields, text);
+    context.result("chunks", fields, text);
   }
 
   /** The condition of each chunk on a node, as the node reports it. */

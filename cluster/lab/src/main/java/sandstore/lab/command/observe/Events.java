@@ -54,26 +54,25 @@ public final class Events implements LabCommand {
   @Mixin private LatestOption latest = new LatestOption();
 
   @Override
-  public void run(CommandContext commandContext) {
-    EventLog log = commandContext.lab().events();
+  public void run(CommandContext context) {
+    EventLog log = context.cluster().events();
     LatestOption.Found found = latest.in(log, this::isWanted);
-    found.events().forEach(e -> show(commandContext, e));
+    found.events().forEach(e -> show(context, e));
     if (follow) {
-      follow(commandContext, log, found.upTo());
+      follow(context, log, found.upTo());
     } else if (found.events().isEmpty()) {
       boolean routine = !latest.in(log, this::matches).events().isEmpty();
-      commandContext.note(
-          routine ? "only routine events match; --all shows them" : "no event matches");
+      context.note(routine ? "only routine events match; --all shows them" : "no event matches");
     }
   }
 
   /** Shows new events until Ctrl-C, which is no failure here. */
-  private void follow(CommandContext commandContext, EventLog log, long from) {
+  private void follow(CommandContext context, EventLog log, long from) {
     long upTo = from;
     try {
       while (true) {
         List<LabEvent> events = log.awaitAfter(upTo, PAGE);
-        events.stream().filter(this::isWanted).forEach(e -> show(commandContext, e));
+        events.stream().filter(this::isWanted).forEach(e -> show(context, e));
         upTo = events.get(events.size() - 1).order();
       }
     } catch (InterruptedException e) {
@@ -90,10 +89,10 @@ public final class Events implements LabCommand {
         && (grep.isEmpty() || EventSentence.of(e.event()).contains(grep));
   }
 
-  private static void show(CommandContext commandContext, LabEvent e) {
+  private static void show(CommandContext context, LabEvent e) {
     String sentence = EventSentence.of(e.event());
     String time = CLOCK.format(Instant.ofEpochMilli(e.event().getAtMillis()));
-    commandContext.result(
+    context.result(
         "event",
         Map.of(
             "order", e.order(),

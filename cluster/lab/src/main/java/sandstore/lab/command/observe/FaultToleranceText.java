@@ -76,15 +76,11 @@ final class FaultToleranceText {
       return new Summary(List.of("no node is running: nothing can be read"), List.of());
     }
     boolean leads = view.leader().isPresent();
-    PromisesResponse answer =
-        cluster
-            .calls()
-            .files(node.get().id())
-            .promises(
-                PromisesRequest.newBuilder()
-                    .addAllAlive(view.running().stream().map(n -> n.id().name()).toList())
-                    .setConsistency(leads ? Consistency.LINEARIZABLE : Consistency.STALE)
-                    .build());
+    var request =
+        PromisesRequest.newBuilder()
+            .addAllAlive(view.running().stream().map(n -> n.id().name()).toList())
+            .setConsistency(leads ? Consistency.LINEARIZABLE : Consistency.STALE);
+    PromisesResponse answer = cluster.calls().files(node.get().id()).promises(request.build());
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> files = new ArrayList<>();
     for (PromiseCount count : answer.getCountsList()) {

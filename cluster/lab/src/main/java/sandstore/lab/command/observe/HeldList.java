@@ -29,11 +29,11 @@ import sandstore.lab.view.HeldMessagesView.Held;
     })
 public final class HeldList implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) {
-    HeldMessagesView view = commandContext.cluster().view().heldMessagesView();
+  public void run(CommandContext context) {
+    HeldMessagesView view = context.cluster().view().heldMessagesView();
     List<String> rules = HeldMessageSentences.rules(view.rules());
     List<String> text = new ArrayList<>();
-    view.held().forEach(h -> text.add(HeldMessageNames.line(h) + age(commandContext, h)));
+    view.held().forEach(h -> text.add(HeldMessageNames.line(h) + age(context, h)));
     if (view.held().isEmpty()) {
       text.add("no message is held");
     }
@@ -42,11 +42,11 @@ public final class HeldList implements LabCommand {
             ? Style.DIM.of("there is no rule; hold adds one")
             : Style.WARN.of("held from now on: ") + String.join("; ", rules));
     List<Map<String, Object>> held = view.held().stream().map(HeldMessageNames::fields).toList();
-    commandContext.result("held", Map.of("held", held, "rules", rules), text);
+    context.result("held", Map.of("held", held, "rules", rules), text);
   }
 
-  private static String age(CommandContext commandContext, Held held) {
-    Optional<LabEvent> event = commandContext.lab().events().event(held.order());
+  private static String age(CommandContext context, Held held) {
+    Optional<LabEvent> event = context.cluster().events().event(held.order());
     if (event.isEmpty()) {
       return "";
     }

@@ -13,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.reply.Style;
@@ -37,29 +38,29 @@ public final class Help implements LabCommand {
   private @Nullable String command;
 
   @Override
-  public void run(CommandContext commandContext) {
+  public void run(CommandContext context) {
     if (command == null) {
-      listAll(commandContext);
+      listAll(context);
       return;
     }
-    Optional<CommandSpec> spec = commandContext.lab().spec(command);
+    Optional<CommandSpec> spec = context.lab().spec(command);
     if (spec.isPresent()) {
       List<String> text = explain(spec.get());
       List<String> plain = text.stream().map(Style::strip).toList();
-      commandContext.result("help", Map.of("command", command, "text", plain), text);
+      context.result("help", Map.of("command", command, "text", plain), text);
     } else {
-      listGroup(commandContext, command);
+      listGroup(context, command);
     }
   }
 
-  private static void listAll(CommandContext commandContext) {
+  private static void listAll(CommandContext context) {
     List<String> text = new ArrayList<>();
-    groups(commandContext).forEach((group, specs) -> text.addAll(names(group, specs)));
+    groups(context).forEach((group, specs) -> text.addAll(names(group, specs)));
     text.add("");
     text.add("help NAME explains a command with examples, or lists the commands of a group.");
     text.add("Nodes: node2, leader, follower, followers, any, all, zone1; lists take commas.");
     text.add("a; b runs one after the other, a & in the background. Tab completes.");
-    commandContext.result("help", Map.of("commands", commandContext.lab().commands()), text);
+    context.result("help", Map.of("commands", context.lab().commands()), text);
   }
 
   /** {@code Files append cat get ..}, on as many lines as it needs. */
@@ -81,13 +82,13 @@ public final class Help implements LabCommand {
     return text;
   }
 
-  private static void listGroup(CommandContext commandContext, String typed) {
-    Map<String, List<CommandSpec>> groups = groups(commandContext);
+  private static void listGroup(CommandContext context, String typed) {
+    Map<String, List<CommandSpec>> groups = groups(context);
     String group =
         groups.keySet().stream()
             .filter(g -> g.equalsIgnoreCase(typed))
             .findFirst()
-            .orElseThrow(() -> commandContext.lab().noSuchCommand(typed));
+            .orElseThrow(() -> CommandCatalog.noSuchCommand(typed, context.lab().commands()));
     List<CommandSpec> specs = groups.getOrDefault(group, List.of());
     List<String> text = new ArrayList<>(List.of(Style.STRONG.of(group)));
     for (CommandSpec spec : specs) {
@@ -95,15 +96,15 @@ public final class Help implements LabCommand {
       text.add("  " + Style.NODE.of("%-10s".formatted(spec.name())) + " " + description);
     }
     List<String> names = specs.stream().map(CommandSpec::name).toList();
-    commandContext.result("help", Map.of("group", group, "commands", names), text);
+    context.result("help", Map.of("group", group, "commands", names), text);
   }
 
   /** The commands by group, in the order of the list. */
-  private static Map<String, List<CommandSpec>> groups(CommandContext commandContext) {
+  private static Map<String, List<CommandSpec>> groups(CommandContext context) {
     Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
     ORDER.forEach(g -> groups.put(g, new ArrayList<>()));
-    for (String name : commandContext.lab().commands()) {
-      CommandSpec spec = commandContext.lab().spec(name).orElseThrow();
+    for (String name : context.lab().commands()) {
+      CommandSpec spec = context.lab().spec(name).orElseThrow();
       String heading = spec.usageMessage().headerHeading();
       String group = heading == null || heading.isBlank() ? "More" : heading.strip();
       groups.computeIfAbsent(group, g -> new ArrayList<>()).add(spec);

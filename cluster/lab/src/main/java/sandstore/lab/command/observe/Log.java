@@ -42,12 +42,12 @@ public final class Log implements LabCommand {
   private int limit = 20;
 
   @Override
-  public void run(CommandContext commandContext) {
-    ClusterView view = commandContext.cluster().view();
+  public void run(CommandContext context) {
+    ClusterView view = context.cluster().view();
     if (target != null) {
-      showEntries(commandContext, commandContext.nodes(List.of(target)).get(0));
+      showEntries(context, context.nodes(List.of(target)).get(0));
     } else {
-      commandContext.result(
+      context.result(
           "log",
           Map.of("nodes", view.nodes().values().stream().map(Log::fields).toList()),
           LogPicture.draw(view, WIDTH));
@@ -68,9 +68,9 @@ public final class Log implements LabCommand {
                 .toList());
   }
 
-  private void showEntries(CommandContext commandContext, NodeId node) {
+  private void showEntries(CommandContext context, NodeId node) {
     LogRequest request = LogRequest.newBuilder().setLimit(limit).build();
-    LogResponse log = commandContext.cluster().calls().observe(node).log(request);
+    LogResponse log = context.cluster().calls().observe(node).log(request);
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> entries = new ArrayList<>();
     for (LogItem item : log.getItemsList()) {
@@ -95,6 +95,6 @@ public final class Log implements LabCommand {
     if (entries.isEmpty()) {
       text.add("the log of " + node + " is empty");
     }
-    commandContext.result("log", Map.of("node", node.name(), "entries", entries), text);
+    context.result("log", Map.of("node", node.name(), "entries", entries), text);
   }
 }

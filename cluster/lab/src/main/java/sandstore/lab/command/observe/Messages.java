@@ -48,8 +48,8 @@ public final class Messages implements LabCommand {
   private record Message(String kind, String to) {}
 
   @Override
-  public void run(CommandContext commandContext) {
-    commandContext.cluster();
+  public void run(CommandContext context) {
+    context.cluster();
     Map<String, Integer> counts = new TreeMap<>();
     Predicate<LabEvent> counted =
         e -> {
@@ -57,14 +57,14 @@ public final class Messages implements LabCommand {
           wanted.ifPresent(m -> counts.merge(m.kind(), 1, Integer::sum));
           return wanted.isPresent();
         };
-    List<LabEvent> events = latest.in(commandContext.lab().events(), counted).events();
+    List<LabEvent> events = latest.in(context.cluster().events(), counted).events();
     List<String> text = new ArrayList<>();
     events.forEach(
         e -> text.add(Style.DIM.of("e" + e.order()) + "  " + EventSentence.of(e.event())));
     if (text.isEmpty()) {
       text.add("the lab has seen no such message");
     }
-    commandContext.result(
+    context.result(
         "messages",
         Map.of("counts", counts, "messages", events.stream().map(Messages::fields).toList()),
         text);

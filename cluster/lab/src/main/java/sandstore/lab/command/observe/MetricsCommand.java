@@ -49,13 +49,13 @@ public final class MetricsCommand implements LabCommand {
   private Duration over = Duration.ZERO;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    List<NodeId> nodes = commandContext.nodes(targets);
-    Map<NodeId, MetricsResponse> before = metrics(commandContext.cluster(), nodes);
+  public void run(CommandContext context) throws InterruptedException {
+    List<NodeId> nodes = context.nodes(targets);
+    Map<NodeId, MetricsResponse> before = metrics(context.cluster(), nodes);
     Map<NodeId, MetricsResponse> after = before;
     if (!over.isZero()) {
       TimeUnit.NANOSECONDS.sleep(over.toNanos());
-      after = metrics(commandContext.cluster(), nodes);
+      after = metrics(context.cluster(), nodes);
     }
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
@@ -67,7 +67,7 @@ public final class MetricsCommand implements LabCommand {
       text.add(Style.NODE.of(node));
       metrics.forEach(metric -> text.add(line(metric)));
     }
-    commandContext.result("metrics", Map.of("nodes", fields), text);
+    context.result("metrics", Map.of("nodes", fields), text);
   }
 
   private static Map<NodeId, MetricsResponse> metrics(Cluster cluster, List<NodeId> nodes) {

@@ -35,8 +35,8 @@ import sandstore.wire.NodeId;
     footer = {"  status", "  status --json"})
 public final class Status implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) {
-    ClusterView view = commandContext.view();
+  public void run(CommandContext context) {
+    ClusterView view = context.view();
     Map<String, @Nullable Object> fields = StatusDocument.of(view);
     List<String> text = new ArrayList<>();
     if (view.topology().isEmpty()) {
@@ -59,11 +59,11 @@ public final class Status implements LabCommand {
           .held()
           .forEach(h -> text.add(Style.WARN.of("held: ") + HeldMessageNames.line(h)));
       repair.underWay().forEach(w -> text.add(RepairText.describe(w)));
-      RepairText.obstacle(view, commandContext.cluster().clusterSpec(), System.nanoTime())
+      RepairText.obstacle(view, context.cluster().clusterSpec(), System.nanoTime())
           .ifPresent(obstacle -> text.add(Style.WARN.of(obstacle)));
       repair.drained().forEach(n -> text.add(Style.GOOD.of(n + " is drained; you may remove it")));
     }
-    commandContext.result("status", fields, text);
+    context.result("status", fields, text);
   }
 
   /** Repair work in progress, for {@code --json}. */

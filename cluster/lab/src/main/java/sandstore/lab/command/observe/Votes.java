@@ -18,9 +18,9 @@ import sandstore.wire.NodeId;
     footer = {"  kill leader", "  votes"})
 public final class Votes implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) {
-    ClusterView view = commandContext.cluster().view();
-    commandContext.result(
+  public void run(CommandContext context) {
+    ClusterView view = context.cluster().view();
+    context.result(
         "votes",
         Map.of("elections", view.elections().stream().map(Votes::fields).toList()),
         VotesPicture.draw(view));

@@ -56,8 +56,8 @@ public final class Why implements LabCommand {
   }
 
   @Override
-  public void run(CommandContext commandContext) {
-    EventTimeline events = commandContext.lab().events();
+  public void run(CommandContext context) {
+    EventTimeline events = context.cluster().events();
     Explanation explanation =
         Questions.ask(words, at.isEmpty() ? events : Questions.upTo(events, order(events)));
     List<String> text = new ArrayList<>();
@@ -70,7 +70,7 @@ public final class Why implements LabCommand {
               text.add(Style.DIM.of("%8s".formatted(cause.id())) + "  " + cause.says());
               because.add(Map.of("event", cause.event().order(), "sentence", cause.says()));
             });
-    commandContext.result("why", Map.of("answer", explanation.says(), "because", because), text);
+    context.result("why", Map.of("answer", explanation.says(), "because", because), text);
   }
 
   /** The number of the event that {@code --at} names. */

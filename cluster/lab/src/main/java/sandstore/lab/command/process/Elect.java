@@ -34,14 +34,14 @@ public final class Elect implements LabCommand {
   private List<String> targets = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Cluster cluster = commandContext.cluster();
-    List<NodeId> nodes = commandContext.nodes(targets);
+  public void run(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    List<NodeId> nodes = context.nodes(targets);
     List<Callable<String>> elections = new ArrayList<>();
     for (NodeId node : nodes) {
       elections.add(
           () -> {
-            String reason = cluster.elect(node);
+            String reason = cluster.elections().campaign(node);
             return node + (reason.isEmpty() ? " starts an election" : " starts none: " + reason);
           });
     }
@@ -57,6 +57,6 @@ public final class Elect implements LabCommand {
     } finally {
       threads.shutdownNow();
     }
-    commandContext.result("elect", Map.of("nodes", NodeText.names(nodes)), text);
+    context.result("elect", Map.of("nodes", NodeText.names(nodes)), text);
   }
 }

@@ -22,7 +22,7 @@ public final class Kill implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    targets.each(commandContext, "kill", commandContext.cluster()::kill, "killed");
+  public void run(CommandContext context) throws InterruptedException {
+    targets.each(context, "kill", context.cluster().processes()::kill, "killed");
   }
 }

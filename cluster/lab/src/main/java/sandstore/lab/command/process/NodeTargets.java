@@ -24,8 +24,8 @@ public final class NodeTargets {
     void apply(NodeId node) throws InterruptedException;
   }
 
-  public List<NodeId> nodes(CommandContext commandContext) {
-    return commandContext.nodes(words);
+  public List<NodeId> nodes(CommandContext context) {
+    return context.nodes(words);
   }
 
   /**
@@ -33,37 +33,37 @@ public final class NodeTargets {
    *
    * @param state of the nodes afterwards: {@code killed}
    */
-  void each(CommandContext commandContext, String verb, Change change, String state)
+  void each(CommandContext context, String verb, Change change, String state)
       throws InterruptedException {
-    each(commandContext, verb, nodes(commandContext), change, state);
+    each(context, verb, nodes(context), change, state);
   }
 
   /** Makes those of the nodes run that have exited (or are paused), and leaves the others alone. */
-  void run(CommandContext commandContext, String verb, NodeView.Process state, Change change)
+  void run(CommandContext context, String verb, NodeView.Process state, Change change)
       throws InterruptedException {
-    List<NodeId> named = nodes(commandContext);
-    ClusterView view = commandContext.view();
+    List<NodeId> named = nodes(context);
+    ClusterView view = context.view();
     List<NodeId> stopped =
         named.stream()
             .filter(id -> view.node(id).filter(n -> n.process() == state).isPresent())
             .toList();
     String otherwise = state == NodeView.Process.PAUSED ? " is not paused" : " is running already";
     if (!stopped.isEmpty()) {
-      each(commandContext, verb, stopped, change, "running");
+      each(context, verb, stopped, change, "running");
     } else if (named.size() == 1) {
       throw new UsageException(named.get(0) + otherwise);
     } else {
-      commandContext.result(verb, Map.of("nodes", List.of()), "each of them" + otherwise);
+      context.result(verb, Map.of("nodes", List.of()), "each of them" + otherwise);
     }
   }
 
   private static void each(
-      CommandContext commandContext, String verb, List<NodeId> nodes, Change change, String state)
+      CommandContext context, String verb, List<NodeId> nodes, Change change, String state)
       throws InterruptedException {
     for (NodeId node : nodes) {
       change.apply(node);
     }
-    commandContext.result(
+    context.result(
         verb,
         Map.of("nodes", NodeText.names(nodes)),
         Style.NODE.of(NodeText.joined(nodes)) + (nodes.size() == 1 ? " is " : " are ") + state);

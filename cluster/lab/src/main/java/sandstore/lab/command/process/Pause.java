@@ -20,7 +20,7 @@ public final class Pause implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    targets.each(commandContext, "pause", commandContext.cluster()::pause, "paused");
+  public void run(CommandContext context) throws InterruptedException {
+    targets.each(context, "pause", context.cluster().processes()::pause, "paused");
   }
 }

@@ -18,10 +18,10 @@ public final class Restart implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Cluster cluster = commandContext.cluster();
+  public void run(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
     targets.each(
-        commandContext,
+        context,
         "restart",
         id -> {
           if (cluster
@@ -29,7 +29,7 @@ public final class Restart implements LabCommand {
               .node(id)
               .filter(n -> n.process() != NodeView.Process.EXITED)
               .isPresent()) {
-            cluster.kill(id);
+            cluster.processes().kill(id);
           }
           cluster.start(id);
         },

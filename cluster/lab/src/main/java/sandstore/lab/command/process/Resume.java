@@ -17,8 +17,7 @@ public final class Resume implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    targets.run(
-        commandContext, "resume", NodeView.Process.PAUSED, commandContext.cluster()::resume);
+  public void run(CommandContext context) throws InterruptedException {
+    targets.run(context, "resume", NodeView.Process.PAUSED, context.cluster().processes()::resume);
   }
 }

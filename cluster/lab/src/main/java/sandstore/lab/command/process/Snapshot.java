@@ -40,12 +40,12 @@ public final class Snapshot implements LabCommand {
   private List<String> targets = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Cluster cluster = commandContext.cluster();
+  public void run(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
     List<NodeId> nodes =
         targets.isEmpty()
-            ? commandContext.view().running().stream().map(NodeView::id).toList()
-            : commandContext.nodes(targets);
+            ? context.view().running().stream().map(NodeView::id).toList()
+            : context.nodes(targets);
     Map<String, Object> snapshots = new LinkedHashMap<>();
     List<String> unchanged = new ArrayList<>();
     List<String> text = new ArrayList<>();
@@ -65,6 +65,6 @@ public final class Snapshot implements LabCommand {
         text.add(line + " already; nothing is new");
       }
     }
-    commandContext.result("snapshot", Map.of("snapshots", snapshots, "unchanged", unchanged), text);
+    context.result("snapshot", Map.of("snapshots", snapshots, "unchanged", unchanged), text);
   }
 }

@@ -22,14 +22,14 @@ public final class Start implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    List<NodeId> named = targets.nodes(commandContext);
-    if (named.size() == 1 && lacksVote(commandContext.view(), named.get(0))) {
+  public void run(CommandContext context) throws InterruptedException {
+    List<NodeId> named = targets.nodes(context);
+    if (named.size() == 1 && lacksVote(context.view(), named.get(0))) {
       throw new UsageException(
           named.get(0) + " is running already, and has no vote",
           "member add " + named.get(0) + " makes it a voter");
     }
-    targets.run(commandContext, "start", NodeView.Process.EXITED, commandContext.cluster()::start);
+    targets.run(context, "start", NodeView.Process.EXITED, context.cluster()::start);
   }
 
   /** Whether a running node is no voter, although the Raft group has room for one more. */

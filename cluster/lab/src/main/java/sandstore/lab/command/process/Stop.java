@@ -16,7 +16,7 @@ public final class Stop implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    targets.each(commandContext, "stop", commandContext.cluster()::stop, "stopped");
+  public void run(CommandContext context) throws InterruptedException {
+    targets.each(context, "stop", context.cluster().processes()::stop, "stopped");
   }
 }

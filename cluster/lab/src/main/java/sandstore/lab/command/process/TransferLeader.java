@@ -26,11 +26,11 @@ public final class TransferLeader implements LabCommand {
   private String target = "";
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    NodeId leader = NodeText.one(commandContext, target);
-    commandContext.cluster().membershipChanges().transfer(leader);
-    long term = commandContext.view().term();
-    commandContext.result(
+  public void run(CommandContext context) throws InterruptedException {
+    NodeId leader = NodeText.one(context, target);
+    context.cluster().membershipChanges().transfer(leader);
+    long term = context.view().term();
+    context.result(
         "transfer",
         Map.of("leader", leader.name(), "term", term),
         Style.NODE.of(leader) + " leads in term " + term);

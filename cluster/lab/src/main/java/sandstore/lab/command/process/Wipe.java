@@ -22,7 +22,7 @@ public final class Wipe implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    targets.each(commandContext, "wipe", commandContext.cluster()::wipe, "wiped");
+  public void run(CommandContext context) throws InterruptedException {
+    targets.each(context, "wipe", context.cluster().disks()::wipe, "wiped");
   }
 }

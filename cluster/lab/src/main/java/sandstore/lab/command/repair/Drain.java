@@ -37,15 +37,12 @@ public final class Drain implements LabCommand {
   private boolean off;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    NodeId node = NodeText.one(commandContext, target);
+  public void run(CommandContext context) throws InterruptedException {
+    NodeId node = NodeText.one(context, target);
     SetDraining draining = SetDraining.newBuilder().setNode(node.name()).setOn(!off).build();
-    var unused = RepairText.begin(commandContext, BeginRequest.newBuilder().setDraining(draining));
-    var seen =
-        commandContext
-            .lab()
-            .await(v -> v.repairState().draining().contains(node) != off, VIEW_TIMEOUT);
-    commandContext.result(
+    var unused = RepairText.begin(context, BeginRequest.newBuilder().setDraining(draining));
+    var seen = context.await(v -> v.repairState().draining().contains(node) != off, VIEW_TIMEOUT);
+    context.result(
         "drain",
         Map.of("node", node.name(), "on", !off),
         off ? node + " may have chunks again" : node + " is being drained; status shows progress");

@@ -38,14 +38,14 @@ public final class Gc implements LabCommand {
   private Duration older = Duration.ofSeconds(30);
 
   @Override
-  public void run(CommandContext commandContext) {
+  public void run(CommandContext context) {
     if (!when.equals("now")) {
       throw new UsageException("gc needs the word now", "gc now");
     }
     Collect collect = Collect.newBuilder().setOlderMillis(older.toMillis()).build();
     long marked =
-        RepairText.begin(commandContext, BeginRequest.newBuilder().setCollect(collect)).getChunks();
-    commandContext.result(
+        RepairText.begin(context, BeginRequest.newBuilder().setCollect(collect)).getChunks();
+    context.result(
         "gc",
         Map.of("marked", marked),
         marked == 0 ? "no orphans" : Quantities.count(marked, "orphan", "orphans") + " marked");

@@ -30,25 +30,24 @@ public final class Rebalance implements LabCommand {
   private String when = "now";
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     if (!when.equals("now")) {
       throw new UsageException("rebalance knows only the word now", "rebalance now");
     }
-    long endedBefore = commandContext.view().repairState().ended(WORK);
+    long endedBefore = context.view().repairState().ended(WORK);
     BeginResponse moves =
         RepairText.begin(
-            commandContext,
+            context,
             BeginRequest.newBuilder().setRebalance(sandstore.proto.Rebalance.getDefaultInstance()));
     long failed = 0;
     if (moves.getChunks() > 0) {
-      RepairText.follow(
-          commandContext, WORK, v -> v.repairState().ended(WORK) > endedBefore ? 0 : 1);
-      RepairState.Work work = commandContext.view().repairState().works().get(WORK);
+      RepairText.follow(context, WORK, v -> v.repairState().ended(WORK) > endedBefore ? 0 : 1);
+      RepairState.Work work = context.view().repairState().works().get(WORK);
       failed = work == null ? 0 : work.problems();
     }
     long moved = moves.getChunks() - failed;
     String text = moved + " copies (" + Quantities.bytes(moves.getBytes()) + ") moved";
-    commandContext.result(
+    context.result(
         "rebalance",
         Map.of("moved", moved, "bytes", moves.getBytes(), "failed", failed),
         moves.getChunks() == 0

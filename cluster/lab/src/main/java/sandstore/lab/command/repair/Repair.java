@@ -52,9 +52,9 @@ public final class Repair implements LabCommand {
   private @Nullable Duration grace;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Cluster cluster = commandContext.cluster();
-    RepairSettings.Builder settings = cluster.repairSettings().toBuilder();
+  public void run(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    RepairSettings.Builder settings = cluster.faults().repairSettings().toBuilder();
     if (rate != null) {
       if (rate < MIN_RATE) {
         throw new UsageException("a rate is 64KiB or more", "repair --rate 100MiB");
@@ -68,11 +68,11 @@ public final class Repair implements LabCommand {
       settings.setGraceMillis(grace.toMillis());
     }
     if (rate != null || grace != null) {
-      cluster.repairSettings(settings.build());
+      cluster.faults().setRepairSettings(settings.build());
     }
     long bytes = settings.getBytesPerSecond() == 0 ? DEFAULT_RATE : settings.getBytesPerSecond();
     long millis = settings.getGraceMillis() == 0 ? DEFAULT_GRACE_MILLIS : settings.getGraceMillis();
-    ClusterView view = commandContext.view();
+    ClusterView view = context.view();
     List<RepairState.Work> works = view.repairState().underWay();
     List<String> text = new ArrayList<>();
     text.add(
@@ -87,7 +87,7 @@ public final class Repair implements LabCommand {
     fields.put("works", works.stream().map(Status::fields).toList());
     fields.put(
         "awaits", view.repairState().awaited().map(a -> fields(a, nowNanos)).orElse(Map.of()));
-    commandContext.result("repair", fields, text);
+    context.result("repair", fields, text);
   }
 
   private static String seconds(long millis) {

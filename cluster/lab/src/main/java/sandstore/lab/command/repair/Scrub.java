@@ -40,27 +40,27 @@ public final class Scrub implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     if (!words.get(0).equals("now")) {
       throw new UsageException("scrub needs the word now", "scrub now node2");
     }
     List<NodeId> nodes =
         words.size() > 1
-            ? commandContext.nodes(words.subList(1, words.size()))
-            : commandContext.view().running().stream().map(NodeView::id).toList();
+            ? context.nodes(words.subList(1, words.size()))
+            : context.view().running().stream().map(NodeView::id).toList();
     BeginRequest request =
         BeginRequest.newBuilder().setScrub(sandstore.proto.Scrub.getDefaultInstance()).build();
     Map<NodeId, Long> endedBefore = new HashMap<>();
     long chunks = 0;
     long bytes = 0;
     for (NodeId node : nodes) {
-      endedBefore.put(node, commandContext.view().repairState().ended(work(node)));
-      BeginResponse begun = commandContext.cluster().calls().begin(node, request);
+      endedBefore.put(node, context.view().repairState().ended(work(node)));
+      BeginResponse begun = context.cluster().calls().begin(node, request);
       chunks += begun.getChunks();
       bytes += begun.getBytes();
     }
-    RepairText.follow(commandContext, "scrub", view -> left(view, endedBefore));
-    Map<String, RepairState.Work> works = commandContext.view().repairState().works();
+    RepairText.follow(context, "scrub", view -> left(view, endedBefore));
+    Map<String, RepairState.Work> works = context.view().repairState().works();
     long damaged =
         nodes.stream()
             .map(node -> works.get(work(node)))
@@ -68,7 +68,7 @@ public final class Scrub implements LabCommand {
             .mapToLong(RepairState.Work::problems)
             .sum();
     String found = damaged == 0 ? "none is damaged" : damaged + " damaged or missing";
-    commandContext.result(
+    context.result(
         "scrub",
         Map.of(
             "nodes", NodeText.names(nodes), "copies", chunks, "bytes", bytes, "damaged", damaged),

@@ -86,21 +86,20 @@ public final class Bench implements LabCommand {
   private @Nullable String csv;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
-    Cluster cluster = commandContext.cluster();
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    Cluster cluster = context.cluster();
     if (threads > MAX_THREADS) {
       throw new UsageException("at most " + MAX_THREADS + " threads", "bench stats --threads 64");
     }
     if (time.isZero()) {
       throw new UsageException("--seconds 0 measures nothing", "bench puts --seconds 10s");
     }
-    Path file = csv == null ? null : commandContext.local(csv);
+    Path file = csv == null ? null : context.local(csv);
     if (file != null) {
       LocalFiles.requireWritable(file);
     }
     BenchmarkLoad load = new BenchmarkLoad(work, threads, size, time, warmUp);
-    BenchmarkResult result =
-        new Measurement(cluster, load, new ProgressReport(commandContext)).run();
+    BenchmarkResult result = new Measurement(cluster, load, new ProgressReport(context)).run();
     if (file != null) {
       append(file, result);
     }
@@ -116,7 +115,7 @@ public final class Bench implements LabCommand {
             result.seconds(),
             warmUp.toSeconds()));
     text.addAll(result.describe());
-    commandContext.result("bench", result.fields(), text);
+    context.result("bench", result.fields(), text);
   }
 
   private static void append(Path file, BenchmarkResult result) throws IOException {
@@ -127,15 +126,15 @@ public final class Bench implements LabCommand {
     Files.write(file, lines, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  private record ProgressReport(CommandContext commandContext) implements Measurement.Watcher {
+  private record ProgressReport(CommandContext context) implements Measurement.Watcher {
     @Override
     public void moved(String task, long seconds, long of, String rates) {
-      commandContext.progress(task, seconds, of, "s", rates);
+      context.progress(task, seconds, of, "s", rates);
     }
 
     @Override
     public void note(String text) {
-      commandContext.note(text);
+      context.note(text);
     }
   }
 

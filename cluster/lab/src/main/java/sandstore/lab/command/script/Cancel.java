@@ -21,14 +21,14 @@ public final class Cancel implements LabCommand {
   private int number;
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    Job job = JobList.job(commandContext, number);
+  public void run(CommandContext context) throws InterruptedException {
+    Job job = JobList.job(context, number);
     if (!job.running()) {
       throw new UsageException("job " + number + " has ended already", "jobs shows its outcome");
     }
     job.cancel();
     boolean ended = job.await(Duration.ofSeconds(5)).isPresent();
-    commandContext.result(
+    context.result(
         "cancel",
         Map.of("number", number),
         "job " + number + (ended ? " is cancelled" : " is being cancelled"));

@@ -46,15 +46,12 @@ public final class Compare implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
+  public void run(CommandContext context) throws InterruptedException, IOException {
     Comparison.Table table =
         new Comparison(
-                Figures.settings(commandContext, "compare"),
-                commandContext.local(hdfs),
-                times,
-                commandContext::note)
+                Figures.settings(context, "compare"), context.local(hdfs), times, context::note)
             .run(words);
-    commandContext.result(
+    context.result(
         "compare", Map.of("promise", Comparison.PROMISE, "tasks", table.rows()), table.text());
   }
 }

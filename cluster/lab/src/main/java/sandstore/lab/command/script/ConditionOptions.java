@@ -54,27 +54,27 @@ public record ConditionOptions(String condition, Duration timeout) {
    *
    * @throws ExpectationFailedException with the last values if it does not become true in time
    */
-  void await(CommandContext commandContext, String verb) throws InterruptedException {
+  void await(CommandContext context, String verb) throws InterruptedException {
     Condition compiled = compiled(condition);
-    requireJobs(commandContext);
+    requireJobs(context);
     AtomicReference<ConditionResult> last = new AtomicReference<>();
     Predicate<ClusterView> met =
         view -> {
-          ConditionResult result = evaluate(commandContext, compiled, view);
+          ConditionResult result = evaluate(context, compiled, view);
           last.set(result);
           return result.isTrue();
         };
-    if (!met.test(commandContext.view()) && !commandContext.lab().await(met, timeout)) {
+    if (!met.test(context.view()) && !context.await(met, timeout)) {
       String within = "";
       if (!timeout.isZero()) {
-        commandContext.cluster(); // refuses if no cluster is up: nothing could become true
+        context.cluster(); // refuses if no cluster is up: nothing could become true
         within = " within " + timeout.toMillis() + " ms";
       }
       String saw = Objects.requireNonNull(last.get()).saw();
       throw new ExpectationFailedException(
           "not true" + within + ": " + condition + (saw.isEmpty() ? "" : "; saw " + saw));
     }
-    commandContext.result(verb, Map.of("condition", condition), "true: " + condition);
+    context.result(verb, Map.of("condition", condition), "true: " + condition);
   }
 
   /**
@@ -89,23 +89,19 @@ public record ConditionOptions(String condition, Duration timeout) {
     }
   }
 
-  private void requireJobs(CommandContext commandContext) {
+  private void requireJobs(CommandContext context) {
     Matcher job = JOB.matcher(condition);
     while (job.find()) {
-      JobList.job(commandContext, Integer.parseInt(job.group(1)));
+      JobList.job(context, Integer.parseInt(job.group(1)));
     }
   }
 
   public static ConditionResult evaluate(
-      CommandContext commandContext, Condition compiled, ClusterView view) {
+      CommandContext context, Condition compiled, ClusterView view) {
     return compiled.evaluate(
         view,
         number ->
-            commandContext
-                .jobs()
-                .job((int) number)
-                .map(ConditionOptions::state)
-                .orElse(JobState.NONE));
+            context.jobs().job((int) number).map(ConditionOptions::state).orElse(JobState.NONE));
   }
 
   private static JobState state(Job job) {

@@ -27,7 +27,7 @@ public final class Expect implements LabCommand {
   }
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
-    ConditionOptions.parse(commandContext.typed(), Duration.ZERO).await(commandContext, "expect");
+  public void run(CommandContext context) throws InterruptedException {
+    ConditionOptions.parse(context.typed(), Duration.ZERO).await(context, "expect");
   }
 }

@@ -55,7 +55,7 @@ public final class Figures implements LabCommand {
   }
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException, IOException {
+  public void run(CommandContext context) throws InterruptedException, IOException {
     List<BenchmarkSuite> suites =
         BenchmarkSuite.all().stream()
             .filter(s -> only == null ? s.usual() : s.name().equals(only))
@@ -65,21 +65,21 @@ public final class Figures implements LabCommand {
           "there is no suite " + Style.harmless(String.valueOf(only)),
           "one of " + String.join(", ", new SuiteNames()));
     }
-    LabSettings settings = settings(commandContext, "figures");
-    TestBed bed = new TestBed(settings, Math.max(1, times), commandContext::note);
+    LabSettings settings = settings(context, "figures");
+    TestBed bed = new TestBed(settings, Math.max(1, times), context::note);
     List<MeasuredFigure> figures = new ArrayList<>();
     for (BenchmarkSuite suite : suites) {
       figures.addAll(suite.measure(bed));
     }
-    commandContext.result(
+    context.result(
         "figures",
         Map.of("figures", figures.stream().map(MeasuredFigure::fields).toList()),
         figures.stream().map(MeasuredFigure::describe).toList());
   }
 
   /** Settings of a second lab, whose home is a folder in the home of this one. */
-  static LabSettings settings(CommandContext commandContext, String folder) {
-    LabSettings own = commandContext.lab().settings();
+  static LabSettings settings(CommandContext context, String folder) {
+    LabSettings own = context.lab().settings();
     return new LabSettings(
         own.home().resolve(folder),
         own.java(),

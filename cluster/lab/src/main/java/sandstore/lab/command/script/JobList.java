@@ -21,10 +21,10 @@ import sandstore.lab.syntax.UsageException;
     footer = {"  put big.iso &", "  jobs", "  wait job 1", "  cancel 1"})
 public final class JobList implements LabCommand {
   @Override
-  public void run(CommandContext commandContext) {
+  public void run(CommandContext context) {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
-    for (Job job : commandContext.jobs().list()) {
+    for (Job job : context.jobs().list()) {
       Optional<CommandResult> ending = job.ending();
       String state =
           ending
@@ -42,14 +42,14 @@ public final class JobList implements LabCommand {
     if (text.isEmpty()) {
       text.add("no jobs; a command that ends with & runs in the background");
     }
-    commandContext.result("jobs", Map.of("jobs", fields), text);
+    context.result("jobs", Map.of("jobs", fields), text);
   }
 
   /**
    * @throws UsageException if there is no job of this number
    */
-  static Job job(CommandContext commandContext, int number) {
-    return commandContext
+  static Job job(CommandContext context, int number) {
+    return context
         .jobs()
         .job(number)
         .orElseThrow(() -> new UsageException("there is no job " + number, "jobs lists them"));

@@ -40,25 +40,24 @@ public final class Repeat implements LabCommand {
   }
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     if (times < 1 || times > MAX_TIMES || words.isEmpty()) {
       throw new UsageException(
           "repeat runs a command 1 to " + MAX_TIMES + " times", "repeat 10 mkdir /d$i");
     }
-    List<String> typed = commandContext.typed();
+    List<String> typed = context.typed();
     int command = typed.get(0).equals("--quiet") ? 2 : 1;
     String line = String.join(" ", typed.subList(command, typed.size()));
-    Consumer<Reply> replies = quiet ? reply -> {} : commandContext::reply;
+    Consumer<Reply> replies = quiet ? reply -> {} : context::reply;
     for (int i = 1; i <= times; i++) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      CommandResult result = commandContext.run(line.replace("$i", Integer.toString(i)), replies);
+      CommandResult result = context.run(line.replace("$i", Integer.toString(i)), replies);
       String time = " (time " + i + " of " + times + ")";
-      commandContext.passOn(
-          new CommandResult(result.status(), result.message() + time, result.hint()));
-      commandContext.progress("repeat", i, times, "times", "");
+      context.passOn(new CommandResult(result.status(), result.message() + time, result.hint()));
+      context.progress("repeat", i, times, "times", "");
     }
-    commandContext.result("repeat", Map.of("times", times), "done " + times + " times");
+    context.result("repeat", Map.of("times", times), "done " + times + " times");
   }
 }

@@ -37,23 +37,21 @@ public final class Wait implements LabCommand {
   }
 
   @Override
-  public void run(CommandContext commandContext) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException {
     if (words.get(0).equals("job") && words.size() > 1 && words.get(1).matches("[0-9]+")) {
-      awaitJob(commandContext, Integer.parseInt(words.get(1)));
+      awaitJob(context, Integer.parseInt(words.get(1)));
     } else {
-      ConditionOptions.parse(commandContext.typed(), Duration.ofSeconds(30))
-          .await(commandContext, "wait");
+      ConditionOptions.parse(context.typed(), Duration.ofSeconds(30)).await(context, "wait");
     }
   }
 
-  private static void awaitJob(CommandContext commandContext, int number)
-      throws InterruptedException {
-    Job job = JobList.job(commandContext, number);
-    Duration timeout = ConditionOptions.parse(commandContext.typed(), Duration.ofDays(1)).timeout();
+  private static void awaitJob(CommandContext context, int number) throws InterruptedException {
+    Job job = JobList.job(context, number);
+    Duration timeout = ConditionOptions.parse(context.typed(), Duration.ofDays(1)).timeout();
     if (job.await(timeout).isEmpty()) {
       throw new ExpectationFailedException("job " + number + " is still running: " + job.source());
     }
-    commandContext.result("wait", Map.of("job", number), "job " + number + " has ended");
-    commandContext.passOn(job.ending().orElseThrow());
+    context.result("wait", Map.of("job", number), "job " + number + " has ended");
+    context.passOn(job.ending().orElseThrow());
   }
 }

@@ -37,19 +37,19 @@ public final class CallOptions {
    * @param bytes to transfer
    * @param stale whether a node may answer from its own state, without a check with the leader
    */
-  public Call call(CommandContext commandContext, long bytes, boolean stale) {
+  public Call call(CommandContext context, long bytes, boolean stale) {
     if (timeout != null && timeout.isZero()) {
       throw new UsageException("--timeout 0s leaves no time for an answer", "--timeout 5s");
     }
     Optional<NodeId> node =
-        Optional.ofNullable(at).map(name -> commandContext.nodes(List.of(name)).get(0));
-    boolean manual = commandContext.cluster().clusterSpec().manual();
+        Optional.ofNullable(at).map(name -> context.nodes(List.of(name)).get(0));
+    boolean manual = context.cluster().clusterSpec().manual();
     Duration usual = manual ? MANUAL_TIMEOUT : DEFAULT_TIMEOUT;
     Duration patience = timeout == null ? usual.plusSeconds(bytes / MIN_BYTES_PER_SECOND) : timeout;
     return new Call(node, patience, stale);
   }
 
-  public Call call(CommandContext commandContext) {
-    return call(commandContext, 0, false);
+  public Call call(CommandContext context) {
+    return call(context, 0, false);
   }
 }

@@ -25,8 +25,8 @@ public final class NodeText {
    *
    * @throws UsageException if the target names several nodes
    */
-  public static NodeId one(CommandContext commandContext, String target) {
-    List<NodeId> nodes = commandContext.nodes(List.of(target));
+  public static NodeId one(CommandContext context, String target) {
+    List<NodeId> nodes = context.nodes(List.of(target));
     if (nodes.size() > 1) {
       throw new UsageException(
           target + " names " + nodes.size() + " nodes", "name one node: " + nodes.get(0));

@@ -17,11 +17,11 @@ public final class ReadOptions {
   /**
    * @param bytes to read
    */
-  public Call call(CommandContext commandContext, long bytes) {
-    return options.call(commandContext, bytes, stale);
+  public Call call(CommandContext context, long bytes) {
+    return options.call(context, bytes, stale);
   }
 
-  public Call call(CommandContext commandContext) {
-    return call(commandContext, 0);
+  public Call call(CommandContext context) {
+    return call(context, 0);
   }
 }

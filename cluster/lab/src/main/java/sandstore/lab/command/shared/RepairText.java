@@ -20,13 +20,13 @@ public final class RepairText {
   private RepairText() {}
 
   /** Sends a request to the leader, which decides where copies go. */
-  public static BeginResponse begin(CommandContext commandContext, BeginRequest.Builder request) {
+  public static BeginResponse begin(CommandContext context, BeginRequest.Builder request) {
     NodeView leader =
-        commandContext
+        context
             .view()
             .leader()
             .orElseThrow(() -> new UsageException("there is no leader now", "wait leader != ''"));
-    return commandContext.cluster().calls().begin(leader.id(), request.build());
+    return context.cluster().calls().begin(leader.id(), request.build());
   }
 
   /** {@code repair: 40 of 64 chunks, 320 MiB of 512 MiB, 95 MiB/s, 2 s left}. */
@@ -88,21 +88,19 @@ public final class RepairText {
    * @param task the first word of its name: {@code scrub}
    * @param left counts what has not ended yet
    */
-  public static void follow(
-      CommandContext commandContext, String task, ToLongFunction<ClusterView> left)
+  public static void follow(CommandContext context, String task, ToLongFunction<ClusterView> left)
       throws InterruptedException {
-    while (!commandContext.lab().await(v -> left.applyAsLong(v) == 0, PROGRESS_INTERVAL)) {
+    while (!context.await(v -> left.applyAsLong(v) == 0, PROGRESS_INTERVAL)) {
       long done = 0;
       long total = 0;
-      for (RepairState.Work work : commandContext.view().repairState().underWay()) {
+      for (RepairState.Work work : context.view().repairState().underWay()) {
         if (work.what().startsWith(task)) {
           done += work.bytesDone();
           total += work.bytesTotal();
         }
       }
       if (total > 0) {
-        commandContext.progress(
-            task, done, total, "bytes", left.applyAsLong(commandContext.view()) + " left");
+        context.progress(task, done, total, "bytes", left.applyAsLong(context.view()) + " left");
       }
     }
   }

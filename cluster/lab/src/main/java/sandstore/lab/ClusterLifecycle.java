@@ -1,0 +1,188 @@
+package sandstore.lab;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.cluster.NodeEndpoints;
+import sandstore.lab.cluster.StartupListener;
+import sandstore.lab.cluster.StoredCluster;
+import sandstore.lab.event.ViewListeners;
+import sandstore.lab.process.HomeInUseException;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.process.NodeSpawner;
+import sandstore.lab.process.OrphanReaper;
+import sandstore.lab.syntax.UsageException;
+import sandstore.wire.FileErrors;
+
+/** Starts, stops and resets the cluster of one home. At most one cluster is up. Thread-safe. */
+public final class ClusterLifecycle {
+  private final LabSettings settings;
+  private final ViewListeners listeners;
+  private final Jobs jobs;
+  private final LabHome home;
+  private final AtomicLong unknownOutcomes = new AtomicLong();
+  private volatile @Nullable Cluster cluster;
+
+  /** The thread inside {@link #up}. */
+  private volatile @Nullable Thread starting;
+
+  ClusterLifecycle(LabSettings settings, ViewListeners listeners, Jobs jobs) {
+    this.settings = settings;
+    this.listeners = listeners;
+    this.jobs = jobs;
+    try {
+      home = LabHome.open(settings.home());
+    } catch (HomeInUseException e) {
+      throw new UsageException(
+          e.getMessage() + " (process " + e.holder() + ")",
+          "lab attach (same --home) joins it; another --home DIR has a cluster of its own");
+    } catch (IOException e) {
+      throw new UsageException(
+          "cannot keep anything in " + settings.home() + ": " + FileErrors.describe(e),
+          "choose another folder: --home DIR");
+    }
+  }
+
+  public LabHome home() {
+    return home;
+  }
+
+  /** The cluster that is up. */
+  public Optional<Cluster> cluster() {
+    return Optional.ofNullable(cluster);
+  }
+
+  /**
+   * The cluster that is up.
+   *
+   * @throws UsageException if none is up
+   */
+  public Cluster requireCluster() {
+    return cluster()
+        .orElseThrow(() -> new UsageException("no cluster is up", "start one: up raft --nodes 3"));
+  }
+
+  /** The number of operations of the lab's client that ended with an unknown outcome. */
+  long unknownOutcomes() {
+    return unknownOutcomes.get();
+  }
+
+  /** The cluster whose data is in the home, up or not. */
+  public Optional<ClusterSpec> stored() {
+    return storedCluster().map(StoredCluster::spec);
+  }
+
+  /** The unique id of that cluster. */
+  public Optional<String> storedId() {
+    return storedCluster().map(StoredCluster::cluster);
+  }
+
+  private Optional<StoredCluster> storedCluster() {
+    try {
+      return StoredCluster.read(home.clusterFile());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Starts a cluster on loopback, with the default compiler flags. */
+  public Cluster up(ClusterSpec spec, StartupListener progress) throws InterruptedException {
+    return up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.USUAL, progress);
+  }
+
+  /**
+   * Starts a cluster, with the data of the home if there is any. Returns when a leader (primary,
+   * single node) serves. After a failure, no node runs. Endpoints and flags may differ at each
+   * start.
+   *
+   * @throws UsageException if a cluster is up, or the data does not fit the specification
+   * @throws sandstore.wire.DefiniteFailure if the cluster did not start
+   */
+  public synchronized Cluster up(
+      ClusterSpec spec, NodeEndpoints endpoints, CompilerFlags compiler, StartupListener progress)
+      throws InterruptedException {
+    if (cluster != null) {
+      throw new UsageException("a cluster is up already", "down takes it down");
+    }
+    Optional<StoredCluster> before = storedCluster();
+    before.ifPresent(other -> other.requireCompatible(spec, settings.home()));
+    StoredCluster stored = before.orElseGet(() -> StoredCluster.fresh(spec)).withSpec(spec);
+    List<String> flags = new ArrayList<>(settings.nodeFlags());
+    flags.addAll(compiler.flags());
+    List<String> command = NodeSpawner.nodeCommand(settings.java(), flags, settings.classPath());
+    try {
+      return start(
+          new Cluster.Config(home, stored, before.isEmpty(), endpoints, command), progress);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Cluster start(Cluster.Config config, StartupListener progress)
+      throws IOException, InterruptedException {
+    config.stored().write(home.clusterFile());
+    starting = Thread.currentThread();
+    try {
+      Cluster started = Cluster.up(config, listeners, unknownOutcomes, progress);
+      cluster = started;
+      return started;
+    } finally {
+      starting = null;
+      if (cluster == null && config.fresh()) {
+        home.removeCluster();
+      }
+    }
+  }
+
+  /**
+   * Cancels all jobs and stops the cluster. Its data stays.
+   *
+   * @throws UsageException if none is up
+   */
+  public synchronized void down() {
+    Cluster up = cluster;
+    if (up == null) {
+      throw new UsageException("no cluster is up", "");
+    }
+    cluster = null;
+    jobs.cancelAll();
+    up.close();
+  }
+
+  /**
+   * Deletes the data of the cluster.
+   *
+   * @return the deleted cluster; empty if there was none
+   * @throws UsageException if a cluster is up
+   */
+  public synchronized Optional<ClusterSpec> reset() throws IOException, InterruptedException {
+    if (cluster != null) {
+      throw new UsageException("a cluster is up", "down first");
+    }
+    Optional<ClusterSpec> removed = stored();
+    new OrphanReaper(home).reap();
+    home.removeCluster();
+    return removed;
+  }
+
+  void interruptStart() {
+    Optional.ofNullable(starting).ifPresent(Thread::interrupt);
+  }
+
+  /** Stops the cluster and unlocks the home. */
+  synchronized void close() {
+    try (home) {
+      if (cluster != null) {
+        down();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
