@@ -68,7 +68,7 @@ final class AmnesiaTest {
     }
   }
 
-  /** At its start, or, if the others' word came late, a moment after it; then it ends itself. */
+  /** The node ends at its start, or a moment later if the answers of its peers are late. */
   private static boolean refused(Process process) {
     return process == Process.QUARANTINED || process == Process.EXITED;
   }

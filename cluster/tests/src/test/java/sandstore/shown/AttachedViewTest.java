@@ -14,7 +14,7 @@ import sandstore.lab.attach.AttachedLab;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 
-/** Who attaches sees, event for event, what the lab sees. */
+/** An attached terminal has the same view as the lab after each event. */
 final class AttachedViewTest {
   @TempDir Path folder;
 

@@ -11,7 +11,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
-/** Disks that are full, slow or broken, and bytes that rot: what a person sees of it. */
+/** What a user sees of full, slow and failing disks, and of corrupt bytes. */
 final class BadDiskTest {
   private static final Duration BOUND = Duration.ofSeconds(30);
 
@@ -56,7 +56,7 @@ final class BadDiskTest {
   }
 
   @Test
-  void whatRotsIsFoundAndNeverServed() throws Exception {
+  void corruptBytesAreFoundAndNeverServed() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft; put --text good /file");
       lab.ok("wait files == 1 && underReplicated == 0 within 60s");
@@ -74,7 +74,7 @@ final class BadDiskTest {
         assertThat(quarantined.quarantined().toString()).contains(what);
         lab.ok("mkdir /the-others-go-on-" + what);
         reads(lab, "/file", "good");
-        // To flip the same bytes again mends them: a node in quarantine has left all as it was.
+        // A second flip restores the bytes, because a node in quarantine changes no file.
         lab.ok("kill " + follower + "; corrupt " + follower + " " + what + "; start " + follower);
         lab.ok("wait nodes.all(n, n.alive) within 20s");
       }

@@ -17,7 +17,7 @@ import sandstore.lab.view.NodeView;
 
 final class BenchTest {
   @Test
-  void itTellsWhatItDidAndLeavesNothing(@TempDir Path home) throws Exception {
+  void reportsItsOperationsAndLeavesNoFile(@TempDir Path home) throws Exception {
     try (TestLab lab = new TestLab(home)) {
       lab.ok("up basic");
       lab.ok("bench mixed --size 64KiB --threads 3 --seconds 3 --warm-up 0 --csv figures.csv");
@@ -70,7 +70,7 @@ final class BenchTest {
   }
 
   @Test
-  void whatCannotBeIsRefusedBeforeAnythingIsDone(@TempDir Path home) throws Exception {
+  void badOptionsAreRefusedBeforeTheRun(@TempDir Path home) throws Exception {
     try (TestLab lab = new TestLab(home)) {
       assertThat(lab.run("bench puts").message()).contains("up");
       assertThat(lab.run("bench parts").status()).isEqualTo(2);

@@ -36,8 +36,8 @@ import sandstore.wire.Token;
 import sandstore.wire.UnknownOutcome;
 
 /**
- * The client library on a page. It is the library that the lab's own commands use; a test runs each
- * of these against real nodes, so what stands here works.
+ * Examples of {@link StoreClient}, the client that the lab's own commands use. A test runs each
+ * example against real nodes.
  */
 final class ClientExamples {
   private ClientExamples() {}

@@ -31,7 +31,7 @@ import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.StateRequest;
 import sandstore.wire.Token;
 
-/** Who may come in, and where: loopback, with the lab's token, to the node that is meant. */
+/** A node listens on loopback only. It accepts calls that carry the token and its own name. */
 final class DoorsTest {
   @TempDir Path folder;
 
@@ -44,7 +44,7 @@ final class DoorsTest {
         "io.netty.channel.Channel",
         "org.rocksdb.RocksDB",
       })
-  void whatOursReplacesIsNotOnTheClassPath(String name) {
+  void replacedLibrariesAreNotOnTheClassPath(String name) {
     assertThatCode(() -> Class.forName(name)).isInstanceOf(ClassNotFoundException.class);
   }
 
@@ -55,7 +55,7 @@ final class DoorsTest {
       lab.ok("up raft");
       for (NodeView node : lab.view().nodes().values()) {
         List<ListeningSockets.At> sockets = ListeningSockets.of(node.pid());
-        // For calls, and for the bytes beside them: who may come in there is ConduitTest's.
+        // One socket for calls, one for chunk data. The data connection has its own test.
         assertThat(sockets).hasSize(2);
         assertThat(sockets).extracting(ListeningSockets.At::port).contains(node.port());
         assertThat(sockets).allMatch(at -> at.address().isLoopbackAddress(), "loopback");
@@ -109,7 +109,7 @@ final class DoorsTest {
             .as("%s of %s, meant for node9", method, name)
             .isEqualTo(Status.Code.UNAVAILABLE);
         assertThat(answer(channel, method, headers(token, null)))
-            .as("%s of %s, meant for nobody", method, name)
+            .as("%s of %s, without the name of a node", method, name)
             .isEqualTo(Status.Code.UNAVAILABLE);
       }
     } finally {

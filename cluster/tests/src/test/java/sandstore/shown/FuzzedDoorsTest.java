@@ -29,15 +29,15 @@ import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.LabServiceGrpc;
 
 /**
- * A node is sent whatever can be sent, by somebody who has the token: it answers or refuses, and
- * goes on.
+ * A caller with the token sends random requests. The node answers or refuses each, and keeps
+ * running.
  */
 final class FuzzedDoorsTest {
   private static final int EACH = 120;
   private static final int AT_ONCE = 40;
   private static final long MILLIS = 2_000;
 
-  /** What peers call: any message that is one may mean an election, so these get none. */
+  /** Raft's services get no valid message, because one could start an election. */
   private static final List<String> RAFT =
       List.of(
           "RequestVote", "AppendEntries", "InstallSnapshot", "GetFile", "TimeoutNow", "ReadIndex");
@@ -47,7 +47,7 @@ final class FuzzedDoorsTest {
   private record Sent(String method, long seed, byte[] bytes, CompletableFuture<Status> end) {}
 
   @Test
-  void whateverIsSentTheNodeGoesOn() throws Exception {
+  void aNodeSurvivesRandomRequests() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --nodes 1");
       lab.ok("put --text before /before");
@@ -128,7 +128,7 @@ final class FuzzedDoorsTest {
     }
   }
 
-  /** All that a node has, but for the lab's own door. */
+  /** All services of a node, except those that only the lab calls. */
   private static List<MethodDescriptor<?, ?>> methods() throws Exception {
     List<MethodDescriptor<?, ?>> methods = new ArrayList<>(GeneratedServices.methods());
     methods.removeIf(

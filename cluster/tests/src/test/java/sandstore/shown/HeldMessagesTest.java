@@ -16,7 +16,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.proto.HeldFate;
 
-/** Somebody plays the network, on real processes. */
+/** The user holds, delivers and drops the messages of real processes. */
 class HeldMessagesTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -34,7 +34,7 @@ class HeldMessagesTest {
   }
 
   @Test
-  void messagesWaitUntilSomebodyLetsThemGo() throws Exception {
+  void messagesWaitUntilTheyAreDelivered() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --pace slow"); // a busy machine may cost a leader its place
       anEntryIsCommittedWhenItsMessagesAreDelivered(lab);
@@ -44,9 +44,11 @@ class HeldMessagesTest {
     }
   }
 
-  /** Who reads for half a minute before it is let go has not used up the client's patience. */
+  /**
+   * A user may read for half a minute before delivering a message. The client must not time out.
+   */
   @Test
-  void whileItsMessageIsHeldAClientsTimeStandsStill() throws Exception {
+  void aHeldMessagePausesTheClientsTimeout() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --pace slow; transfer node1");
       lab.acquainted();
@@ -61,9 +63,9 @@ class HeldMessagesTest {
     }
   }
 
-  /** Each heartbeat that a follower refuses has JRaft ask where the logs part. */
+  /** After each rejected heartbeat, JRaft probes for the index at which the logs diverge. */
   @Test
-  void aQuestionThatWaitsIsNotAskedAgainAndAgain() throws Exception {
+  void aHeldProbeIsNotRepeated() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --pace manual");
       lab.ok("heal holds");
@@ -78,7 +80,7 @@ class HeldMessagesTest {
         await().atMost(LONG).until(() -> heartbeats.get() >= 20);
       }
       assertThat(lab.view().heldMessagesView().held()).hasSize(2);
-      // And the logs come together: the answer is for each time that it was asked.
+      // The logs converge, because one reply answers all equal probes.
       lab.ok("heal");
       lab.ok("wait nodes.all(n, n.commitIndex == node('node1').lastIndex) within 30s");
       lab.ok("stat /alone");
@@ -100,11 +102,11 @@ class HeldMessagesTest {
     Held first = lab.view().heldMessagesView().held().get(0);
     assertThat(first.holder()).isEqualTo(first.from());
     assertThat(leader.lastIndex()).isGreaterThan(leader.commitIndex());
-    // As long as heartbeats go by, time passes for everybody but these.
+    // Heartbeats pass, but the held messages do not.
     lab.ok("events");
     assertThat(lab.run("wait job 1 within 1s").status()).isEqualTo(1);
     assertThat(lab.view().nodes().values())
-        .allMatch(n -> n.commitIndex() < leader.lastIndex(), "nobody has it committed");
+        .allMatch(n -> n.commitIndex() < leader.lastIndex(), "no node has committed it");
     lab.ok("why not committed " + leader.lastIndex());
     assertThat(lab.result("why").text().get(0)).contains("node", "wait");
 
@@ -189,7 +191,7 @@ class HeldMessagesTest {
   }
 
   @Test
-  void atPaceManualWhoeverSitsThereIsTheNetwork() throws Exception {
+  void atManualPaceTheUserDeliversEveryMessage() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       assertThat(lab.run("up replicated --pace manual").status()).isEqualTo(2);
       lab.ok("up raft --pace manual");
@@ -203,7 +205,7 @@ class HeldMessagesTest {
       lab.ok("step");
       assertThat(carry(lab, 1).status()).isZero();
 
-      // Who lacks the entry would not be voted for.
+      // A node without the entry would get no vote.
       lab.ok("heal holds");
       lab.ok("wait nodes.all(n, n.lastIndex == node(leader).lastIndex) within 30s");
       lab.ok("hold raft");

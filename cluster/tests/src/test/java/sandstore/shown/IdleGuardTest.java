@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.IdleShutdown;
 import sandstore.lab.reply.Reply;
 
-/** Nodes that everybody has forgotten. */
+/** The lab stops a cluster that is not used. */
 final class IdleGuardTest {
   @TempDir Path folder;
 

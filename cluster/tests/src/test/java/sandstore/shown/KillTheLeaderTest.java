@@ -38,7 +38,7 @@ final class KillTheLeaderTest {
       lab.ok("wait job(1).bytes > 100000000 within 120s");
       lab.ok("wait leader != '' within 30s; kill leader");
       CommandResult put = lab.run("wait job 1");
-      // Whole or absent, whatever the client was told; and told rightly.
+      // The file is whole or absent, and the client's outcome agrees with that.
       CommandResult get = lab.run("get /big COPY");
       if (put.status() == 0) {
         assertThat(get.status()).as(get.message()).isZero();

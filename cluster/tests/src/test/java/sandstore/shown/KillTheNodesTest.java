@@ -19,9 +19,8 @@ import sandstore.proto.StateRequest;
 import sandstore.wire.NodeId;
 
 /**
- * Each node dies by kill -9, one after the other, while files are being stored; the lab starts it
- * again. The moments are drawn by chance, from a seed that a failure tells: after so many more
- * acknowledged files, and with so many more started before the node is back.
+ * Kills and restarts each node in turn while a client stores files. The moments are random; a
+ * failure prints the seed.
  */
 final class KillTheNodesTest {
   private static final Duration BOUND = Duration.ofSeconds(60);

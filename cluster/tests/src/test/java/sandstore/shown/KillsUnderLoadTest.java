@@ -43,7 +43,7 @@ final class KillsUnderLoadTest {
           lab.ok("kill " + String.join(" ", dying));
           kills += dying.size();
           if (dying.size() == 3) {
-            majorities++; // nobody can acknowledge anything now
+            majorities++; // no write can be acknowledged now
           } else if (chance.nextBoolean()) {
             more(registers, 1 + chance.nextInt(5));
           }

@@ -18,7 +18,7 @@ final class LastToFailTest {
   @TempDir Path folder;
 
   @Test
-  void whoDiedFirstWaitsForThoseThatWentOn() throws Exception {
+  void theNodeThatDiedFirstWaitsForTheOthers() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up replicated; wait leader == 'node1' within 30s; put --text before /before");
       lab.ok(

@@ -13,8 +13,8 @@ import sandstore.lab.chaos.nemesis.ScheduleStep;
 import sandstore.lab.chaos.nemesis.StepResult;
 
 /**
- * Seed 2 of a soak: a disk was filled while a partition kept its node from being told to write
- * anything, and had room again before anybody noticed. A fault lasts until it has been noticed.
+ * A nemesis keeps a fault until its effect is observed. A full disk, for example, has no effect
+ * while a partition keeps writes from its node.
  */
 final class LateEffectTest {
   @TempDir Path folder;

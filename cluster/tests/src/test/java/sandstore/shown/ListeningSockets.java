@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The TCP sockets on which a process listens, as Linux tells (proc_pid_net(5)). */
+/** The TCP sockets on which a process listens, from proc_pid_net(5). */
 final class ListeningSockets {
   private static final String LISTEN = "0A";
 

@@ -51,7 +51,7 @@ final class MembersTest {
   }
 
   @Test
-  void whoWasWipedComesBackAsItsNextGeneration() throws Exception {
+  void aWipedNodeRejoinsAsItsNextGeneration() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft; put --text kept /kept");
       lab.ok("kill node2; wipe node2; start node2");
@@ -64,7 +64,7 @@ final class MembersTest {
   }
 
   @Test
-  void whoMissedACompactedLogGetsASnapshot() throws Exception {
+  void aNodeBehindTheCompactedLogGetsASnapshot() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft; transfer node1; wait leader == 'node1' within 30s");
       lab.ok("stop node3");
@@ -85,7 +85,7 @@ final class MembersTest {
   }
 
   @Test
-  void withoutAMajorityNobodyComesOrGoes() throws Exception {
+  void membershipChangesNeedAMajority() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft");
       lab.ok("kill follower");

@@ -10,14 +10,14 @@ import sandstore.lab.chaos.nemesis.NodeRecovery;
 import sandstore.lab.reply.CommandResult;
 
 /**
- * Seed 3 of a soak: a node that was wiped ran again, but its return was cut short, and to start it
- * once more is no way to go on. It never got the log, and its chunks stayed.
+ * A wiped node runs, but its rejoin was interrupted. Recovery must finish the rejoin; a restart
+ * alone would leave the node without the log.
  */
 final class MendingTest {
   @TempDir Path folder;
 
   @Test
-  void whoseReturnWasCutShortGetsItsVote() throws Exception {
+  void anInterruptedRejoinIsFinished() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft; transfer node1; stop node3; wipe node3; isolate node3");
       lab.ok("start node3 &");

@@ -19,7 +19,7 @@ import sandstore.client.StoreClient;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
 
-/** A folder is read by pages, from whoever leads at the time. */
+/** A client lists a folder page by page while the leader changes. */
 final class PagingTest {
   private static final int FILES = 1200;
   private static final int PAGE = 100;

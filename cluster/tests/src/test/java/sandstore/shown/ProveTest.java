@@ -16,8 +16,8 @@ import sandstore.lab.chaos.soak.TrialPlan;
 import sandstore.lab.chaos.soak.TrialResult;
 
 /**
- * Clients work, things break by seeded schedules, and all invariants are looked at: on Raft nothing
- * comes of it; without consensus an acknowledged write is lost, and it is shown.
+ * Runs workloads under seeded faults, and checks all invariants. Raft violates none. Without
+ * consensus, the check finds a lost write.
  */
 final class ProveTest {
   private static final double SECONDS = 15;
@@ -26,7 +26,7 @@ final class ProveTest {
   /** Bounds in tests are waits with three times the figure. */
   private static final double SLACK = 3;
 
-  /** What breaks quickly, and is mended as quickly; the whole form has all there are. */
+  /** Faults that begin and heal quickly. The long form of the test uses all faults. */
   private static final List<String> QUICK = List.of("kills", "pauses", "partitions", "losses");
 
   private static final Set<String> PARTS =

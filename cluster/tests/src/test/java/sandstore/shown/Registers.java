@@ -19,7 +19,8 @@ import sandstore.wire.StoreException;
 
 /**
  * Several writers, each with a file of its own, until closed: some overwrite a file of several
- * chunks, and others append a line. They know what they were told, and so what may be there.
+ * chunks, and others append a line. Each writer records its outcomes, and so knows which contents
+ * are possible.
  */
 final class Registers implements AutoCloseable {
   private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(20), false);
@@ -102,9 +103,9 @@ final class Registers implements AutoCloseable {
     private void checkLines(List<Integer> there) {
       assertThat(there).as("%s: none twice", path).doesNotHaveDuplicates();
       assertThat(there).as("%s: none lost", path).containsAll(ok.subList(1, ok.size()));
-      TreeSet<Integer> told = new TreeSet<>(ok);
-      told.addAll(unknown);
-      assertThat(told).as("%s: none refused", path).containsAll(there);
+      TreeSet<Integer> possible = new TreeSet<>(ok);
+      possible.addAll(unknown);
+      assertThat(possible).as("%s: none refused", path).containsAll(there);
     }
   }
 
@@ -129,7 +130,7 @@ final class Registers implements AutoCloseable {
     }
   }
 
-  /** How often nobody knew. */
+  /** The number of unknown outcomes. */
   int unknown() {
     return writers.stream().mapToInt(w -> w.unknown.size()).sum();
   }

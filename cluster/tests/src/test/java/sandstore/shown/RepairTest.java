@@ -22,7 +22,7 @@ final class RepairTest {
 
   /** Also what a put wrote while the node was away, and what a new leader finds. */
   @Test
-  void whatIsMissingIsCopiedAfterTheGraceAndASurplusGoesAgain() throws Exception {
+  void missingReplicasAreCopiedAndExcessOnesRemoved() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --nodes 5 --chunk-size 64KiB");
       Path file = lab.bigFile("FILE", 400_000);
@@ -54,9 +54,9 @@ final class RepairTest {
     }
   }
 
-  /** Enough copies, but not all, are success; and whoever stores is told. */
+  /** A put with enough replicas succeeds, and reports that some are still missing. */
   @Test
-  void whatIsMissingWhenAPutSucceedsIsSaidAndMade() throws Exception {
+  void aPutReportsMissingReplicasAndRepairMakesThem() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft; transfer node1; kill node3; put --text x /x");
       assertThat(lab.result("put").fields().get("copies")).isEqualTo(2);
@@ -70,7 +70,7 @@ final class RepairTest {
     }
   }
 
-  /** The same by whoever is the primary. */
+  /** Without consensus, the primary repairs. */
   @Test
   void withoutConsensusWhatIsMissingIsCopiedToo() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
@@ -84,7 +84,7 @@ final class RepairTest {
           .allSatisfy(c -> assertThat(c).hasSize(3));
 
       assertThat(lab.view().leader().orElseThrow().replicators().get(new NodeId(backup)).state())
-          .as("told to be out of those in sync")
+          .as("reported as out of sync")
           .isNotEqualTo(NodeView.Replicator.IN_SYNC);
 
       String primary = lab.leader();

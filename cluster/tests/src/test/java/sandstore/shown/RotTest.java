@@ -25,7 +25,7 @@ final class RotTest {
   @TempDir Path folder;
 
   @Test
-  void whoHasARottenLogMetaOrSnapshotComesBackAsANewPeer() throws Exception {
+  void aNodeWithCorruptMetadataRejoinsAsANewPeer() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft; transfer node1; put --text good /good");
       NodeId victim = NodeId.of(3);
@@ -53,7 +53,7 @@ final class RotTest {
   }
 
   @Test
-  void ofAChunkWithoutASoundCopyTheLostBytesAreTold() throws Exception {
+  void aChunkWithoutAnIntactReplicaReportsTheLostBytes() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       List<LabEvent> events = new CopyOnWriteArrayList<>();
       try (AutoCloseable listening = lab.lab().listen((event, view) -> events.add(event))) {

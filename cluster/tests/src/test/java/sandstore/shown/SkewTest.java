@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.LabEvent;
 
-/** Wall clocks are wrong. Whoever reads one notices, and nothing is lost by it. */
+/** Wrong wall clocks change timestamps and expire sessions, but lose no data. */
 final class SkewTest {
   private static final long TWO_HOURS_MILLIS = Duration.ofHours(2).toMillis();
 
@@ -37,7 +37,7 @@ final class SkewTest {
                         v -> events.stream().anyMatch(e -> e.event().hasSessionExpired()), BOUND))
             .isTrue();
 
-        // Whoever leads now has a clock that is right, or slow.
+        // The clock of the new leader is right, or slow.
         lab.ok("skew all 0s; put --text after /after");
         long after = modifiedMillis(lab, "/after");
         assertThat(after).isGreaterThanOrEqualTo(ahead);

@@ -25,7 +25,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkSender;
 
-/** Copies that rot, vanish, or belong to nobody, on one cluster. */
+/** Corrupt, missing and orphaned replicas, on one cluster. */
 final class SoundnessTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
   private static final NodeId TWO = NodeId.of(2);
@@ -33,7 +33,7 @@ final class SoundnessTest {
   @TempDir Path folder;
 
   @Test
-  void badOnesAreMendedMissingOnesFoundAndOrphansCollected() throws Exception {
+  void corruptAndMissingReplicasAreRepairedAndOrphansCollected() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --chunk-size 64KiB");
       Path file = lab.bigFile("FILE", 300_000);

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Somebody who stores small files, one after the other, whatever becomes of each, until closed. */
+/** Stores small files, one after the other, until it is closed. It goes on after a failure. */
 final class Storing implements AutoCloseable {
   private final TestLab lab;
   private final List<String> acknowledged = new CopyOnWriteArrayList<>();

@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A name that comes after its bytes were swept away. */
+/** A commit arrives after its chunks were collected as garbage. */
 final class SweptTest {
   @TempDir Path folder;
 
   @Test
-  void aNameThatComesAfterItsBytesAreGoneIsRefusedAtOnce() throws Exception {
+  void aCommitOfCollectedChunksIsRefusedAtOnce() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft");
       lab.acquainted();
@@ -19,7 +19,7 @@ final class SweptTest {
 
       lab.ok("deliver CommitFile");
 
-      // A refusal that the client took for a passing one would keep it waiting at the next hold.
+      // If the client retried after this refusal, it would wait at the next hold.
       lab.ok("wait operations.failed == 1 within 20s; expect held.size() == 0");
     }
   }

@@ -54,7 +54,7 @@ final class TestLab implements AutoCloseable {
     return view().leader().orElseThrow().id().name();
   }
 
-  /** Waits until whoever may be asked for a plan has heard everybody. */
+  /** Waits until each running node knows that all other running nodes are alive. */
   void acquainted() throws InterruptedException {
     assertThat(cluster().await(TestLab::allHaveHeardAll, Duration.ofSeconds(30))).isTrue();
   }

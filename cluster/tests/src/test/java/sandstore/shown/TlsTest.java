@@ -74,10 +74,10 @@ final class TlsTest {
         .as("another node was meant")
         .isEqualTo(Status.Code.UNAVAILABLE);
     assertThat(ask(node, null, "node1", token)).as("no TLS").isEqualTo(Status.Code.UNAVAILABLE);
-    nobodyTakesAnothersName(node, alice, ours, token);
+    aCallerCannotUseAnotherName(node, alice, ours, token);
   }
 
-  private static void nobodyTakesAnothersName(
+  private static void aCallerCannotUseAnotherName(
       NodeView node, TlsCredentials alice, TlsCredentials node2, String token) throws Exception {
     Path authority = alice.authority();
     assertThat(ask(node, tls(authority, alice), "node1", token, "client.1"))

@@ -23,7 +23,7 @@ final class UnsafeTest {
   @TempDir Path folder;
 
   @Test
-  void withoutReadsWhoIsCutOffAnswersWithWhatIsOld() throws Exception {
+  void withoutSafeReadsAnIsolatedNodeReturnsStaleData() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft; transfer node1");
       lab.acquainted();
@@ -106,19 +106,19 @@ final class UnsafeTest {
   }
 
   @Test
-  void withoutFencingABackupObeysWhoLedBefore() throws Exception {
+  void withoutFencingABackupAcceptsADeposedPrimary() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up replicated --pace slow; wait leader == 'node1' within 30s");
       lab.ok("put --text before /f");
       refuses(lab, "unsafe reads off", "never asks other nodes");
-      // Not what only says that it is there: what waits is the entry.
+      // Hold the entry, not the heartbeats.
       lab.ok("hold Replicate node1 -> node2 where entries >= 1");
       lab.ok("hold Replicate node1 -> node3 where entries >= 1");
       lab.ok("put --text old /f --at node1 --timeout 60s &");
       lab.ok("wait held.exists(h, h.from == 'node1' && h.to == 'node3') within 30s");
       String late = heldFor(lab, "node3");
       lab.ok("dup " + late);
-      // From here on node1 hears nobody, and only node3 hears it.
+      // From here on node1 receives nothing, and reaches only node3.
       lab.ok("cut node1 <-> node2; cut node3 -> node1; wait leader == 'node2' within 30s");
       lab.ok("put --text new /f --at node2");
 

@@ -24,20 +24,19 @@ import sandstore.proto.StateRequest;
 import sandstore.wire.NodeId;
 
 /**
- * Compares what the lab has been told with what is: each node's own state, and the files on its
- * disk.
+ * Compares the lab's view with each node's own state, and with the files on its disk.
  *
  * <p><b>Quiet.</b> A node is asked for its state; then the view is awaited that has all events up
  * to the state's position ({@code upto_sequence}); then the node is asked again. If both answers
  * say the same, nothing happened between them, so the view taken in between must say it too: this
- * node was at a quiet point. If they differ, it was not, and is asked again. What a busy node may
- * tell a little later, because it is sampled (the applied index), is waited for as well; a
- * difference that stays is a lie of the view.
+ * node was at a quiet point. If they differ, the check asks again. It also waits for sampled values
+ * (the applied index), which a busy node reports a little later. A difference that stays is an
+ * error in the view.
  */
 final class ViewIsTrue {
   private static final Duration BOUND = Duration.ofSeconds(60);
 
-  /** Until what a node has told is in the view. */
+  /** How long an event may take to reach the view. */
   private static final Duration TOLD = Duration.ofSeconds(10);
 
   private final Cluster cluster;
@@ -83,14 +82,14 @@ final class ViewIsTrue {
     if (!reached) {
       return List.of(id + ": the view does not reach event " + first.getUptoSequence());
     }
-    NodeView told = node(cluster.view(), id);
+    NodeView shown = node(cluster.view(), id);
     ChunksOnDisk disk = disk(id);
     NodeState second = ask(id);
     if (second == null || !facts(first).equals(facts(second))) {
       return List.of(id + " is not quiet");
     }
     Map<String, String> is = facts(first);
-    Map<String, String> said = facts(told, first.getAppliedIndex());
+    Map<String, String> said = facts(shown, first.getAppliedIndex());
     List<String> wrong = new ArrayList<>();
     is.forEach(
         (field, value) -> {
@@ -113,7 +112,7 @@ final class ViewIsTrue {
     try {
       return cluster.calls().observe(id).state(StateRequest.getDefaultInstance());
     } catch (StatusRuntimeException e) {
-      return null; // told as a difference, and asked again
+      return null; // counts as a difference, so the node is asked again
     }
   }
 
