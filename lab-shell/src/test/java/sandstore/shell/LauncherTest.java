@@ -113,7 +113,7 @@ class LauncherTest {
   }
 
   @Test
-  void buildsAnewWhenASourceOfAnyModuleChanged() throws Exception {
+  void rebuildsWhenASourceOfAnyModuleChanged() throws Exception {
     pretendToBeJava("17", "echo started");
     Files.writeString(scratch.resolve("bin/mvn"), "#!/bin/sh\necho built >&2\nexit 1\n");
     Files.setPosixFilePermissions(
