@@ -12,10 +12,10 @@
 
   <artifactId>sandstore-shell</artifactId>
   <name>Sandstore shell</name>
-  <description>The faces of the lab, and its launcher</description>
+  <description>The prompt, the live views and the launcher</description>
 
   <dependencies>
-    <!-- what the faces show and drive -->
+    <!-- what the prompt and the views show and control -->
     <dependency>
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-chaos</artifactId>
@@ -65,7 +65,7 @@
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
     </dependency>
-    <!-- the rule of who may import whom is checked here, where every module is in sight -->
+    <!-- for ArchitectureTest; only this module has all others on its class path -->
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>

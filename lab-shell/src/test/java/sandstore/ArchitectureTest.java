@@ -3,14 +3,21 @@ package sandstore;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.callMethod;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.List;
 
 /**
  * Rules that hold inside a module. Which module may use which stands in the modules' {@code
@@ -20,6 +27,13 @@ import com.tngtech.archunit.lang.ArchRule;
     packages = "sandstore",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
 final class ArchitectureTest {
+  private static final String RAFT = "sandstore.node.raft..";
+  private static final String DISK = "sandstore.node.disk..";
+  private static final String METADATA = "sandstore.node.metadata..";
+  private static final String PLACEMENT = "sandstore.node.placement..";
+  private static final String LAB = "sandstore.lab";
+  private static final String CLUSTER = "sandstore.lab.cluster";
+
   /** Leaves out the jars of test classes that modules share. */
   static final class NoTestJars implements ImportOption {
     @Override
@@ -34,7 +48,7 @@ final class ArchitectureTest {
           .that()
           .resideInAPackage("sandstore..")
           .and()
-          .resideOutsideOfPackage("sandstore.node.raft..")
+          .resideOutsideOfPackage(RAFT)
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.alipay..");
@@ -45,7 +59,7 @@ final class ArchitectureTest {
           .that()
           .resideInAPackage("sandstore.node..")
           .and()
-          .resideOutsideOfPackage("sandstore.node.disk..")
+          .resideOutsideOfPackage(DISK)
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName("java.nio.file.Files")
@@ -57,7 +71,7 @@ final class ArchitectureTest {
   static final ArchRule THE_NAMESPACE_HAS_NO_CLOCK =
       noClasses()
           .that()
-          .resideInAnyPackage("sandstore.node.metadata..", "sandstore.node.placement..")
+          .resideInAnyPackage(METADATA, PLACEMENT)
           .should(callMethod(System.class, "currentTimeMillis"))
           .orShould(callMethod(System.class, "nanoTime"))
           .orShould(callMethod(Math.class, "random"))
@@ -72,10 +86,55 @@ final class ArchitectureTest {
               resideInAPackage("sandstore.node..")
                   .and(
                       com.tngtech.archunit.base.DescribedPredicate.not(
-                          resideInAnyPackage(
-                              "sandstore.node.metadata..", "sandstore.node.placement.."))));
+                          resideInAnyPackage(METADATA, PLACEMENT))));
 
   @ArchTest
   static final ArchRule NO_PACKAGE_CYCLES =
       slices().matching("sandstore.(**)").namingSlices("$1").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule NO_CLASS_CYCLES_IN_THE_LAB =
+      slices().assignedFrom(new LabClasses()).should().beFreeOfCycles();
+
+  /** One slice for each top-level class of the lab's core, with its nested classes. */
+  private static final class LabClasses implements SliceAssignment {
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      return List.of(LAB, CLUSTER).contains(type.getPackageName())
+          ? SliceIdentifier.of(type.getName().replaceAll("\\$.*", ""))
+          : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "the classes of the lab's core";
+    }
+  }
+
+  /** Released programs import the two other names. */
+  @ArchTest
+  static final ArchRule EXCEPTIONS_ARE_NAMED_SO =
+      classes()
+          .that()
+          .areAssignableTo(Exception.class)
+          .should()
+          .haveNameMatching(".*(Exception|\\.DefiniteFailure|\\.UnknownOutcome)");
+
+  @ArchTest
+  static void oneNameStandsForOneClass(JavaClasses all) {
+    assertThat(
+            all.stream()
+                .filter(
+                    type -> type.isTopLevelClass() && !type.getName().startsWith("sandstore.proto"))
+                .map(JavaClass::getSimpleName)
+                .filter(name -> !name.equals("package-info")))
+        .doesNotHaveDuplicates();
+  }
+
+  /** A rule about a package that was renamed would check nothing. */
+  @ArchTest
+  static void everyPackageOfARuleExists(JavaClasses all) {
+    assertThat(List.of(RAFT, DISK, METADATA, PLACEMENT, LAB, CLUSTER))
+        .allMatch(name -> all.stream().anyMatch(resideInAPackage(name)));
+  }
 }
