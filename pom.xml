@@ -434,6 +434,11 @@
           <version>3.1.0</version>
         </plugin>
         <plugin>
+          <!-- builds the example project of the client -->
+          <artifactId>maven-invoker-plugin</artifactId>
+          <version>3.9.1</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.6.3</version>
         </plugin>
@@ -468,7 +473,7 @@
                 <requireJavaVersion>
                   <version>17</version>
                 </requireJavaVersion>
-                <!-- Nobody gets an older library than it was built with. -->
+                <!-- No library gets an older dependency than it was built with. -->
                 <requireUpperBoundDeps/>
                 <bannedDependencies>
                   <message>JRaft runs here on our own transport and our own storages.</message>
@@ -546,7 +551,7 @@
 
   <profiles>
     <!-- Error Prone and NullAway see every compilation. `-Dquick` leaves them out: for the launcher
-         and for an impatient moment. -->
+         and for a quick build. -->
     <profile>
       <id>checked</id>
       <activation>
@@ -586,7 +591,7 @@
             </configuration>
             <executions>
               <execution>
-                <!-- A test may hand a null to anyone. -->
+                <!-- Tests may pass null anywhere. -->
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.self="override">
@@ -660,7 +665,7 @@
       </build>
     </profile>
 
-    <!-- What proves most and takes longest, and nothing else; half an hour: mvn -Pprove verify -->
+    <!-- Only the long tests; half an hour: mvn -Pprove verify -->
     <profile>
       <id>prove</id>
       <properties>

@@ -20,4 +20,41 @@
       <artifactId>sandstore-wire</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- Builds example/ against the packaged client, in a Maven run and a repository of its own. -->
+    <profile>
+      <id>example</id>
+      <activation>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <configuration>
+              <projectsDirectory>example</projectsDirectory>
+              <pomIncludes>pom.xml</pomIncludes>
+              <cloneProjectsTo>${project.build.directory}/example</cloneProjectsTo>
+              <localRepositoryPath>${project.build.directory}/example-repository</localRepositoryPath>
+              <settingsFile>src/test/example-settings.xml</settingsFile>
+              <mergeUserSettings>true</mergeUserSettings>
+              <goals>compile</goals>
+              <streamLogsOnFailures>true</streamLogsOnFailures>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>install</goal>
+                  <goal>run</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
