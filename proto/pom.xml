@@ -16,7 +16,7 @@
 
   <properties>
     <protobuf.skip>false</protobuf.skip>
-    <!-- Nobody formats generated code. -->
+    <!-- Generated code is not formatted. -->
     <spotless.check.skip>true</spotless.check.skip>
     <!-- It has no tests. -->
     <maven.test.skip>true</maven.test.skip>

@@ -38,7 +38,7 @@ class ReleasedCommandsTest {
 
   /** Words of commands that do not take any. */
   private static final Map<String, String> WORDS =
-      Map.of("bench", " mixed", "loglevel", " all debug");
+      Map.of("bench", " mixed", "workload", " start", "nemesis", " start", "incident", " start", "loglevel", " all debug");
 
   @TempDir private Path home;
 

@@ -52,7 +52,7 @@ class CopiedCommandTest {
       assertThat(blank.map(CommandResult::message)).contains("'PM.png' does not belong here");
       assertThat(blank.map(CommandResult::hint).orElse(""))
           .endsWith(
-              "; after /Bild stands an unusual space (U+202F); if it is part of a name, quote the"
+              "; /Bild is followed by an unusual space (U+202F); if it is part of a name, quote the"
                   + " name");
       assertThat(lab.mistakeIn("repeat 2 mkdir –parents /a")).isEmpty();
     }

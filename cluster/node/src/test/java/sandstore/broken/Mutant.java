@@ -57,7 +57,7 @@ record Mutant(String mistake, Detectors detector, String source, String passage,
               "collects garbage without a mark",
               Detectors.COMMIT_OF_GARBAGE,
               "sandstore/node/metadata/ApplyMarkGarbage.java",
-              "namespaceDraft.chunks = namespaceDraft.chunks.mark(name);",
+              "draft.chunks = draft.chunks.mark(name);",
               ""),
           new Mutant(
               "does not compare checksums",

@@ -224,7 +224,7 @@ class HeldMessagesTest {
                       LONG))
           .isTrue();
       lab.ok("why leader " + second);
-      assertThat(lab.result("why").text().get(0)).contains("it was told to");
+      assertThat(lab.result("why").text().get(0)).contains("it was asked to");
       lab.ok("down");
     }
   }

@@ -30,7 +30,7 @@ final class ProveTest {
   private static final List<String> QUICK = List.of("kills", "pauses", "partitions", "losses");
 
   private static final Set<String> PARTS =
-      Set.of("", "starting", "clients write", "all is healed", "a last look");
+      Set.of("", "starting", "clients write", "all is healed", "final checks");
 
   private static final int SCRIPTS = 4;
   private static final int SHORT_SEEDS = 4;
@@ -128,7 +128,7 @@ final class ProveTest {
 
   private static void passes(TrialResult result) {
     assertThat(result.broken()).as(result.name()).isEmpty();
-    assertThat(result.vain()).as("%s, in vain", result.name()).isEmpty();
+    assertThat(result.vain()).as("%s, vacuous", result.name()).isEmpty();
     assertThat(result.inconclusive()).as("%s, not judged", result.name()).isEmpty();
     assertThat(result.lost()).as("%s, lost", result.name()).isZero();
   }

@@ -20,6 +20,7 @@ import sandstore.node.disk.Disk;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.metadata.DamagedSnapshotException;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.metadata.NamespaceText;
 import sandstore.node.metadata.NamespaceCodec;
 import sandstore.proto.MakeFolder;
 import sandstore.proto.Operation;
@@ -54,7 +55,7 @@ class NamespaceFileTest {
 
     NamespaceFile read = NamespaceFile.read(disk, file);
     assertThat(read.head().toStringUtf8()).isEqualTo(head);
-    assertThat(read.namespace().describe()).isEqualTo(NAMESPACE.describe());
+    assertThat(NamespaceText.of(read.namespace())).isEqualTo(NamespaceText.of(NAMESPACE));
     assertThat(read.namespace().lastIndex()).isEqualTo(1);
   }
 
