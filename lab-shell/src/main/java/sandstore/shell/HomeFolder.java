@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.process.LabHome;
-import sandstore.wire.FileErrors;
+import sandstore.wire.error.FileErrors;
 
 /** Finds the folder in which the lab stores all its data, and checks that it can be used. */
 final class HomeFolder {

@@ -47,7 +47,7 @@ import sandstore.shell.reply.PlainPrinter;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.train.WarmUp;
 import sandstore.shell.view.command.ReplayCommand;
-import sandstore.wire.ErrorText;
+import sandstore.wire.error.ErrorText;
 
 /**
  * The program {@code lab}. It starts a prompt, a script or a view. Its exit status is 0 for
@@ -171,7 +171,7 @@ public final class Main {
     HomeFolder.open(home);
     try (Lab lab = new LocalLab(settings(home))) {
       if (arguments.commands != null || file.isPresent()) {
-        lab.input(Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel()));
+        lab.setInput(Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel()));
       }
       log(home); // not earlier: another lab may use this home and its log
       Thread hook = new Thread(lab::close, "take the cluster down");
@@ -205,14 +205,14 @@ public final class Main {
     Optional<Path> file = script(arguments.attachedFile);
     try (AttachedLab lab = connect(home)) {
       int status = run(lab, home, file, () -> {}, () -> {});
-      return status == 0 && lab.ended().isPresent() ? FAILURE : status;
+      return status == 0 && lab.endReason().isPresent() ? FAILURE : status;
     }
   }
 
   private AttachedLab connect(Path home) throws IOException, InterruptedException {
     AttachedLab.holder(home);
     log(Files.createDirectories(home.resolve("attached")));
-    return AttachedLab.to(home, workingFolder, arguments.readOnly);
+    return AttachedLab.connect(home, workingFolder, arguments.readOnly);
   }
 
   /** Shows a view of another process's lab. Without a terminal it prints one frame. */
@@ -232,7 +232,7 @@ public final class Main {
         new Prompt(lab, terminal, abilities, home, workingFolder, new LabViews(lab))
             .only(new Reply.Result("watch", options, List.of()));
       }
-      lab.ended().ifPresent(err::println);
+      lab.endReason().ifPresent(err::println);
       return 0;
     }
   }
@@ -313,7 +313,7 @@ public final class Main {
   private static Optional<String> stored(LabSession lab) {
     try {
       return lab instanceof Lab own
-          ? own.lifecycle().stored().map(ClusterSpec::words)
+          ? own.lifecycle().stored().map(ClusterSpec::describe)
           : Optional.empty();
     } catch (UsageException | UncheckedIOException damaged) { // the command up reports details
       return Optional.of("its description is damaged");
@@ -350,7 +350,7 @@ public final class Main {
 
   private Script script(LabSession lab, Runnable afterCommand) {
     ReplyPrinter printer = printer(false);
-    var unused = lab.hear(printer); // until the lab ends
+    var unused = lab.addReplyListener(printer); // until the lab ends
     return new Script(
         (line, replies) -> {
           output.beginCommand(arguments.keepGoing);

@@ -56,7 +56,7 @@ public final class ReplaySuite implements BenchmarkSuite {
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
     Path file = bed.settings().home().resolve("million.rec");
-    bed.raft(NODES, (lab, cluster) -> record(bed, lab, cluster, file));
+    bed.onRaftCluster(NODES, (lab, cluster) -> record(bed, lab, cluster, file));
     try {
       List<Double> seconds = new ArrayList<>();
       List<Double> memory = new ArrayList<>();

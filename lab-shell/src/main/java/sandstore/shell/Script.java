@@ -90,7 +90,7 @@ final class Script {
     commands++;
     ScriptPosition position = new ScriptPosition(file, line, commands, statement.source());
     Consumer<Reply> replies = reply -> printer.accept(alone ? reply : located(reply, position));
-    end(statement.explained(lab.apply(statement.source(), replies)), position, alone);
+    end(statement.withAmbiguityHint(lab.apply(statement.source(), replies)), position, alone);
   }
 
   private static Reply located(Reply reply, ScriptPosition position) {

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import sandstore.wire.ErrorText;
+import sandstore.wire.error.ErrorText;
 
 /**
  * Writes results to standard output and notices when that fails. A {@link PrintStream} alone hides

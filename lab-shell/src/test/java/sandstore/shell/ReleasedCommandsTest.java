@@ -38,7 +38,17 @@ class ReleasedCommandsTest {
 
   /** Words of commands that do not take any. */
   private static final Map<String, String> WORDS =
-      Map.of("bench", " mixed", "workload", " start", "nemesis", " start", "incident", " start", "loglevel", " all debug");
+      Map.of(
+          "bench",
+          " mixed",
+          "workload",
+          " start",
+          "nemesis",
+          " start",
+          "incident",
+          " start",
+          "loglevel",
+          " all debug");
 
   @TempDir private Path home;
 
@@ -113,7 +123,7 @@ class ReleasedCommandsTest {
       for (Released command : released().values()) {
         if (!command.name().startsWith("lab")) {
           for (String line : command.lines()) {
-            lab.mistakeIn(line).ifPresent(e -> refused.put(line, e.message()));
+            lab.findError(line).ifPresent(e -> refused.put(line, e.message()));
             tried++;
           }
         }

@@ -14,8 +14,8 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
 import sandstore.proto.StatResponse;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * An asynchronous {@link StoreClient}. Each operation runs on its own thread, since its streams

@@ -11,8 +11,8 @@ import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import sandstore.wire.Failures;
-import sandstore.wire.HeldTime;
+import sandstore.wire.error.Failures;
+import sandstore.wire.transport.HeldTime;
 
 /**
  * One call to one node. It also traces whether the call ever got a connection. A call that never

@@ -19,12 +19,12 @@ import sandstore.proto.DataFrame;
 import sandstore.proto.Failure;
 import sandstore.proto.ReadChunkRequest;
 import sandstore.wire.Channels;
-import sandstore.wire.DataConnection;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.data.DataConnection;
+import sandstore.wire.error.Failures;
 
 /** Downloads one piece of a chunk from one node into a buffer, and verifies each frame. */
 final class ChunkDownload extends ClientCall.Listener<DataFrame> {

@@ -131,7 +131,7 @@ record ChunkUpload(
 
   private WriteResult stream(ChunkKey key, List<NodeId> chain, byte[] bytes, int length, Sent sent)
       throws InterruptedException {
-    Duration timeout = ChunkSender.patience(chain.size());
+    Duration timeout = ChunkSender.idleTimeout(chain.size());
     List<String> next = chain.stream().skip(1).map(NodeId::name).toList();
     var header = WriteHeader.newBuilder().setId(key.toProto()).setLength(length).addAllNext(next);
     var to = ChunkSender.open(client.channels(), chain.get(0), call.deadline().remaining(LIMIT));

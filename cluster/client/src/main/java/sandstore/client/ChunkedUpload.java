@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.ErrorText;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.error.ErrorText;
 
 /**
  * Splits a stream into chunks and stores a few at a time. While the nodes sync one chunk, the

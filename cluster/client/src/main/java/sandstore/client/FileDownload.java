@@ -15,8 +15,8 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.proto.ManifestResponse;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.ErrorText;
 import sandstore.wire.NodeId;
+import sandstore.wire.error.ErrorText;
 
 /**
  * One read of a file. It gets the manifest, fetches a few pieces ahead, and writes them in order.

@@ -136,7 +136,7 @@ record FileUpload(
 
   private Written commit(CommitFile.Builder commit, List<ChunkRef> chunks)
       throws InterruptedException {
-    if (chunks.size() > PackedChunkList.PLAIN) {
+    if (chunks.size() > PackedChunkList.MAX_UNPACKED) {
       commit.setPacked(PackedChunkList.pack(chunks));
     } else {
       commit.addAllChunks(chunks);

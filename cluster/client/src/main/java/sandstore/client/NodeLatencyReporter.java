@@ -21,8 +21,8 @@ import sandstore.proto.ProbeRequest;
 import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.Waited;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Reports the latency of each node, a few times a second, to the node that plans uploads. The reply

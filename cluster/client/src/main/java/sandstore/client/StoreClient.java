@@ -23,10 +23,10 @@ import sandstore.proto.Rename;
 import sandstore.proto.SetQuota;
 import sandstore.proto.StatResponse;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * The blocking client of the store.

@@ -14,9 +14,9 @@ import sandstore.proto.Address;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.wire.AddressBook;
-import sandstore.wire.Keepalive;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.transport.Keepalive;
 
 /** Connections that stop carrying anything, and are not closed. */
 class DeadConnectionTest {

@@ -28,12 +28,12 @@ import sandstore.proto.ReadChunkRequest;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.GrpcServers;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
 import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.server.GrpcServers;
 
 /** Downloads in which a chunk is gone, or a replica is silent. */
 class FileDownloadTest {

@@ -29,15 +29,15 @@ import sandstore.proto.ProposeResponse;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.Failures;
-import sandstore.wire.GrpcServers;
-import sandstore.wire.Keepalive;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.error.Failures;
+import sandstore.wire.server.GrpcServers;
+import sandstore.wire.transport.Keepalive;
 
 /**
  * Three real servers whose answers to proposals are written down beforehand, in the order in which

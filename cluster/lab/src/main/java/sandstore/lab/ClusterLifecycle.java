@@ -18,7 +18,7 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.syntax.UsageException;
-import sandstore.wire.FileErrors;
+import sandstore.wire.error.FileErrors;
 
 /** Starts, stops and resets the cluster of one home. At most one cluster is up. Thread-safe. */
 public final class ClusterLifecycle {
@@ -93,7 +93,7 @@ public final class ClusterLifecycle {
 
   /** Starts a cluster on loopback, with the default compiler flags. */
   public Cluster up(ClusterSpec spec, StartupListener progress) throws InterruptedException {
-    return up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.USUAL, progress);
+    return up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.DEFAULT, progress);
   }
 
   /**

@@ -105,13 +105,13 @@ public final class CommandCatalog {
     String synonym = SYNONYMS.get(typed.toLowerCase(Locale.ROOT));
     List<String> near = synonym != null ? List.of(synonym) : SpellingSuggestion.to(typed, names);
     String hint = near.isEmpty() ? "help lists all commands" : UsageMessage.didYouMean(near);
-    return new UsageException("there is no command " + Style.harmless(typed), hint);
+    return new UsageException("there is no command " + Style.sanitize(typed), hint);
   }
 
   private static CommandLine parser(LabCommand command) {
     return new CommandLine(command)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExpandAtFiles(false)
-        .setUnmatchedOptionsArePositionalParams(command.dashWords());
+        .setUnmatchedOptionsArePositionalParams(command.allowsDashArguments());
   }
 }

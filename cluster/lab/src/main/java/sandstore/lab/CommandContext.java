@@ -107,7 +107,7 @@ public final class CommandContext {
       return resolve(source.workingFolder().resolve(path).normalize(), typedPath);
     } catch (InvalidPathException e) {
       throw new UsageException(
-          "no local file can be called " + Style.harmless(path), "name one as ls shows it");
+          "no local file can be called " + Style.sanitize(path), "name one as ls shows it");
     }
   }
 
@@ -121,7 +121,7 @@ public final class CommandContext {
     if (source.access() == CommandSource.Access.CONFINED) {
       if (!path.startsWith(source.workingFolder().normalize())) {
         throw new UsageException(
-            "a lesson reaches no local file outside of its own folder: " + Style.harmless(typed),
+            "a lesson reaches no local file outside of its own folder: " + Style.sanitize(typed),
             "name it without folders, and let the learner type commands that need other files");
       }
       return path;
@@ -160,7 +160,7 @@ public final class CommandContext {
   }
 
   /** If the result is a failure, ends this command with it. */
-  public void passOn(CommandResult result) {
+  public void propagateFailure(CommandResult result) {
     if (result.status() != 0) {
       throw new DelegatedOutcomeException(result);
     }

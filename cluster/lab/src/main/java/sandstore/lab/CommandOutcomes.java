@@ -15,10 +15,10 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.ErrorText;
-import sandstore.wire.Failures;
-import sandstore.wire.FileErrors;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.error.ErrorText;
+import sandstore.wire.error.Failures;
+import sandstore.wire.error.FileErrors;
 
 /**
  * Turns the exception of a command into its result.
@@ -65,7 +65,7 @@ final class CommandOutcomes {
             ? "usage: " + usage + " (more: help " + command + ")"
             : UsageMessage.didYouMean(near);
     String message = UsageMessage.of(e).lines().findFirst().orElse("");
-    return new CommandResult(2, Style.harmless(message), hint);
+    return new CommandResult(2, Style.sanitize(message), hint);
   }
 
   CommandResult of(Throwable thrown) {
@@ -110,7 +110,7 @@ final class CommandOutcomes {
         BUG,
         command
             + " stumbled over a mistake of the lab itself: "
-            + Style.harmless(ErrorText.of(thrown)),
+            + Style.sanitize(ErrorText.of(thrown)),
         "the details are in " + lab.settings().home().resolve("lab.log"));
   }
 
@@ -136,11 +136,11 @@ final class CommandOutcomes {
 
   /** A missing or unusable local file is a usage error. A full disk is a failure. */
   private CommandResult ofFile(Throwable thrown) {
-    String what = Style.harmless(ErrorText.of(thrown));
+    String what = Style.sanitize(ErrorText.of(thrown));
     if (thrown instanceof IOException e && FileErrors.isNoSpace(e)) {
-      boolean own = what.contains(Style.harmless(lab.settings().home().toString()));
+      boolean own = what.contains(Style.sanitize(lab.settings().home().toString()));
       return new CommandResult(
-          1, what, own ? FileErrors.MAKE_ROOM : "free some space, or write to another disk");
+          1, what, own ? FileErrors.NO_SPACE_HINT : "free some space, or write to another disk");
     }
     boolean named = thrown instanceof FileSystemException || thrown instanceof InvalidPathException;
     return new CommandResult(named ? 2 : 1, what, "");

@@ -5,7 +5,7 @@ import java.util.List;
 /** Selects the JIT compilers of a node. */
 public enum CompilerFlags {
   /** Keeps the lab's settings, which suit nodes that start and die many times an hour. */
-  USUAL(List.of()),
+  DEFAULT(List.of()),
 
   /**
    * C1 and C2, the JVM's default, for nodes that are under load for hours. Three nodes on two

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
-import sandstore.wire.DaemonThreads;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Stops a cluster that has been idle for too long, and reports that. Students share machines, and
@@ -44,7 +44,7 @@ public final class IdleShutdown implements AutoCloseable {
       }
       lab.lifecycle().down();
       String note = "no command ran for %s: the nodes are down, the data stays (up resumes)";
-      lab.tell(new Reply.Note(note.formatted(format(limit))));
+      lab.broadcast(new Reply.Note(note.formatted(format(limit))));
     } catch (UsageException alreadyDown) {
       // Another thread stopped the cluster first.
     } catch (RuntimeException e) {

@@ -15,7 +15,7 @@ import sandstore.lab.reply.Reply;
 public final class Job {
   private final int number;
   private final String source;
-  private final CompletableFuture<CommandResult> ending = new CompletableFuture<>();
+  private final CompletableFuture<CommandResult> result = new CompletableFuture<>();
   private final Thread thread;
   private volatile Reply.Progress progress;
 
@@ -37,7 +37,7 @@ public final class Job {
 
   private void work(Function<Consumer<Reply>, CommandResult> work, Consumer<Reply> replies) {
     CommandResult end = work.apply(reply -> onReply(reply, replies));
-    ending.complete(end);
+    result.complete(end);
     String how =
         end.status() == 0
             ? " done: " + source
@@ -65,7 +65,7 @@ public final class Job {
   }
 
   public boolean running() {
-    return !ending.isDone();
+    return !result.isDone();
   }
 
   /** Bytes moved so far; 0 for a job that moves none. */
@@ -75,14 +75,14 @@ public final class Job {
   }
 
   /** The result; empty while the job runs. */
-  public Optional<CommandResult> ending() {
-    return Optional.ofNullable(ending.getNow(null));
+  public Optional<CommandResult> result() {
+    return Optional.ofNullable(result.getNow(null));
   }
 
   /** Waits for the result; empty after the timeout. An interrupt does not cancel the job. */
   public Optional<CommandResult> await(Duration within) throws InterruptedException {
     try {
-      return Optional.of(ending.get(within.toMillis(), TimeUnit.MILLISECONDS));
+      return Optional.of(result.get(within.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       return Optional.empty();
     } catch (ExecutionException e) {

@@ -50,16 +50,16 @@ public interface Lab extends LabSession {
    * Finds the first error of a line without running it: an unknown command, a missing argument, an
    * open quote. The state of the cluster does not matter.
    */
-  Optional<CommandResult> mistakeIn(String line);
+  Optional<CommandResult> findError(String line);
 
   /** The number of lines that all sources have submitted. */
-  long asked();
+  long lineCount();
 
   /** The time since the last line ended; zero while a line runs. */
   Duration idleTime();
 
-  /** Sends a reply that belongs to no command to all listeners of {@link #hear}. */
-  void tell(Reply reply);
+  /** Sends a reply that belongs to no command to all listeners of {@link #addReplyListener}. */
+  void broadcast(Reply reply);
 
   /** The width of the terminal in characters; 80 if it is unknown. */
   int columns();
@@ -69,7 +69,7 @@ public interface Lab extends LabSession {
    *
    * @param stream must be interruptible; the lab does not close it
    */
-  void input(InputStream stream);
+  void setInput(InputStream stream);
 
   /** Sets the action that {@link #close} runs first, to disconnect attached terminals. */
   void beforeClose(Runnable action);

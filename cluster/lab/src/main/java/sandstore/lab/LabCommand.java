@@ -16,7 +16,7 @@ public interface LabCommand {
   void run(CommandContext context) throws InterruptedException, java.io.IOException;
 
   /** Whether arguments may begin with a dash, as {@code ->} and {@code -5s} do. */
-  default boolean dashWords() {
+  default boolean allowsDashArguments() {
     return false;
   }
 }

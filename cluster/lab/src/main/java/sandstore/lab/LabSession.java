@@ -51,13 +51,13 @@ public interface LabSession extends AutoCloseable {
   }
 
   /** The reason why the lab of another process is gone; empty while it runs. */
-  default Optional<String> ended() {
+  default Optional<String> endReason() {
     return Optional.empty();
   }
 
   /** The position in the active lesson, for the prompt; empty without a lesson. */
-  default String where() {
-    return sidePanel().where();
+  default String position() {
+    return sidePanel().position();
   }
 
   /** What a lesson shows beside this prompt; {@link SidePanel#NONE} if none is played. */
@@ -67,13 +67,13 @@ public interface LabSession extends AutoCloseable {
    * Calls the listener, on any thread, with replies that belong to no command, until the handle is
    * closed.
    */
-  AutoCloseable hear(Consumer<Reply> listener);
+  AutoCloseable addReplyListener(Consumer<Reply> listener);
 
   /** Sets the source of the terminal's width in characters, for commands that wrap text. */
   default void columns(IntSupplier width) {}
 
   /** Call it when this process continues after Ctrl-Z. Only the parent of the nodes must react. */
-  default void continued() {}
+  default void onContinue() {}
 
   /** Ends the session. A lab in this process also stops its cluster. */
   @Override

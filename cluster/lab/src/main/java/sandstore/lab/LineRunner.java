@@ -48,9 +48,9 @@ final class LineRunner {
       lab.cluster().ifPresent(Cluster::settle);
       if (result.status() != 0) {
         if (statement.asksForJson()) {
-          source.replies().accept(typed.explained(result).result());
+          source.replies().accept(typed.withAmbiguityHint(result).result());
         }
-        return typed.explained(result);
+        return typed.withAmbiguityHint(result);
       }
     }
     return CommandResult.OK;
@@ -78,11 +78,11 @@ final class LineRunner {
         && found.filter(c -> CommandCatalog.isReadOnly(c.getCommandSpec())).isEmpty()) {
       return new CommandResult(
           2,
-          "this terminal is read-only, and cannot run " + Style.harmless(statement.name()),
+          "this terminal is read-only, and cannot run " + Style.sanitize(statement.name()),
           "help Looking lists what it can run; lab attach without --read-only allows all");
     }
     if (found.isEmpty()) {
-      Optional<String> line = lab.extension().active().flatMap(e -> e.means(statement.source()));
+      Optional<String> line = lab.extension().active().flatMap(e -> e.rewrite(statement.source()));
       return line.isPresent() ? run(line.get(), source) : unknownCommand(statement.name());
     }
     return execute(found.get(), statement, source);
@@ -95,7 +95,7 @@ final class LineRunner {
     try {
       parseArguments(parser, statement);
       Optional<UsageException> veto =
-          lab.extension().active().flatMap(e -> e.objects(parser.getCommandSpec()));
+          lab.extension().active().flatMap(e -> e.veto(parser.getCommandSpec()));
       if (veto.isPresent()) {
         throw veto.get();
       }
@@ -115,7 +115,7 @@ final class LineRunner {
   Optional<CommandResult> findError(String line) {
     try {
       return CommandLineParser.parse(line).stream()
-          .flatMap(s -> findError(copied.normalize(s)).map(s::explained).stream())
+          .flatMap(s -> findError(copied.normalize(s)).map(s::withAmbiguityHint).stream())
           .findFirst();
     } catch (UsageException e) {
       return Optional.of(CommandOutcomes.refused(e));

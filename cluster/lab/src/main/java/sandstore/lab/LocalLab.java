@@ -95,7 +95,7 @@ public final class LocalLab implements Lab {
   }
 
   @Override
-  public long asked() {
+  public long lineCount() {
     return lineCount.get();
   }
 
@@ -105,13 +105,13 @@ public final class LocalLab implements Lab {
   }
 
   @Override
-  public Optional<CommandResult> mistakeIn(String line) {
+  public Optional<CommandResult> findError(String line) {
     return runner.findError(line);
   }
 
   @Override
-  public String where() {
-    return extension.active().map(SessionExtension::where).orElse("");
+  public String position() {
+    return extension.active().map(SessionExtension::position).orElse("");
   }
 
   @Override
@@ -120,13 +120,13 @@ public final class LocalLab implements Lab {
   }
 
   @Override
-  public AutoCloseable hear(Consumer<Reply> listener) {
+  public AutoCloseable addReplyListener(Consumer<Reply> listener) {
     replyListeners.add(listener);
     return () -> replyListeners.remove(listener);
   }
 
   @Override
-  public void tell(Reply reply) {
+  public void broadcast(Reply reply) {
     replyListeners.forEach(h -> h.accept(reply));
   }
 
@@ -141,7 +141,7 @@ public final class LocalLab implements Lab {
   }
 
   @Override
-  public void input(InputStream stream) {
+  public void setInput(InputStream stream) {
     input = Optional.of(stream);
   }
 
@@ -167,7 +167,7 @@ public final class LocalLab implements Lab {
 
   /** The shell's {@code fg} sends SIGCONT to the nodes too, so paused nodes need SIGSTOP again. */
   @Override
-  public void continued() {
+  public void onContinue() {
     cluster().ifPresent(cluster -> cluster.processes().restorePauses());
   }
 

@@ -11,10 +11,10 @@ import sandstore.lab.syntax.UsageException;
  */
 public interface SessionExtension extends AutoCloseable {
   /** The position, for the prompt: {@code elections 2/4}. */
-  String where();
+  String position();
 
   /** Rewrites a line whose first word is not a command; empty if it has no meaning here. */
-  Optional<String> means(String typed);
+  Optional<String> rewrite(String typed);
 
   /** The text to show beside a live view. May be called at any time. */
   default SidePanel sidePanel() {
@@ -29,7 +29,7 @@ public interface SessionExtension extends AutoCloseable {
   /**
    * Why the command must not run now; empty if it may. The lab calls it just before each command.
    */
-  Optional<UsageException> objects(CommandSpec command);
+  Optional<UsageException> veto(CommandSpec command);
 
   /** Called when the lab ends or removes the extension. */
   @Override

@@ -6,13 +6,13 @@ import java.util.List;
  * The text that a {@link SessionExtension} shows beside a live view. It has no layout, so another
  * process can show it at any width.
  *
- * @param where see {@link SessionExtension#where}; empty if no extension is active
+ * @param position see {@link SessionExtension#position}; empty if no extension is active
  * @param view the name of the live view that the text refers to, or empty
- * @param suggests a line that the user could type now, or empty
+ * @param suggestion a line that the user could type now, or empty
  * @param pieces from top to bottom
  */
 public record SidePanel(
-    String where, String title, String view, String suggests, List<Piece> pieces) {
+    String position, String title, String view, String suggestion, List<Piece> pieces) {
   /** No extension is active. */
   public static final SidePanel NONE = new SidePanel("", "", "", "", List.of());
 
@@ -21,7 +21,7 @@ public record SidePanel(
   }
 
   public boolean isEmpty() {
-    return where.isEmpty();
+    return position.isEmpty();
   }
 
   /** Selects the style of a piece. Attached terminals receive these names. */

@@ -9,7 +9,7 @@ import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 import sandstore.lab.syntax.SpellingSuggestion;
-import sandstore.wire.ErrorText;
+import sandstore.wire.error.ErrorText;
 
 /** Rewrites picocli's errors in plain words. Pure. */
 final class UsageMessage {

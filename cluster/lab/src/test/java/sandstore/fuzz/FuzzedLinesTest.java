@@ -63,7 +63,7 @@ final class FuzzedLinesTest {
             seed,
             line,
             () -> {
-              Optional<CommandResult> mistake = lab.mistakeIn(line);
+              Optional<CommandResult> mistake = lab.findError(line);
               assertThat(mistake.map(CommandResult::status).orElse(0)).as(line).isIn(0, 1, 2);
               if (mistake.isPresent()) {
                 assertThat(mistake.get().message()).as(line).isNotBlank();

@@ -46,15 +46,15 @@ class CopiedCommandTest {
   void aRefusalSaysWhatMayHaveBeenReadWrongly(@TempDir Path home) {
     LabSettings settings = new LabSettings(home, Path.of("/no/java"), "", List.of(), home);
     try (Lab lab = new LocalLab(settings)) {
-      assertThat(lab.mistakeIn("up raft –node 5"))
+      assertThat(lab.findError("up raft –node 5"))
           .contains(new CommandResult(2, "there is no option --node", "did you mean --nodes?"));
-      Optional<CommandResult> blank = lab.mistakeIn("mkdir /Bild\u202fPM.png");
+      Optional<CommandResult> blank = lab.findError("mkdir /Bild\u202fPM.png");
       assertThat(blank.map(CommandResult::message)).contains("'PM.png' does not belong here");
       assertThat(blank.map(CommandResult::hint).orElse(""))
           .endsWith(
               "; /Bild is followed by an unusual space (U+202F); if it is part of a name, quote the"
                   + " name");
-      assertThat(lab.mistakeIn("repeat 2 mkdir –parents /a")).isEmpty();
+      assertThat(lab.findError("repeat 2 mkdir –parents /a")).isEmpty();
     }
   }
 }

@@ -14,10 +14,10 @@ import sandstore.node.observe.EventReporter;
 import sandstore.node.repair.ReplicaDifferences;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * What happens on this node when the state machine applies an entry: it reports an event, and moves

@@ -17,7 +17,7 @@ import sandstore.node.fault.NodeClock;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.UnsafeJournal;
 import sandstore.node.membership.Membership;
-import sandstore.node.membership.SlowWriters;
+import sandstore.node.membership.SlowNodeTracker;
 import sandstore.node.metrics.CallMeter;
 import sandstore.node.metrics.Metrics;
 import sandstore.node.observe.EventPublisher;
@@ -41,13 +41,13 @@ import sandstore.node.service.RepairEndpoint;
 import sandstore.proto.NodeRule;
 import sandstore.proto.NodeState;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
-import sandstore.wire.DataConnectionListener;
 import sandstore.wire.HeldRpc;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.Tls;
+import sandstore.wire.server.DataConnectionListener;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * A running node. The constructor creates its parts in the order in which they depend on each
@@ -67,7 +67,7 @@ public final class Node implements AutoCloseable {
   private final ReplicaDifferences differences;
   private final ChunkStore chunks;
   private final NodeMetadata metadata;
-  private final SlowWriters slowWriters;
+  private final SlowNodeTracker slowWriters;
   private final PlacementPolicy placement;
   private final RepairScheduler scheduler;
   private volatile int port;
@@ -94,7 +94,7 @@ public final class Node implements AutoCloseable {
     this.settings = settings;
     this.parts = parts;
     settings.listenAddress().check(); // refuses an unprotected address before any file is touched
-    Tls tls = Tls.of(settings.listenAddress().papers());
+    Tls tls = Tls.of(settings.listenAddress().credentials());
     nodeDisk = NodeDisk.open(settings, parts);
     RingFile ring =
         parts.add(RingFile.open(settings.folder().resolve("events.log"), RingFile.DEFAULT_BYTES));
@@ -123,7 +123,7 @@ public final class Node implements AutoCloseable {
             new ApplySideEffects(settings.node(), reporter, chunks, differences),
             fatal,
             parts);
-    slowWriters = new SlowWriters(reporter);
+    slowWriters = new SlowNodeTracker(reporter);
     placement = PlacementPolicy.named(settings.placement());
     scheduler =
         new RepairScheduler(
@@ -160,7 +160,7 @@ public final class Node implements AutoCloseable {
     FencingIndex fencing = new FencingIndex(nodeDisk.disk(), settings.folder().resolve("fence"));
     faults.listen(rule -> switchOffChecks(rule, fencing));
     DataConnectionListener dataListener =
-        network.tls().protects() // then chunk data is sent in gRPC frames
+        network.tls().isEnabled() // then chunk data is sent in gRPC frames
             ? null
             : parts.add(DataConnectionListener.open(self, network.token()));
     NamespaceAccess access = new NamespaceAccess(self, journal, clock);
@@ -204,7 +204,7 @@ public final class Node implements AutoCloseable {
             .setPid(ProcessHandle.current().pid())
             .setPort(port)
             .setOrdersVersion(faults.version())
-            .addAllHeld(linkGate.messageHolds().list().stream().map(HeldRpc::told).toList())
+            .addAllHeld(linkGate.messageHolds().list().stream().map(HeldRpc::toProto).toList())
             .addAllMembers(metadata.membership().members())
             .addAllSlow(slowWriters.known().stream().map(NodeId::name).toList());
     chunks.describe(state);

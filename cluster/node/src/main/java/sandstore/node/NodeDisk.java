@@ -28,7 +28,7 @@ record NodeDisk(FaultyDisk faultyDisk, NoFsyncDisk disk, Orders faultConfig, lon
     parts.add(FolderLock.take(folder));
     Disk systemDisk = new SystemDisk();
     Orders faultConfig =
-        Orders.parseFrom(systemDisk.readAll(folder.resolve(NodeSettings.ORDERS_FILE)));
+        Orders.parseFrom(systemDisk.readAll(folder.resolve(NodeSettings.FAULT_CONFIG_FILE)));
     NodeRule rule = ActiveFaultConfig.ruleFor(faultConfig, settings.node());
     FaultyDisk faultyDisk = new FaultyDisk(systemDisk);
     faultyDisk.setFault(ActiveFaultConfig.diskFault(rule));

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.slf4j.LoggerFactory;
 import sandstore.log.LogFile;
 import sandstore.node.disk.SystemDisk;
-import sandstore.wire.FileErrors;
+import sandstore.wire.error.FileErrors;
 import sandstore.wire.settings.NodeSettings;
 
 /**

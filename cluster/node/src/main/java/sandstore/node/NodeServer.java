@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.MetadataServiceGrpc;
-import sandstore.wire.GrpcServers;
 import sandstore.wire.multiplex.MultiplexService;
+import sandstore.wire.server.GrpcServers;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -35,7 +35,7 @@ record NodeServer(NodeSettings settings, NodeNetwork network, ExecutorService ha
       throws IOException {
     Set<String> nonBlocking = nonBlockingMethods(journal);
     MultiplexService multiplex =
-        GrpcServers.trunks(
+        GrpcServers.multiplexService(
             settings.node(), network.linkGate(), network.rpcTap(), handlers, nonBlocking, services);
     List<ServerServiceDefinition> all = new ArrayList<>(services);
     all.add(multiplex.definition());

@@ -19,8 +19,8 @@ import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.NodeState;
 import sandstore.proto.Operation;
 import sandstore.proto.Registration;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Lets the leader record in the log what each node has stored: the committed entries that it has

@@ -32,7 +32,7 @@ final class NodeTest {
   void startsTwiceAndAnswers() throws Exception {
     Token token = Token.random();
     Files.writeString(folder.resolve("token"), token.hex());
-    Files.write(folder.resolve(NodeSettings.ORDERS_FILE), new byte[0]);
+    Files.write(folder.resolve(NodeSettings.FAULT_CONFIG_FILE), new byte[0]);
     for (int start = 1; start <= 2; start++) {
       try (Node node = Node.start(LoneNode.settings(folder, start == 1), () -> {});
           Channels channels = new Channels(NodeId.CLIENT, token, new LinkGate(), RpcTap.SILENT)) {

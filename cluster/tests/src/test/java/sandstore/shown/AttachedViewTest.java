@@ -36,13 +36,13 @@ final class AttachedViewTest {
     try (TestLab lab = new TestLab(folder)) {
       new AttachServer(lab.lab()).open();
       Seen here = new Seen(lab.lab());
-      try (AttachedLab early = AttachedLab.to(folder.resolve("home"), folder)) {
+      try (AttachedLab early = AttachedLab.connect(folder.resolve("home"), folder)) {
         Seen there = new Seen(early);
         lab.ok("up raft");
         await().until(() -> early.view().topology().equals("raft"));
         lab.ok("put --text hello /greeting");
         lab.ok("wait leader != '' within 30s; kill leader");
-        try (AttachedLab late = AttachedLab.to(folder.resolve("home"), folder)) {
+        try (AttachedLab late = AttachedLab.connect(folder.resolve("home"), folder)) {
           Seen later = new Seen(late);
           lab.ok("wait leader != '' within 30s");
           lab.ok("put --text more /more; rm /more");
@@ -55,7 +55,7 @@ final class AttachedViewTest {
         }
         lab.ok("down");
         await().untilAsserted(() -> assertThat(early.view()).isEqualTo(ClusterView.EMPTY));
-        assertThat(early.ended()).isEmpty();
+        assertThat(early.endReason()).isEmpty();
       }
     }
   }

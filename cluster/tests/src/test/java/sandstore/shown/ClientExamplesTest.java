@@ -30,9 +30,9 @@ import sandstore.proto.StateRequest;
 import sandstore.proto.SubscribeRequest;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
 import sandstore.wire.Token;
+import sandstore.wire.error.Failures;
 
 /** Each of the examples, and what the namespace promises, against three real nodes. */
 final class ClientExamplesTest {

@@ -26,7 +26,7 @@ class HeldMessagesTest {
   private static CommandResult carry(TestLab lab, int job) throws InterruptedException {
     while (lab.run("expect job(" + job + ").done").status() != 0) {
       lab.ok("wait held.size() > 0 || job(" + job + ").done within 30s");
-      if (!lab.view().heldMessagesView().held().isEmpty()) {
+      if (!lab.view().heldMessages().held().isEmpty()) {
         lab.run("deliver all"); // one may have been given up at this very moment
       }
     }
@@ -51,7 +51,7 @@ class HeldMessagesTest {
   void aHeldMessagePausesTheClientsTimeout() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --pace slow; transfer node1");
-      lab.acquainted();
+      lab.awaitHeartbeats();
       lab.ok("hold CommitFile client -> leader");
       lab.ok("put --text held /held --timeout 2s &");
       lab.ok("wait held.exists(h, h.kind == 'CommitFile') within 30s");
@@ -79,7 +79,7 @@ class HeldMessagesTest {
           lab.lab().listen((event, view) -> heartbeats.addAndGet(heartbeats(event.event())))) {
         await().atMost(LONG).until(() -> heartbeats.get() >= 20);
       }
-      assertThat(lab.view().heldMessagesView().held()).hasSize(2);
+      assertThat(lab.view().heldMessages().held()).hasSize(2);
       // The logs converge, because one reply answers all equal probes.
       lab.ok("heal");
       lab.ok("wait nodes.all(n, n.commitIndex == node('node1').lastIndex) within 30s");
@@ -99,7 +99,7 @@ class HeldMessagesTest {
     lab.ok("mkdir /held &");
     lab.ok("wait held.size() >= 2 && node(leader).lastIndex > node(leader).commitIndex within 30s");
     NodeView leader = lab.view().leader().orElseThrow();
-    Held first = lab.view().heldMessagesView().held().get(0);
+    Held first = lab.view().heldMessages().held().get(0);
     assertThat(first.holder()).isEqualTo(first.from());
     assertThat(leader.lastIndex()).isGreaterThan(leader.commitIndex());
     // Heartbeats pass, but the held messages do not.
@@ -113,7 +113,7 @@ class HeldMessagesTest {
     assertThat(lab.run("deliver RequestVote node1 -> node2").hint()).contains("held shows");
     assertThat(lab.run("deliver node1 -> node2 now").hint()).contains("like this");
     lab.ok("deliver AppendEntries " + first.from() + " -> " + first.to());
-    assertThat(lab.view().heldMessagesView().held()).doesNotContain(first);
+    assertThat(lab.view().heldMessages().held()).doesNotContain(first);
     assertThat(carry(lab, 1).status()).isZero();
     assertThat(lab.view().leader().orElseThrow().commitIndex())
         .isGreaterThanOrEqualTo(leader.lastIndex());
@@ -143,12 +143,12 @@ class HeldMessagesTest {
     lab.ok("hold Propose client -> leader");
     lab.ok("mkdir /late &");
     lab.ok("wait held.size() >= 1 within 30s");
-    assertThat(lab.view().heldMessagesView().held().get(0).id()).startsWith("client.");
+    assertThat(lab.view().heldMessages().held().get(0).id()).startsWith("client.");
     lab.ok("status");
     assertThat(String.join("\n", lab.result("status").text())).contains("held: ", "client.");
     lab.ok("heal");
-    assertThat(lab.view().heldMessagesView().held()).isEmpty();
-    assertThat(lab.view().heldMessagesView().rules()).isEmpty();
+    assertThat(lab.view().heldMessages().held()).isEmpty();
+    assertThat(lab.view().heldMessages().rules()).isEmpty();
     lab.ok("wait job 3");
     assertThat(fates(lab)).contains(HeldFate.DELIVERED, HeldFate.DROPPED);
   }
@@ -185,7 +185,7 @@ class HeldMessagesTest {
           assertThat(ending.status()).as("%s: %s", line, ending.message()).isEqualTo(2);
           assertThat(ending.hint()).as(line).contains(hint);
         });
-    assertThat(lab.view().heldMessagesView().rules()).isEmpty();
+    assertThat(lab.view().heldMessages().rules()).isEmpty();
     lab.ok("held");
     assertThat(lab.result("held").text().get(0)).isEqualTo("no message is held");
   }
@@ -200,7 +200,7 @@ class HeldMessagesTest {
       lab.ok("mkdir /a &");
       lab.ok(
           "wait held.size() >= 2 && node(leader).lastIndex > node(leader).commitIndex within 30s");
-      assertThat(lab.view().heldMessagesView().held())
+      assertThat(lab.view().heldMessages().held())
           .allMatch(h -> h.message().getDetail().getEntries() == 1, "one entry a message");
       lab.ok("step");
       assertThat(carry(lab, 1).status()).isZero();

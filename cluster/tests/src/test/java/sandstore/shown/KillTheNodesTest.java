@@ -42,7 +42,7 @@ final class KillTheNodesTest {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up " + topology);
       List<String> acknowledged;
-      try (Storing storing = new Storing(lab)) {
+      try (BackgroundWriter storing = new BackgroundWriter(lab)) {
         for (String node : List.of(lab.leader(), "node1", "node2", "node3")) {
           storing.more(1 + chance.nextInt(8));
           lab.ok("kill " + node);

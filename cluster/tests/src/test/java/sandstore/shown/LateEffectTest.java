@@ -35,7 +35,7 @@ final class LateEffectTest {
           ChaosSession.of(lab.lab(), lab.cluster()).play(schedule, stepResult -> {});
       schedulePlayer.await();
       assertThat(schedulePlayer.played())
-          .extracting(StepResult::scheduleStep)
+          .extracting(StepResult::step)
           .containsExactlyInAnyOrderElementsOf(steps); // which ends first is chance
       assertThat(schedulePlayer.played())
           .allMatch(StepResult::seen, "noticed, or nothing to be noticed");

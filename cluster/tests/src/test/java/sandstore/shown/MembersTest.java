@@ -22,7 +22,7 @@ final class MembersTest {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft");
       List<String> acknowledged;
-      try (Storing storing = new Storing(lab)) {
+      try (BackgroundWriter storing = new BackgroundWriter(lab)) {
         storing.more(2);
         lab.ok("member add; wait quorum == 3 && voters.size() == 4 within 30s");
         storing.more(2);

@@ -22,7 +22,7 @@ final class PowerLossTest {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --nodes 5");
       List<String> acknowledged;
-      try (Storing storing = new Storing(lab)) {
+      try (BackgroundWriter storing = new BackgroundWriter(lab)) {
         for (String node : List.of("leader", "follower", "all")) {
           storing.more(4);
           lab.ok("powerloss " + (node.equals("leader") ? lab.leader() : node));

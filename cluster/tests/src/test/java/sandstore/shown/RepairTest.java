@@ -104,7 +104,7 @@ final class RepairTest {
   void aShortAbsenceMovesNothing() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --nodes 4 --chunk-size 64KiB; repair --grace 2m");
-      lab.acquainted();
+      lab.awaitHeartbeats();
       lab.ok("put " + lab.bigFile("FILE", 400_000) + " /f");
       assertThat(lab.cluster().await(v -> chunks(v) == 7 * 3, BOUND)).isTrue();
       String away = lab.leader().equals("node2") ? "node3" : "node2";

@@ -29,7 +29,7 @@ final class SlowNodeTest {
               .filter(n -> !n.name().equals(leader))
               .findFirst()
               .orElseThrow();
-      try (Storing storing = new Storing(lab)) {
+      try (BackgroundWriter storing = new BackgroundWriter(lab)) {
         storing.more(25);
         lab.ok("slow client <-> " + slow + " 800ms");
         assertThat(lab.cluster().await(v -> v.slow(slow), BOUND)).isTrue();

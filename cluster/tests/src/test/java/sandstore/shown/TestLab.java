@@ -55,7 +55,7 @@ final class TestLab implements AutoCloseable {
   }
 
   /** Waits until each running node knows that all other running nodes are alive. */
-  void acquainted() throws InterruptedException {
+  void awaitHeartbeats() throws InterruptedException {
     assertThat(cluster().await(TestLab::allHaveHeardAll, Duration.ofSeconds(30))).isTrue();
   }
 

@@ -26,7 +26,7 @@ final class UnsafeTest {
   void withoutSafeReadsAnIsolatedNodeReturnsStaleData() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft; transfer node1");
-      lab.acquainted();
+      lab.awaitHeartbeats();
       lab.ok("put --text old /f; wait node('node3').chunks == 1 within 30s");
       awaitContent(lab, "get /f COPY --at node3", "old"); // it has applied this
       lab.ok("partition node3 | node1,node2");
@@ -138,7 +138,7 @@ final class UnsafeTest {
   }
 
   private static String heldFor(TestLab lab, String to) {
-    return lab.view().heldMessagesView().held().stream()
+    return lab.view().heldMessages().held().stream()
         .filter(h -> h.from().equals(NodeId.of(1)) && h.to().name().equals(to))
         .map(Held::id)
         .findFirst()

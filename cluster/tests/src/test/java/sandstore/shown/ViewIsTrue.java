@@ -185,7 +185,7 @@ final class ViewIsTrue {
     facts.put("chunks", text(n.chunks()));
     facts.put("chunkBytes", text(n.chunkBytes()));
     facts.put("corruptChunks", text(n.corruptChunks()));
-    facts.put("ordersVersion", text(n.ordersVersion()));
+    facts.put("ordersVersion", text(n.faultVersion()));
     facts.put("electionTimeoutMillis", text(n.electionTimeoutMillis()));
     facts.put("quarantined", n.quarantined().toString());
     n.health().forEach((peer, health) -> facts.put("health of " + peer, name(health)));

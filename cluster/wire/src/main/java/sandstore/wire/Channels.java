@@ -22,7 +22,13 @@ import sandstore.proto.Address;
 import sandstore.proto.Failure;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.ReleaseRequest;
+import sandstore.wire.data.DataConnection;
+import sandstore.wire.data.DataConnectionHandshake;
+import sandstore.wire.data.DataConnectionPool;
 import sandstore.wire.multiplex.MultiplexedChannel;
+import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.EventLoops;
+import sandstore.wire.transport.Keepalive;
 
 /**
  * The connections of one process to the nodes, by node name. When the address book gives a node a
@@ -114,7 +120,7 @@ public final class Channels implements AutoCloseable {
    * @return null if none is available, and always under TLS. The gRPC frames then carry the data
    */
   public @Nullable DataConnection conduit(NodeId peer) {
-    Connection c = tls.protects() ? null : connection(peer);
+    Connection c = tls.isEnabled() ? null : connection(peer);
     return c == null ? null : c.pool().borrow();
   }
 

@@ -7,6 +7,7 @@ import io.grpc.Status;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.transport.Headers;
 
 /**
  * Runs the timeout of a call whose reply may be held. The timeout stops when the server reports

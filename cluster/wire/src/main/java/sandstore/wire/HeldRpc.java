@@ -18,7 +18,7 @@ public record HeldRpc(long number, RpcTap.Rpc rpc, boolean reply, RpcDetail deta
     return reply ? call.reversed() : call;
   }
 
-  public RpcHeld told() {
+  public RpcHeld toProto() {
     return RpcHeld.newBuilder()
         .setId(rpc.id())
         .setFrom(rpc.from().name())

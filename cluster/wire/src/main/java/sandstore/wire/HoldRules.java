@@ -5,6 +5,8 @@ import java.util.List;
 import sandstore.proto.HoldRule;
 import sandstore.proto.HoldTerm;
 import sandstore.proto.RpcDetail;
+import sandstore.wire.rpc.MessageFields;
+import sandstore.wire.rpc.RpcKinds;
 
 /** Decides which messages to hold. Immutable and pure. Built from the fault configuration. */
 public final class HoldRules {
@@ -38,7 +40,7 @@ public final class HoldRules {
    * @param link from the sender of the message to its receiver, also for a reply
    * @param detail the Raft fields of the message, if it has any
    */
-  public boolean hold(Link link, String kind, boolean reply, RpcDetail detail) {
+  public boolean matches(Link link, String kind, boolean reply, RpcDetail detail) {
     return rules.stream()
         .filter(r -> r.getReply() == reply && r.getKind().equals(kind) && isOn(r, link))
         .anyMatch(r -> r.getWhereList().stream().allMatch(t -> isTrue(t, kind, reply, detail)));

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.transport.Headers;
+import sandstore.wire.transport.HeldTime;
 
 /**
  * A call whose request or reply the lab may hold. The real call and its timeout start only when the

@@ -12,6 +12,7 @@ import io.grpc.Status;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.transport.Headers;
 
 /** Applies the link rules to the requests to one peer, and reports them to the tap. */
 record LinkClientInterceptor(NodeId self, NodeId peer, LinkGate gate, RpcTap tap)

@@ -8,6 +8,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Every message of a process leaves through this gate. It has the current link rules, and keeps the

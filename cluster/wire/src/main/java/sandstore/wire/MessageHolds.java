@@ -45,7 +45,7 @@ public final class MessageHolds {
   private long last;
 
   /** Replaces the rules, and delivers the messages that they no longer hold. */
-  public void obey(HoldRules newRules) {
+  public void setRules(HoldRules newRules) {
     rules = newRules;
     for (HeldRpc rpc : list()) {
       if (!matchesRule(rpc)) {
@@ -55,7 +55,7 @@ public final class MessageHolds {
   }
 
   private boolean matchesRule(HeldRpc rpc) {
-    return rules.hold(rpc.link(), rpc.rpc().kind(), rpc.reply(), rpc.detail());
+    return rules.matches(rpc.link(), rpc.rpc().kind(), rpc.reply(), rpc.detail());
   }
 
   public HoldRules rules() {
@@ -64,7 +64,7 @@ public final class MessageHolds {
 
   /** Whether to hold this message. While {@link #MAX_HELD} messages are held, all others pass. */
   public boolean shouldHold(Link link, String kind, boolean reply, RpcDetail detail) {
-    return rules.hold(link, kind, reply, detail) && list.size() < MAX_HELD;
+    return rules.matches(link, kind, reply, detail) && list.size() < MAX_HELD;
   }
 
   /** Returns the held messages, oldest first. */

@@ -3,6 +3,7 @@ package sandstore.wire;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.HeldFate;
 import sandstore.proto.RpcDetail;
+import sandstore.wire.rpc.RpcKinds;
 
 /** Observes every call on a gated channel or server. Its methods must not block. */
 public interface RpcTap {

@@ -5,6 +5,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Failure;
+import sandstore.wire.transport.Headers;
+import sandstore.wire.transport.ShortText;
 
 /**
  * An operation did not succeed. After a {@link DefiniteFailure}, it did not happen. After an {@link

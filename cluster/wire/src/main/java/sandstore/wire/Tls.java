@@ -65,7 +65,7 @@ public final class Tls {
   }
 
   /** Whether TLS is on. If so, no data may use a plain connection. */
-  public boolean protects() {
+  public boolean isEnabled() {
     return client != null;
   }
 

@@ -12,6 +12,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
+import sandstore.wire.transport.Headers;
 
 /**
  * The secret that every call of one lab carries: 32 random bytes in hexadecimal, in a file that

@@ -24,6 +24,7 @@ import sandstore.proto.HoldRule;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.ProposeRequest;
 import sandstore.proto.ProposeResponse;
+import sandstore.wire.server.GrpcServers;
 
 /** Two processes in one, over a real connection: requests and replies that wait. */
 class HeldCallsTest {
@@ -100,8 +101,8 @@ class HeldCallsTest {
 
   private void obey(HoldRule... rules) {
     HoldRules compiled = HoldRules.of(List.of(rules));
-    caller.messageHolds().obey(compiled);
-    callee.messageHolds().obey(compiled);
+    caller.messageHolds().setRules(compiled);
+    callee.messageHolds().setRules(compiled);
   }
 
   private ListenableFuture<ProposeResponse> call() {

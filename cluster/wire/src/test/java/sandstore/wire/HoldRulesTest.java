@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import sandstore.proto.HoldRule;
 import sandstore.proto.HoldTerm;
 import sandstore.proto.RpcDetail;
+import sandstore.wire.rpc.RpcKinds;
 
 /** Which messages wait, rule by rule. */
 class HoldRulesTest {
@@ -25,7 +26,7 @@ class HoldRulesTest {
   }
 
   private static boolean holds(HoldRule rule, RpcDetail detail) {
-    return HoldRules.of(List.of(rule)).hold(ONE_TWO, "AppendEntries", false, detail);
+    return HoldRules.of(List.of(rule)).matches(ONE_TWO, "AppendEntries", false, detail);
   }
 
   private static RpcDetail entries(long first, long last) {
@@ -41,10 +42,10 @@ class HoldRulesTest {
   void aRuleIsAboutAKindOnALinkOneWay() {
     HoldRules rules = HoldRules.of(List.of(append().setFrom("node1").setTo("node2").build()));
 
-    assertThat(rules.hold(ONE_TWO, "AppendEntries", false, NOTHING)).isTrue();
-    assertThat(rules.hold(ONE_TWO, "Heartbeat", false, NOTHING)).isFalse();
-    assertThat(rules.hold(ONE_TWO, "AppendEntries", true, NOTHING)).as("a reply").isFalse();
-    assertThat(rules.hold(ONE_TWO.reversed(), "AppendEntries", false, NOTHING)).isFalse();
+    assertThat(rules.matches(ONE_TWO, "AppendEntries", false, NOTHING)).isTrue();
+    assertThat(rules.matches(ONE_TWO, "Heartbeat", false, NOTHING)).isFalse();
+    assertThat(rules.matches(ONE_TWO, "AppendEntries", true, NOTHING)).as("a reply").isFalse();
+    assertThat(rules.matches(ONE_TWO.reversed(), "AppendEntries", false, NOTHING)).isFalse();
     assertThat(rules.mayHold(ONE_TWO, false)).isTrue();
     assertThat(rules.mayHold(ONE_TWO, true)).isFalse();
     assertThat(rules.mayHold(ONE_TWO.reversed(), false)).isFalse();
@@ -54,9 +55,9 @@ class HoldRulesTest {
   void aRuleWithoutALinkIsAboutEveryOne() {
     HoldRules rules = HoldRules.of(List.of(append().setReply(true).build()));
 
-    assertThat(rules.hold(ONE_TWO, "AppendEntries", true, NOTHING)).isTrue();
-    assertThat(rules.hold(ONE_TWO.reversed(), "AppendEntries", true, NOTHING)).isTrue();
-    assertThat(rules.hold(ONE_TWO, "AppendEntries", false, NOTHING)).isFalse();
+    assertThat(rules.matches(ONE_TWO, "AppendEntries", true, NOTHING)).isTrue();
+    assertThat(rules.matches(ONE_TWO.reversed(), "AppendEntries", true, NOTHING)).isTrue();
+    assertThat(rules.matches(ONE_TWO, "AppendEntries", false, NOTHING)).isFalse();
   }
 
   @Test
@@ -89,8 +90,10 @@ class HoldRulesTest {
     HoldRule seventh = where("index", ">=", 7).toBuilder().setKind("Replicate").build();
     HoldRules rules = HoldRules.of(List.of(seventh));
 
-    assertThat(rules.hold(ONE_TWO, "Replicate", false, entries(7, 7))).isTrue();
-    assertThat(rules.hold(ONE_TWO, "Replicate", false, entries(8, 7))).as("it is there").isFalse();
+    assertThat(rules.matches(ONE_TWO, "Replicate", false, entries(7, 7))).isTrue();
+    assertThat(rules.matches(ONE_TWO, "Replicate", false, entries(8, 7)))
+        .as("it is there")
+        .isFalse();
   }
 
   @Test
@@ -111,7 +114,7 @@ class HoldRulesTest {
     HoldRule none = where("entries", "==", 0).toBuilder().setKind("RequestVote").build();
     HoldRules rules = HoldRules.of(List.of(none));
 
-    assertThat(rules.hold(ONE_TWO, "RequestVote", false, NOTHING)).isFalse();
+    assertThat(rules.matches(ONE_TWO, "RequestVote", false, NOTHING)).isFalse();
     assertThat(holds(where("entries", "==", 0), NOTHING)).isTrue();
   }
 

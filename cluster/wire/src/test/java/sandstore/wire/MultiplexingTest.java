@@ -35,9 +35,12 @@ import sandstore.proto.Address;
 import sandstore.proto.Failure;
 import sandstore.proto.LinkRule;
 import sandstore.proto.TrunkServiceGrpc;
+import sandstore.wire.error.Failures;
 import sandstore.wire.multiplex.Echo;
 import sandstore.wire.multiplex.MultiplexService;
 import sandstore.wire.multiplex.MultiplexedChannel;
+import sandstore.wire.server.CallerId;
+import sandstore.wire.server.GrpcServers;
 
 /** Ordinary and multiplexed calls over a real connection, with both ends in one process. */
 class MultiplexingTest {
@@ -114,7 +117,8 @@ class MultiplexingTest {
                 });
     if (multiplexes) {
       MultiplexService taken =
-          GrpcServers.trunks(NODE, callee, RpcTap.SILENT, handlers, direct, List.of(echo));
+          GrpcServers.multiplexService(
+              NODE, callee, RpcTap.SILENT, handlers, direct, List.of(echo));
       builder.addService(taken.definition());
       multiplexService = taken;
     }

@@ -81,8 +81,8 @@ public record EnteredText(
       }
       CommandResult outcome = STOPPED;
       if (!stopped.getAsBoolean()) {
-        printer.accept(new Reply.Note("> " + Style.harmless(line)));
-        outcome = command.explained(runner.run(line));
+        printer.accept(new Reply.Note("> " + Style.sanitize(line)));
+        outcome = command.withAmbiguityHint(runner.run(line));
       }
       if (outcome.status() != 0) {
         history.accept(text(commands.subList(i, commands.size())));

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
-import sandstore.wire.MessageFields;
 import sandstore.wire.NodeId;
-import sandstore.wire.RpcKinds;
+import sandstore.wire.rpc.MessageFields;
+import sandstore.wire.rpc.RpcKinds;
 
 /** Completes {@code [reply] KIND [A -> B] [where index >= 7]}, and the names of held messages. */
 final class MessageCompletion {
@@ -58,7 +58,7 @@ final class MessageCompletion {
 
   /** Held messages: {@code node1.3}, {@code AppendEntries}, or {@code [KIND] A -> B}. */
   static List<CompletionOffer> held(ClusterView view, TypedWords words) {
-    List<Held> all = view.heldMessagesView().held();
+    List<Held> all = view.heldMessages().held();
     List<String> typed = words.before().subList(1, words.before().size());
     if (!typed.isEmpty() && all.stream().anyMatch(h -> isOf(h, typed.get(0)))) {
       List<Held> those = all.stream().filter(h -> isOf(h, typed.get(0))).toList();

@@ -42,7 +42,7 @@ final class EventNews implements AutoCloseable {
   }
 
   private void print(EventNotifier.Line line) {
-    Style style = line.eventImportance() == EventImportance.LOUD ? Style.BAD : Style.DIM;
+    Style style = line.importance() == EventImportance.LOUD ? Style.BAD : Style.DIM;
     if (!output.viewOpen()) { // else the view shows it
       output.say(style.of(line.text()));
     }

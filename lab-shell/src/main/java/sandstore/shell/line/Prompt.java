@@ -79,7 +79,7 @@ public final class Prompt {
       reader.setHighlighter(GuardedEditor.highlighter(new SyntaxColours(commands), failures));
     }
     if (abilities.redraws()) {
-      reader.suggests(GuardedEditor.suggestion(() -> lab.sidePanel().suggests(), failures));
+      reader.suggests(GuardedEditor.suggestion(() -> lab.sidePanel().suggestion(), failures));
     }
     reader.bindArrowKeys();
     reader.setHistory(new LineHistory(failures));
@@ -179,7 +179,7 @@ public final class Prompt {
     TypedLines lines = typedLines(running);
     welcome();
     lab.columns(output::columns);
-    AutoCloseable replySubscription = lab.hear(printer);
+    AutoCloseable replySubscription = lab.addReplyListener(printer);
     Optional<EventNews> news =
         withNews ? Optional.of(new EventNews(lab, output, failures)) : Optional.empty();
     try (PromptRefresher refresher =
@@ -204,7 +204,7 @@ public final class Prompt {
       EnteredText text =
           new EnteredText(
               runner, running::stopped, this::leaves, printer, reader.getHistory()::add);
-      while (entered.isPresent() && runEntered(text, entered.get()) && lab.ended().isEmpty()) {
+      while (entered.isPresent() && runEntered(text, entered.get()) && lab.endReason().isEmpty()) {
         entered = lines.next(this::prompt);
       }
     }
@@ -237,7 +237,7 @@ public final class Prompt {
       failures.attempt("the progress bar", promptPrinter::tick);
       failures.attempt("the news of the cluster", () -> news.ifPresent(EventNews::tick));
       failures.next().ifPresent(line -> output.say(Style.WARN.of(line)));
-      lab.ended().ifPresent(why -> stopReading(reading));
+      lab.endReason().ifPresent(why -> stopReading(reading));
     };
   }
 
@@ -253,7 +253,7 @@ public final class Prompt {
   }
 
   private String prompt() {
-    Supplier<String> state = () -> PromptText.of(lab.where(), lab.view());
+    Supplier<String> state = () -> PromptText.of(lab.position(), lab.view());
     String prompt = failures.attempt("the text of the prompt", state, () -> "lab > ");
     return abilities.colours() ? prompt : Style.strip(prompt);
   }
@@ -321,7 +321,7 @@ public final class Prompt {
 
   /** In a lesson, {@code quit} ends the lesson. */
   private boolean leaves(String line) {
-    return EXIT_WORDS.contains(line) && (line.equals("exit") || lab.where().isEmpty());
+    return EXIT_WORDS.contains(line) && (line.equals("exit") || lab.position().isEmpty());
   }
 
   private void welcome() {
@@ -337,7 +337,7 @@ public final class Prompt {
 
   private void leave() {
     ClusterView view = lab.view();
-    Optional<String> why = lab.ended().map(Style.WARN::of);
+    Optional<String> why = lab.endReason().map(Style.WARN::of);
     Optional<String> attached = lab.host().map(host -> Farewell.attached(host, view));
     why.or(() -> attached).or(() -> Farewell.of(view)).ifPresent(output::say);
     output.close();

@@ -56,9 +56,9 @@ final class PromptRefresher implements AutoCloseable {
       shown = "";
     }
     ClusterView now = lab.view();
-    String prompt = PromptText.of(lab.where(), now);
+    String prompt = PromptText.of(lab.position(), now);
     var line = StatusText.of(now, output.columns());
-    String looks = prompt + line.toAnsi() + lab.sidePanel().suggests();
+    String looks = prompt + line.toAnsi() + lab.sidePanel().suggestion();
     if (!looks.equals(shown)) {
       output.state(prompt, line);
       shown = looks;

@@ -71,7 +71,7 @@ final class RunningCommand {
             Signal.CONT,
             signal -> {
               resumed.run();
-              lab.continued();
+              lab.onContinue();
             });
     try {
       worker.start();

@@ -37,7 +37,7 @@ final class StatusText {
     count(wrong, view.badLinks(), "bad link");
     count(wrong, disks, "bad disk");
     count(wrong, clocks, "wrong clock");
-    int held = view.heldMessagesView().held().size();
+    int held = view.heldMessages().held().size();
     if (held > 0) {
       wrong.add(held + " held");
     }

@@ -20,7 +20,7 @@ public record ScriptPosition(String file, int line, int number, String command) 
   public String words() {
     String where =
         !file.isEmpty() ? "at " + file + ":" + line : number > 0 ? "in command " + number : "in -c";
-    String shown = Style.harmless(command);
+    String shown = Style.sanitize(command);
     return where + ": " + (shown.length() > LONGEST ? shown.substring(0, LONGEST) + ".." : shown);
   }
 

@@ -136,7 +136,7 @@ public final class WarmUp {
         Files.move(settings.home().resolve("node1").resolve(CLASSES), nodes.get());
       }
       new AttachServer(lab).open();
-      try (AttachedLab attached = AttachedLab.to(settings.home(), settings.workingFolder())) {
+      try (AttachedLab attached = AttachedLab.connect(settings.home(), settings.workingFolder())) {
         attached.run("status", plain);
       }
     }

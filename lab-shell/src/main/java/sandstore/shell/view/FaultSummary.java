@@ -30,7 +30,7 @@ public final class FaultSummary {
     }
     count(words, links.stream().filter(r -> r.getDelayMillis() > 0).count(), "slow link");
     count(words, links.stream().filter(r -> r.getLoss() > 0 && !r.getCut()).count(), "lossy link");
-    held(words, view.heldMessagesView());
+    held(words, view.heldMessages());
     count(words, view, NodeSymbol.GONE);
     count(words, view, NodeSymbol.PAUSED);
     count(words, view, NodeSymbol.QUARANTINED);

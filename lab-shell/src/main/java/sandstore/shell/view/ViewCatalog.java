@@ -29,7 +29,7 @@ public final class ViewCatalog {
       }
     }
     String names = ALL.stream().map(View::name).collect(Collectors.joining(", "));
-    throw new UsageException("there is no view " + Style.harmless(name), "views: " + names);
+    throw new UsageException("there is no view " + Style.sanitize(name), "views: " + names);
   }
 
   /** The view this many places further. */

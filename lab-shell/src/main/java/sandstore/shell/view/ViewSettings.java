@@ -29,7 +29,7 @@ public final class ViewSettings {
     if (asked.isEmpty()) {
       return Theme.named(environment.getOrDefault(THEME, "")).orElse(Theme.DARK);
     }
-    String unknown = "there is no theme " + Style.harmless(asked);
+    String unknown = "there is no theme " + Style.sanitize(asked);
     return Theme.named(asked)
         .orElseThrow(() -> new UsageException(unknown, "themes: " + Theme.labels()));
   }
@@ -37,7 +37,7 @@ public final class ViewSettings {
   /** An error message if the environment names an unknown theme. The dark one is used then. */
   public static Optional<String> themeError(Map<String, String> environment) {
     String name = environment.getOrDefault(THEME, "");
-    String error = "$" + THEME + ": there is no theme " + Style.harmless(name);
+    String error = "$" + THEME + ": there is no theme " + Style.sanitize(name);
     boolean valid = name.isEmpty() || Theme.named(name).isPresent();
     return valid ? Optional.empty() : Optional.of(error + "; themes: " + Theme.labels());
   }

@@ -39,7 +39,7 @@ class AttachedPromptTest {
   void start() throws Exception {
     lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
     new AttachServer(lab).open();
-    person = new PromptDriver(AttachedLab.to(home, home), home);
+    person = new PromptDriver(AttachedLab.connect(home, home), home);
   }
 
   @AfterEach
@@ -70,7 +70,7 @@ class AttachedPromptTest {
     person.types("\t\r");
     person.sees("Do something.");
     person.sees("sums 2/2 > up raft");
-    lab.tell(new Reply.Note("sent to all"));
+    lab.broadcast(new Reply.Note("sent to all"));
     person.sees("sent to all");
     person.types("up r");
     person.sees("sums 2/2 > up raft");

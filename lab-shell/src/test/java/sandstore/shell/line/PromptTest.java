@@ -179,22 +179,22 @@ class PromptTest {
     private volatile String line = "";
 
     @Override
-    public String where() {
+    public String position() {
       return "with you";
     }
 
     @Override
     public SidePanel sidePanel() {
-      return new SidePanel(where(), "", "", line, List.of());
+      return new SidePanel(position(), "", "", line, List.of());
     }
 
     @Override
-    public Optional<String> means(String typed) {
+    public Optional<String> rewrite(String typed) {
       return Optional.empty();
     }
 
     @Override
-    public Optional<UsageException> objects(CommandSpec command) {
+    public Optional<UsageException> veto(CommandSpec command) {
       return Optional.empty();
     }
 

@@ -65,13 +65,13 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
   Lesson checked(String word, boolean others) throws IOException, LessonException {
     Lesson lesson = find(word);
     if (others || LessonCatalog.isFile(word)) {
-      Linter.requirePlayable(lesson, context.lab()::mistakeIn, knownIds());
+      Linter.requirePlayable(lesson, context.lab()::findError, knownIds());
     }
     return lesson;
   }
 
   private List<LintError> mistakes(Lesson lesson) {
-    return Linter.lint(lesson, context.lab()::mistakeIn, knownIds());
+    return Linter.lint(lesson, context.lab()::findError, knownIds());
   }
 
   private Set<String> knownIds() {
@@ -187,7 +187,7 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     String outcome =
         r.passed()
             ? Style.GOOD.of("ok")
-            : Style.BAD.of("FAILED") + " " + Style.harmless(r.problem());
+            : Style.BAD.of("FAILED") + " " + Style.sanitize(r.problem());
     return String.format(Locale.ROOT, "%5.1f s  %s  %s  ", r.seconds(), r.lesson(), r.path())
         + outcome;
   }

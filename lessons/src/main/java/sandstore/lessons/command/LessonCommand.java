@@ -167,7 +167,7 @@ public final class LessonCommand implements LabCommand {
       }
       default ->
           throw new UsageException(
-              "lesson does not know " + Style.harmless(action),
+              "lesson does not know " + Style.sanitize(action),
               "it knows " + String.join(", ", ACTIONS));
     }
   }

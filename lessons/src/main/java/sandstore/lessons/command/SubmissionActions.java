@@ -44,8 +44,8 @@ final class SubmissionActions {
     for (String lesson : lessons) {
       if (!passes.lessons().contains(lesson)) {
         throw new UsageException(
-            "there is no saved work for " + Style.harmless(lesson),
-            "lesson start " + Style.harmless(lesson));
+            "there is no saved work for " + Style.sanitize(lesson),
+            "lesson start " + Style.sanitize(lesson));
       }
     }
     if (lessons.isEmpty()) {
@@ -78,7 +78,7 @@ final class SubmissionActions {
       }
     }
     if (found.isEmpty()) {
-      throw new UsageException("there is no file " + Style.harmless(word), GRADE);
+      throw new UsageException("there is no file " + Style.sanitize(word), GRADE);
     }
     Collections.sort(found);
     return found;

@@ -103,7 +103,7 @@ final class TeacherActions {
     Path folder = context.local(named);
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new UsageException(
-          Style.harmless(named) + " is a file", "name a folder: --transcript runs");
+          Style.sanitize(named) + " is a file", "name a folder: --transcript runs");
     }
     return Files.createDirectories(folder);
   }
@@ -116,7 +116,7 @@ final class TeacherActions {
     }
     Path file = context.local(named);
     if (Files.exists(file)) {
-      throw new FileAlreadyExistsException(Style.harmless(named));
+      throw new FileAlreadyExistsException(Style.sanitize(named));
     }
     return file;
   }

@@ -75,7 +75,7 @@ public final class CheckEvaluator {
   /** The learner has reached this task or question. */
   public synchronized List<CheckEvent> reach(ScreenPart part, ClusterView now) {
     latest = now;
-    values.values().forEach(v -> v.startsAt(now));
+    values.values().forEach(v -> v.setStart(now));
     if (part instanceof ScreenPart.Task task) {
       TaskWatch watch = task(task.id());
       writer.reached(order, task.id(), now);
@@ -112,7 +112,7 @@ public final class CheckEvaluator {
     }
     order = event.order();
     writer.onEvent(event, after);
-    values.values().forEach(v -> v.hears(event.event()));
+    values.values().forEach(v -> v.observe(event.event()));
     tasks.values().forEach(t -> t.onEvent(event.event()));
     questions.values().forEach(q -> q.onEvent(event.event()));
     latest = after;

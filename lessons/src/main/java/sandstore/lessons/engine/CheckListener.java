@@ -43,7 +43,7 @@ record CheckListener(CheckEvaluator evaluator, AutoCloseable subscription)
   }
 
   private static JobState state(Job job) {
-    return new JobState(job.bytes(), !job.running(), job.ending().map(e -> e.status()).orElse(-1));
+    return new JobState(job.bytes(), !job.running(), job.result().map(e -> e.status()).orElse(-1));
   }
 
   @Override

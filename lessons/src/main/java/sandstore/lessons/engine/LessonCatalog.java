@@ -90,14 +90,14 @@ public record LessonCatalog(List<Lesson> all) {
     Optional<Lesson> found = all.stream().filter(l -> l.id().equals(word)).findFirst();
     String known = "lessons are " + String.join(", ", all.stream().map(Lesson::id).toList());
     return found.orElseThrow(
-        () -> new UsageException("there is no lesson " + Style.harmless(word), known));
+        () -> new UsageException("there is no lesson " + Style.sanitize(word), known));
   }
 
   private static Lesson read(String word, Path file) throws IOException, LessonException {
     if (Files.isDirectory(file)) {
       throw new UsageException(
-          Style.harmless(word) + " is a folder", "name a lesson's file: NN-name.md");
+          Style.sanitize(word) + " is a folder", "name a lesson's file: NN-name.md");
     }
-    return LessonReader.read(Style.harmless(word), TextFile.read(file, MOST_BYTES).text());
+    return LessonReader.read(Style.sanitize(word), TextFile.read(file, MOST_BYTES).text());
   }
 }

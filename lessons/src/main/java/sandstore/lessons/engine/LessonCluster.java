@@ -42,11 +42,11 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
     if (up.isEmpty()) {
       return;
     }
-    context.passOn(context.run(up.get()));
+    context.propagateFailure(context.run(up.get()));
     lab.lifecycle().storedId().ifPresent(progress::ownsCluster);
     if (leader.isPresent()) {
-      context.passOn(context.run("wait leader != '' within 30s", reply -> {}));
-      context.passOn(context.run("transfer " + leader.get()));
+      context.propagateFailure(context.run("wait leader != '' within 30s", reply -> {}));
+      context.propagateFailure(context.run("transfer " + leader.get()));
     }
     if (screen > 0) {
       catchUp(context, folder, screen);

@@ -69,7 +69,7 @@ final class LessonFiles {
    * @throws UsageException if there are none, or the file is no zip file
    */
   static Map<String, String> at(Path source, String named) throws IOException {
-    String shown = Style.harmless(named);
+    String shown = Style.sanitize(named);
     if (!Files.exists(source)) {
       throw new UsageException(
           "there is no " + shown, "--lessons takes a folder or a zip of lessons");

@@ -387,13 +387,13 @@ public final class LessonSession implements SessionExtension {
   }
 
   @Override
-  public String where() {
+  public String position() {
     return position.words(openQuestion().isPresent());
   }
 
   @Override
   public SidePanel sidePanel() {
-    return new SidePanelWriter(player, watched).write(where());
+    return new SidePanelWriter(player, watched).write(position());
   }
 
   @Override
@@ -402,7 +402,7 @@ public final class LessonSession implements SessionExtension {
   }
 
   @Override
-  public Optional<String> means(String typed) {
+  public Optional<String> rewrite(String typed) {
     if (typed.strip().equals("quit")) {
       return Optional.of("lesson quit");
     }
@@ -412,7 +412,7 @@ public final class LessonSession implements SessionExtension {
   }
 
   @Override
-  public Optional<UsageException> objects(CommandSpec command) {
+  public Optional<UsageException> veto(CommandSpec command) {
     if (command.name().equals("watch")) {
       watched = true;
     }

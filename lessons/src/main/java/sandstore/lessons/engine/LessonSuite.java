@@ -97,7 +97,7 @@ public final class LessonSuite implements BenchmarkSuite {
     List<Double> resets = new ArrayList<>();
     List<Double> ages = new ArrayList<>();
     var subscription =
-        lab.hear(
+        lab.addReplyListener(
             reply -> {
               if (reply instanceof Reply.Result r
                   && r.text().stream().anyMatch(LessonSuite::isTick)) {
@@ -134,7 +134,7 @@ public final class LessonSuite implements BenchmarkSuite {
       throws IOException, InterruptedException {
     BlockingQueue<Long> happened = new ArrayBlockingQueue<>(1);
     Long tick =
-        TestBed.listening(
+        TestBed.withListener(
             lab,
             (event, view) -> {
               if (event.event().hasFileCommitted()) {

@@ -55,8 +55,8 @@ final class QuestionWatch {
 
   void reach(ClusterView now) {
     reachedAt = now.order();
-    when.ifPresent(w -> w.startsAt(now));
-    right.values().forEach(w -> w.startsAt(now));
+    when.ifPresent(w -> w.setStart(now));
+    right.values().forEach(w -> w.setStart(now));
   }
 
   void answered(Optional<String> choice) {
@@ -72,8 +72,8 @@ final class QuestionWatch {
   }
 
   void onEvent(Event event) {
-    when.ifPresent(w -> w.hears(event));
-    right.values().forEach(w -> w.hears(event));
+    when.ifPresent(w -> w.observe(event));
+    right.values().forEach(w -> w.observe(event));
   }
 
   List<CheckEvent> judge(ClusterView view, JobStates jobs) {
@@ -82,7 +82,7 @@ final class QuestionWatch {
     }
     List<String> rightChoices = new ArrayList<>();
     for (Map.Entry<String, ConditionWatch> choice : right.entrySet()) {
-      ConditionResult result = choice.getValue().judge(view, jobs);
+      ConditionResult result = choice.getValue().evaluate(view, jobs);
       if (result.truth() == ConditionResult.Truth.UNKNOWN) {
         return List.of();
       }
@@ -98,6 +98,6 @@ final class QuestionWatch {
   }
 
   private boolean canBeGraded(ClusterView view, JobStates jobs) {
-    return when.isEmpty() || when.get().judge(view, jobs).isTrue();
+    return when.isEmpty() || when.get().evaluate(view, jobs).isTrue();
   }
 }

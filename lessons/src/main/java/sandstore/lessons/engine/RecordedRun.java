@@ -65,7 +65,7 @@ final class RecordedRun {
     Files.writeString(
         folder.resolve(file), lesson.source().replaceFirst("(?m)^prerequisites:.*\\R", ""));
     shown.add(lesson.id() + ", run " + run + ": " + firstLeader());
-    var untilTheLabCloses = lab.hear(this::show);
+    var untilTheLabCloses = lab.addReplyListener(this::show);
     type("lesson start " + file + leader().map(l -> " --leader " + l).orElse(""));
     LessonSession session = LessonSession.in(lab);
     while (!session.isOver()) {
@@ -158,7 +158,7 @@ final class RecordedRun {
     boolean onlyWaits = LessonPlayer.onlyWaits(line);
     if (!onlyWaits) {
       shown.add("");
-      shown.add((lab.where().isEmpty() ? "lab" : lab.where()) + "> " + line.text());
+      shown.add((lab.position().isEmpty() ? "lab" : lab.position()) + "> " + line.text());
     }
     CommandResult outcome = lab.run(line.text(), onlyWaits ? reply -> {} : this::show);
     if (Thread.interrupted()) {

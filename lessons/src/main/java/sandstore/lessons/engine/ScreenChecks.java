@@ -152,13 +152,13 @@ final class ScreenChecks {
     for (CheckEvent result : results) {
       CheckEvent event = read(number, result);
       keep(number, event);
-      lab.tell(new Reply.Result("lesson", texts.fields(event), texts.result(event)));
+      lab.broadcast(new Reply.Result("lesson", texts.fields(event), texts.result(event)));
     }
     boolean noNodeRuns =
         view.nodes().size() > 1 // a lesson with one node kills it on purpose
             && view.nodes().values().stream().allMatch(n -> n.process() == NodeView.Process.EXITED);
     if (noNodeRuns && !reportedNoNode && lab.cluster().isPresent()) {
-      lab.tell(new Reply.Note(LessonText.NO_NODE_RUNS));
+      lab.broadcast(new Reply.Note(LessonText.NO_NODE_RUNS));
     }
     reportedNoNode = noNodeRuns;
   }

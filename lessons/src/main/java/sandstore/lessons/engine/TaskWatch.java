@@ -58,7 +58,7 @@ final class TaskWatch {
 
   void reach(ClusterView now) {
     reachedAt = now.order();
-    lines.forEach(l -> l.watch.startsAt(now));
+    lines.forEach(l -> l.watch.setStart(now));
   }
 
   /** A lesson may replace its cluster: then events are counted from 1 again. */
@@ -69,7 +69,7 @@ final class TaskWatch {
   }
 
   void onEvent(Event event) {
-    lines.forEach(l -> l.watch.hears(event));
+    lines.forEach(l -> l.watch.observe(event));
   }
 
   /**
@@ -93,7 +93,7 @@ final class TaskWatch {
     if (line.broken || (line.ticked && line.clause.kind() == NamedCondition.Kind.CHECK)) {
       return; // does not change any more
     }
-    ConditionResult result = line.watch.judge(view, jobs);
+    ConditionResult result = line.watch.evaluate(view, jobs);
     line.saw = result.saw();
     if (line.clause.kind() == NamedCondition.Kind.HOLD) {
       line.ticked = result.isTrue();

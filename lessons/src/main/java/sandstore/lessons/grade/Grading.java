@@ -40,7 +40,7 @@ public record Grading(List<Lesson> lessons) {
     return new ClassReport(
         lessons,
         all.entrySet().stream()
-            .map(e -> e.getValue().by(Style.harmless(names.getOrDefault(e.getKey(), ""))))
+            .map(e -> e.getValue().by(Style.sanitize(names.getOrDefault(e.getKey(), ""))))
             .toList());
   }
 
@@ -53,7 +53,7 @@ public record Grading(List<Lesson> lessons) {
         ScreenOutcome outcome = grade(submission.pass(place));
         outcomes.putIfAbsent(place(outcome), outcome);
       } catch (UngradableException e) {
-        remarks.add(place + " was not graded: it " + Style.harmless(e.reason()));
+        remarks.add(place + " was not graded: it " + Style.sanitize(e.reason()));
       } catch (IllegalArgumentException e) {
         remarks.add(place + " was not graded: it was not written by a lab");
       }

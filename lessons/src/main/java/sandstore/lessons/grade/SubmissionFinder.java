@@ -42,7 +42,7 @@ record SubmissionFinder(Grader grader, Map<List<String>, GradedSubmission> resul
    * @param why continues a sentence that begins with "it": "is no zip file"
    */
   private void unreadable(List<String> place, String why) {
-    String remark = "not graded: it " + Style.harmless(why);
+    String remark = "not graded: it " + Style.sanitize(why);
     results.put(place, new GradedSubmission("", List.of(), Map.of(), List.of(remark)));
   }
 

@@ -88,7 +88,7 @@ public final class MarkdownText {
   private static List<String> code(String literal) {
     return literal
         .lines()
-        .map(l -> l.isEmpty() ? "" : "    " + Style.NODE.of(Style.harmless(l)))
+        .map(l -> l.isEmpty() ? "" : "    " + Style.NODE.of(Style.sanitize(l)))
         .toList();
   }
 

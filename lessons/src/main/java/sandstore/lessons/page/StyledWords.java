@@ -25,14 +25,14 @@ final class StyledWords {
       while (end < text.length() && !Character.isWhitespace(text.charAt(end))) {
         end++;
       }
-      piece(new Piece(Style.harmless(text.substring(at, end)), style));
+      piece(new Piece(Style.sanitize(text.substring(at, end)), style));
       at = end;
     }
   }
 
   /** Adds text that is broken only if it is wider than a line, such as a command. */
   void addWhole(String text, Style style) {
-    piece(new Piece(Style.harmless(text), Optional.of(style)));
+    piece(new Piece(Style.sanitize(text), Optional.of(style)));
   }
 
   private void piece(Piece piece) {

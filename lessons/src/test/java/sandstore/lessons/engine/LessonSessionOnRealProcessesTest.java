@@ -68,7 +68,7 @@ class LessonSessionOnRealProcessesTest {
     Files.writeString(home.resolve("restart.md"), LESSON);
     try (Lab lab = new LocalLab(TestNodes.settings(home))) {
       assertThat(lab.run("lesson start restart.md", reply -> {})).isEqualTo(CommandResult.OK);
-      assertThat(lab.sidePanel().suggests()).isEqualTo("put --text x /x");
+      assertThat(lab.sidePanel().suggestion()).isEqualTo("put --text x /x");
       assertThat(lab.sidePanel().pieces()).contains(new Piece(Kind.OPEN, "stored"));
 
       assertThat(lab.run("put --text x /x", reply -> {})).isEqualTo(CommandResult.OK);
@@ -76,7 +76,7 @@ class LessonSessionOnRealProcessesTest {
           .untilAsserted(
               () ->
                   assertThat(lab.sidePanel().pieces()).contains(new Piece(Kind.TICKED, "stored")));
-      assertThat(lab.sidePanel().suggests()).isEqualTo("next");
+      assertThat(lab.sidePanel().suggestion()).isEqualTo("next");
 
       assertThat(lab.run("quit", reply -> {})).isEqualTo(CommandResult.OK);
       assertThat(lab.cluster()).isEmpty();

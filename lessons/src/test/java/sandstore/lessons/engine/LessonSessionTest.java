@@ -112,7 +112,7 @@ class LessonSessionTest {
   void oneGoesOnOnceOneHasAnswered() {
     assertThat(types("next")).isEqualTo("no lesson is being played");
     assertThat(types("lesson start sums.md")).contains("── 1/2 One", "First.", "a  Two");
-    assertThat(lab.where()).isEqualTo("sums 1/2 ?");
+    assertThat(lab.position()).isEqualTo("sums 1/2 ?");
     assertThat(types("next")).isEqualTo("answer first, or skip");
     assertThat(types("c")).isEqualTo("there is no choice c");
     assertThat(types("answer c")).isEqualTo("there is no choice c");
@@ -120,7 +120,7 @@ class LessonSessionTest {
     assertThat(types("B."))
         .contains("You said b. It was a) Two", "So it is.", "Between.", "next: Two");
     assertThat(types("a")).isEqualTo("there is no command a");
-    assertThat(lab.where()).isEqualTo("sums 1/2");
+    assertThat(lab.position()).isEqualTo("sums 1/2");
     assertThat(types("next")).contains("── 2/2 Two", "Will there be a leader?");
     assertThat(home.resolve("lessons.txt"))
         .content()
@@ -196,7 +196,7 @@ class LessonSessionTest {
   void oneResumesWhereOneWas() {
     types("lesson start sums.md; a; next");
     assertThat(types("quit")).contains("your place is kept");
-    assertThat(lab.where()).isEmpty();
+    assertThat(lab.position()).isEmpty();
 
     assertThat(types("lesson start sums.md")).contains("── 2/2 Two").doesNotContain("First.");
     assertThat(types("lesson start sums.md --again")).contains("── 1/2 One");
@@ -214,7 +214,7 @@ class LessonSessionTest {
     assertThat(types("lesson start nothing")).isEqualTo("there is no lesson nothing");
     assertThat(types("lesson dance")).isEqualTo("lesson does not know dance");
     assertThat(types("lesson lint bad.md")).endsWith("\n" + "1 mistake");
-    assertThat(lab.where()).isEmpty();
+    assertThat(lab.position()).isEmpty();
   }
 
   @Test
@@ -268,17 +268,17 @@ class LessonSessionTest {
   void aPaneShowsTheScreenAsFarAsOneHasCome() {
     types("lesson start sums.md");
     SidePanel sidePanel = lab.sidePanel();
-    assertThat(sidePanel.where()).isEqualTo("sums 1/2 ?");
+    assertThat(sidePanel.position()).isEqualTo("sums 1/2 ?");
     assertThat(sidePanel.pieces())
         .extracting(SidePanel.Piece::kind)
         .containsExactly(Kind.PROSE, Kind.QUESTION, Kind.ONWARD);
-    assertThat(sidePanel.suggests()).isEmpty();
+    assertThat(sidePanel.suggestion()).isEmpty();
 
     types("b");
     assertThat(lab.sidePanel().pieces())
         .extracting(SidePanel.Piece::kind)
         .containsExactly(Kind.PROSE, Kind.QUESTION, Kind.GRADED, Kind.PROSE, Kind.ONWARD);
-    assertThat(lab.sidePanel().suggests()).isEqualTo("next");
+    assertThat(lab.sidePanel().suggestion()).isEqualTo("next");
 
     types("next; a; hint");
     sidePanel = lab.sidePanel();
@@ -286,7 +286,7 @@ class LessonSessionTest {
     assertThat(sidePanel.pieces())
         .extracting(SidePanel.Piece::kind)
         .containsExactly(Kind.QUESTION, Kind.TASK, Kind.OPEN, Kind.HINT, Kind.ONWARD);
-    assertThat(sidePanel.suggests()).isEqualTo("kill leader");
+    assertThat(sidePanel.suggestion()).isEqualTo("kill leader");
 
     types("back");
     assertThat(lab.sidePanel().title()).isEqualTo("One");
@@ -405,9 +405,9 @@ class LessonSessionTest {
     Files.writeString(home.resolve("two.md"), waiting.replace("format: 1", "format: 2"));
 
     types("lesson start one.md; a; next; a");
-    assertThat(lab.sidePanel().suggests()).isEqualTo("kill leader");
+    assertThat(lab.sidePanel().suggestion()).isEqualTo("kill leader");
     assertThat(types("lesson start two.md --again; a; next; a")).contains("Do something.");
-    assertThat(lab.sidePanel().suggests()).isEmpty();
+    assertThat(lab.sidePanel().suggestion()).isEmpty();
   }
 
   @Test
@@ -450,7 +450,7 @@ class LessonSessionTest {
   void anAuthorSeesAllOfItWithoutPlayingIt() {
     assertThat(types("lesson preview sums.md"))
         .contains("── 1/2 One", "afterwards", "So it is.", "your turn", "hint 2 of 2");
-    assertThat(lab.where()).isEmpty();
+    assertThat(lab.position()).isEmpty();
   }
 
   @Test

@@ -40,7 +40,7 @@ class LinterTest {
   }
 
   private List<String> lint(String text) throws LessonException {
-    return Linter.lint(LessonReader.read("s.md", text), lab::mistakeIn, Set.of("first-hour"))
+    return Linter.lint(LessonReader.read("s.md", text), lab::findError, Set.of("first-hour"))
         .stream()
         .map(LintError::toString)
         .toList();
@@ -54,7 +54,7 @@ class LinterTest {
   @Test
   void lessonsThatComeWithTheLabHaveNoMistakes() throws IOException, LessonException {
     for (Lesson lesson : LessonCatalog.lessons()) {
-      assertThat(Linter.lint(lesson, lab::mistakeIn, LessonCatalog.ids()))
+      assertThat(Linter.lint(lesson, lab::findError, LessonCatalog.ids()))
           .as(lesson.file())
           .isEmpty();
     }

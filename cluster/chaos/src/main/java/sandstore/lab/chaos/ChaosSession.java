@@ -32,7 +32,7 @@ public final class ChaosSession implements AutoCloseable {
 
   /** The session of a running cluster. It closes with the cluster. */
   public static ChaosSession of(Lab lab, Cluster cluster) {
-    return cluster.along(ChaosSession.class, c -> new ChaosSession(lab, c));
+    return cluster.resource(ChaosSession.class, c -> new ChaosSession(lab, c));
   }
 
   /** The invariant monitor. The first call starts it. */

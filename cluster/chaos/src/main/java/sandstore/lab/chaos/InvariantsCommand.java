@@ -57,7 +57,7 @@ public final class InvariantsCommand implements LabCommand {
       broken |= report.state() == InvariantMonitor.State.BROKEN;
       unknown |= report.state() == InvariantMonitor.State.UNKNOWN;
       text.add(line(report));
-      report.sentences().forEach(s -> text.add("     " + Style.harmless(s)));
+      report.sentences().forEach(s -> text.add("     " + Style.sanitize(s)));
       fields.add(
           Map.of(
               "id", report.id(),
@@ -70,14 +70,15 @@ public final class InvariantsCommand implements LabCommand {
       throw new ExpectationFailedException("an invariant is broken");
     }
     if (unknown) {
-      context.passOn(new CommandResult(NOT_JUDGED, "an invariant could not be judged", ""));
+      context.propagateFailure(
+          new CommandResult(NOT_JUDGED, "an invariant could not be judged", ""));
     }
   }
 
   private static void judge(CommandContext context, ChaosSession session, String verb)
       throws InterruptedException {
     if (!verb.equals("judge")) {
-      throw new UsageException("there is no verb " + Style.harmless(verb), "invariants judge");
+      throw new UsageException("there is no verb " + Style.sanitize(verb), "invariants judge");
     }
     if (!session.running().isEmpty()) {
       throw new UsageException("a workload is running", "workload stop");

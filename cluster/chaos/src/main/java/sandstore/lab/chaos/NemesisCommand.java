@@ -118,12 +118,12 @@ public final class NemesisCommand implements LabCommand {
       throw new UsageException("NAME is missing", "nemesis start partitions; see nemesis list");
     }
     Cluster cluster = context.cluster();
-    String topology = cluster.clusterSpec().topology();
+    String topology = cluster.spec().topology();
     int nodes = cluster.nodes().size();
     for (String name : names) {
       if (!Nemesis.CATALOG.named(name).fits(topology, nodes)) {
         throw new UsageException(
-            name + " does not apply to " + cluster.clusterSpec().words(), "up raft --nodes 5");
+            name + " does not apply to " + cluster.spec().describe(), "up raft --nodes 5");
       }
     }
     double seconds = time.toMillis() / 1e3;
@@ -131,7 +131,7 @@ public final class NemesisCommand implements LabCommand {
       throw new UsageException("a schedule lasts 2 s to a day", "--for 30s");
     }
     long chosen = seed == null ? ThreadLocalRandom.current().nextInt(1_000_000) : seed;
-    double electionSeconds = cluster.clusterSpec().electionTimeout().toMillis() / 1e3;
+    double electionSeconds = cluster.spec().electionTimeout().toMillis() / 1e3;
     var planner = new SchedulePlanner(topology, nodes, seconds, electionSeconds);
     play(context, planner.plan(chosen, names.stream().distinct().toList()));
   }
@@ -160,7 +160,7 @@ public final class NemesisCommand implements LabCommand {
     if (save != null) {
       Files.writeString(context.local(save), schedule.json());
     }
-    session.play(schedule, result -> context.lab().tell(new Reply.Note(describe(result))));
+    session.play(schedule, result -> context.lab().broadcast(new Reply.Note(describe(result))));
     int faults = schedule.steps().size();
     String summary =
         ": %s faults in %s s, seed %s"
@@ -180,9 +180,9 @@ public final class NemesisCommand implements LabCommand {
   }
 
   private static String describe(StepResult result) {
-    String fault = "nemesis: " + result.scheduleStep().what();
+    String fault = "nemesis: " + result.step().what();
     if (!result.problem().isEmpty()) {
-      return fault + ": " + Style.harmless(result.problem());
+      return fault + ": " + Style.sanitize(result.problem());
     }
     String end = result.seen() ? " is over" : " is over, and no effect of it was observed";
     return result.active() ? fault : fault + end;
@@ -216,7 +216,7 @@ public final class NemesisCommand implements LabCommand {
     String soFar = player.running() ? " until now" : "";
     text.add(title(schedule) + ", seed " + schedule.seed() + ": " + count + soFar);
     for (StepResult result : played) {
-      ScheduleStep step = result.scheduleStep();
+      ScheduleStep step = result.step();
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("nemesis", step.nemesis());
       fields.put("what", step.what());
@@ -226,7 +226,7 @@ public final class NemesisCommand implements LabCommand {
       faults.add(fields);
       String effect = result.seen() ? Style.GOOD.of("seen") : Style.BAD.of("no effect was seen");
       String state = result.active() ? Style.WARN.of("active") : effect;
-      String problem = result.problem().isEmpty() ? "" : "; " + Style.harmless(result.problem());
+      String problem = result.problem().isEmpty() ? "" : "; " + Style.sanitize(result.problem());
       text.add("  %-13s %-40s %s%s".formatted(step.nemesis(), step.what(), state, problem));
     }
     context.result("nemesis", Map.of("seed", schedule.seed(), "faults", faults), text);

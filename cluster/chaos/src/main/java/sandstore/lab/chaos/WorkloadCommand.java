@@ -172,7 +172,7 @@ public final class WorkloadCommand implements LabCommand {
     if (chosen.isEmpty()) {
       List<String> names = running.stream().map(RunningWorkload::name).toList();
       throw new UsageException(
-          name == null ? "no workload runs" : "no workload " + Style.harmless(name) + " runs",
+          name == null ? "no workload runs" : "no workload " + Style.sanitize(name) + " runs",
           names.isEmpty() ? "workload start registers" : "running: " + String.join(", ", names));
     }
     session.stop(chosen);

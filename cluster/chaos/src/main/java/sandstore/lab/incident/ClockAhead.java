@@ -28,7 +28,7 @@ public final class ClockAhead extends Incident {
   @Override
   void inject(Cluster cluster, String place) throws InterruptedException {
     NodeRule skew = NodeRule.newBuilder().setNode(place).setSkewMillis(AHEAD_MILLIS).build();
-    cluster.hiddenFaults().node(skew);
+    cluster.hiddenFaults().addNodeRule(skew);
   }
 
   @Override

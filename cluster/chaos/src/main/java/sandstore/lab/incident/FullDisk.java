@@ -19,7 +19,9 @@ public final class FullDisk extends Incident {
 
   @Override
   void inject(Cluster cluster, String place) throws InterruptedException {
-    cluster.hiddenFaults().node(NodeRule.newBuilder().setNode(place).setDiskFull(true).build());
+    cluster
+        .hiddenFaults()
+        .addNodeRule(NodeRule.newBuilder().setNode(place).setDiskFull(true).build());
   }
 
   @Override

@@ -94,7 +94,7 @@ public final class IncidentCommand implements LabCommand {
 
   /** The arrow of a link begins with a dash. */
   @Override
-  public boolean dashWords() {
+  public boolean allowsDashArguments() {
     return true;
   }
 
@@ -122,7 +122,7 @@ public final class IncidentCommand implements LabCommand {
 
   private void start(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
-    if (!cluster.clusterSpec().topology().equals("raft") || cluster.nodes().size() < MIN_NODES) {
+    if (!cluster.spec().topology().equals("raft") || cluster.nodes().size() < MIN_NODES) {
       throw new UsageException("an incident needs raft with 3 nodes or more", "up raft --nodes 5");
     }
     IncidentSession session = IncidentSession.on(context.lab(), cluster);
@@ -131,7 +131,7 @@ public final class IncidentCommand implements LabCommand {
           "an incident is open already", "incident answer, or incident give-up");
     }
     long chosen = seed == null ? ThreadLocalRandom.current().nextInt(SEEDS) : seed;
-    context.passOn(context.run(LOAD, reply -> {}));
+    context.propagateFailure(context.run(LOAD, reply -> {}));
     session.prepare();
     session.begin(chosen);
     context.result(
@@ -191,7 +191,7 @@ public final class IncidentCommand implements LabCommand {
       case NOT_SHOWN ->
           throw new ExpectationFailedException(
               "none of these events shows %s at %s; that is shown by %s"
-                  .formatted(incident.name(), Style.harmless(place), incident.evidence()));
+                  .formatted(incident.name(), Style.sanitize(place), incident.evidence()));
       case WRONG ->
           throw new ExpectationFailedException("that is not it; incident list shows all faults");
       case FOUND -> found(context, session);
@@ -203,10 +203,10 @@ public final class IncidentCommand implements LabCommand {
     try {
       Optional<LabEvent> event = cluster.events().event(Long.parseLong(digits));
       return event.orElseThrow(
-          () -> new UsageException("there is no event " + Style.harmless(id), "events lists them"));
+          () -> new UsageException("there is no event " + Style.sanitize(id), "events lists them"));
     } catch (NumberFormatException e) {
       throw new UsageException(
-          Style.harmless(id) + " is no event", "an event is e and a number: e812");
+          Style.sanitize(id) + " is no event", "an event is e and a number: e812");
     }
   }
 

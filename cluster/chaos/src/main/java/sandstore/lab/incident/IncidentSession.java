@@ -47,7 +47,7 @@ final class IncidentSession implements AutoCloseable {
   }
 
   static IncidentSession on(Lab lab, Cluster cluster) {
-    return cluster.along(IncidentSession.class, c -> new IncidentSession(lab, c));
+    return cluster.resource(IncidentSession.class, c -> new IncidentSession(lab, c));
   }
 
   synchronized Optional<Open> open() {
@@ -85,7 +85,7 @@ final class IncidentSession implements AutoCloseable {
       throw e;
     }
     wrong = 0;
-    open = new Open(incident, place, seed, System.nanoTime(), lab.asked());
+    open = new Open(incident, place, seed, System.nanoTime(), lab.lineCount());
   }
 
   /**
@@ -117,7 +117,7 @@ final class IncidentSession implements AutoCloseable {
   synchronized IncidentScore score() {
     Open now = requireOpen();
     return new IncidentScore(
-        lab.asked() - now.linesBefore(), (System.nanoTime() - now.sinceNanos()) / 1e9, wrong);
+        lab.lineCount() - now.linesBefore(), (System.nanoTime() - now.sinceNanos()) / 1e9, wrong);
   }
 
   /** Ends the incident, and reveals the fault. */

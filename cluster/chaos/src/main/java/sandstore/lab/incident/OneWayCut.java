@@ -48,7 +48,7 @@ public final class OneWayCut extends Incident {
   @Override
   void inject(Cluster cluster, String place) throws InterruptedException {
     var cut = LinkRule.newBuilder().setFrom(end(place, 0)).setTo(end(place, 1)).setCut(true);
-    cluster.hiddenFaults().links(List.of(cut.build()));
+    cluster.hiddenFaults().addLinkRules(List.of(cut.build()));
   }
 
   @Override

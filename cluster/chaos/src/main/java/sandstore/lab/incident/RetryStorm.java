@@ -11,8 +11,8 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.UnrecordedClient;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.RpcReceived;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.StoreException;
+import sandstore.wire.transport.DaemonThreads;
 
 /** Clients time out early and retry at once. */
 @AutoService(Incident.class)
@@ -49,7 +49,7 @@ public final class RetryStorm extends Incident {
 
   @Override
   void inject(Cluster cluster, String place) {
-    UnrecordedClient connection = cluster.visitor(PLACE);
+    UnrecordedClient connection = cluster.openClient(PLACE);
     sharedClient = connection;
     for (int i = 0; i < CLIENTS; i++) {
       threads.add(new DaemonThreads("retrying-client-" + i).newThread(() -> storm(connection)));

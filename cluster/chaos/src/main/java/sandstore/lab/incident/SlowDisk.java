@@ -27,7 +27,7 @@ public final class SlowDisk extends Incident {
   @Override
   void inject(Cluster cluster, String place) throws InterruptedException {
     NodeRule slow = NodeRule.newBuilder().setNode(place).setDiskSlowMillis(SLOW_MILLIS).build();
-    cluster.hiddenFaults().node(slow);
+    cluster.hiddenFaults().addNodeRule(slow);
   }
 
   @Override

@@ -100,7 +100,7 @@ class IncidentTest {
           @Override
           void inject(Cluster cluster, String place) throws InterruptedException {
             NodeRule slow = NodeRule.newBuilder().setNode("node2").setDiskSlowMillis(5).build();
-            cluster.hiddenFaults().node(slow);
+            cluster.hiddenFaults().addNodeRule(slow);
             throw new InterruptedException();
           }
 

@@ -12,15 +12,15 @@ public final class ClientLog {
   /** The log only counts later operations. */
   static final int MAX_OPERATIONS = 1_000_000;
 
-  private final List<Note> calls = new ArrayList<>();
+  private final List<RecordedCall> calls = new ArrayList<>();
   private long leftOut;
 
   /** The recorder for one client, which runs one operation at a time. Not thread-safe. */
-  public final class Lane {
+  public final class ClientRecorder {
     private final String name;
     private int generation = 1;
 
-    private Lane(String name) {
+    private ClientRecorder(String name) {
       this.name = name;
     }
 
@@ -34,18 +34,18 @@ public final class ClientLog {
      *
      * @param arguments see {@link Operation#arguments}
      */
-    public Note asks(OperationType type, String key, HistoryValue... arguments) {
+    public RecordedCall invoke(OperationType type, String key, HistoryValue... arguments) {
       return add(this, type, key, List.of(arguments));
     }
   }
 
   /** A pending operation. Its outcome is unknown until it is completed. */
-  public final class Note {
-    private final Lane lane;
+  public final class RecordedCall {
+    private final ClientRecorder recorder;
     private Operation operation;
 
-    private Note(Lane lane, Operation operation) {
-      this.lane = lane;
+    private RecordedCall(ClientRecorder lane, Operation operation) {
+      this.recorder = lane;
       this.operation = operation;
     }
 
@@ -60,7 +60,7 @@ public final class ClientLog {
     }
 
     /** The operation changed nothing, but its answer shows the value. Records it as a read. */
-    public void found(HistoryValue saw) {
+    public void completeAsRead(HistoryValue saw) {
       synchronized (ClientLog.this) {
         operation = operation.asRead(saw);
         complete(Outcome.OK, List.of(saw));
@@ -68,7 +68,7 @@ public final class ClientLog {
     }
 
     /** The operation did not happen, and never will. */
-    public void not() {
+    public void fail() {
       complete(Outcome.NOT, List.of());
     }
 
@@ -76,7 +76,7 @@ public final class ClientLog {
      * The outcome is unknown. The operation stays open, so the client continues under a new name.
      */
     public void unknown() {
-      lane.generation++;
+      recorder.generation++;
     }
 
     private void complete(Outcome how, List<HistoryValue> saw) {
@@ -88,14 +88,15 @@ public final class ClientLog {
   }
 
   /** A recorder for a client. The name must be unique. */
-  public Lane lane(String name) {
-    return new Lane(name);
+  public ClientRecorder recorder(String name) {
+    return new ClientRecorder(name);
   }
 
-  private synchronized Note add(
-      Lane lane, OperationType type, String key, List<HistoryValue> arguments) {
+  private synchronized RecordedCall add(
+      ClientRecorder lane, OperationType type, String key, List<HistoryValue> arguments) {
     long now = System.nanoTime();
-    Note call = new Note(lane, Operation.invoke(lane.client(), type, key, arguments, now, now));
+    RecordedCall call =
+        new RecordedCall(lane, Operation.invoke(lane.client(), type, key, arguments, now, now));
     if (calls.size() < MAX_OPERATIONS) {
       calls.add(call);
     } else {

@@ -71,7 +71,7 @@ final class FaultPeriods {
   private void end(String key, long moment) {
     FaultPeriod period = active.remove(key);
     if (period != null) {
-      ended.add(new FaultPeriod(period.words(), period.from(), moment));
+      ended.add(new FaultPeriod(period.description(), period.from(), moment));
     }
   }
 

@@ -31,7 +31,7 @@ public final class HistoryRecorder {
   }
 
   /** Records the next event. */
-  public synchronized void take(Event e) {
+  public synchronized void accept(Event e) {
     switch (e.getKindCase()) {
       case OPERATION_INVOKED -> {
         if (pairs.size() < MAX_OPERATIONS) {

@@ -81,7 +81,7 @@ final class HistoryRows {
       }
     }
     for (FaultPeriod f : history.faults()) {
-      rows.add(fault(f.from(), false, f.words().replaceAll("\\s+", "-")));
+      rows.add(fault(f.from(), false, f.description().replaceAll("\\s+", "-")));
       if (f.to() != Operation.NEVER) {
         rows.add(fault(f.to(), true, "stop"));
       }
@@ -94,7 +94,7 @@ final class HistoryRows {
 
   private List<Row> initialWrites(HistoryValue start) {
     List<Operation> onRegisters =
-        history.operations().stream().filter(o -> o.operationType().onRegister()).toList();
+        history.operations().stream().filter(o -> o.type().onRegister()).toList();
     List<Row> rows = new ArrayList<>();
     for (String key : History.of(onRegisters).keys()) {
       Operation write = Operation.invoke(INITIAL, OperationType.WRITE, key, List.of(start), -1, -1);
@@ -113,9 +113,9 @@ final class HistoryRows {
         processes.getOrDefault(o.client(), 0),
         o.client(),
         answers ? ending : "invoke",
-        o.is(OperationType.MEMBERS) && sets.contains(o.key()) ? "read" : o.operationType().word(),
+        o.is(OperationType.MEMBERS) && sets.contains(o.key()) ? "read" : o.type().word(),
         o.key(),
-        ok && o.operationType().reads() ? o.answer() : o.arguments(),
+        ok && o.type().reads() ? o.answer() : o.arguments(),
         o.is(OperationType.CAS) || (ok && o.is(OperationType.MEMBERS)),
         answers && o.mismatch(),
         answers ? o.endNanos() : o.startNanos());

@@ -49,7 +49,7 @@ public record HistoryValue(Kind kind, String text, String label) {
   /**
    * Parses a typed value: {@code nil}, {@code 3}, {@code "x"} or {@code x}. A quoted value is text.
    */
-  public static HistoryValue typed(String word) {
+  public static HistoryValue parse(String word) {
     if (word.equals("nil") || word.equals("null")) {
       return NIL;
     }

@@ -147,7 +147,7 @@ final class JepsenLog {
       return list.stream().map(JepsenLog::typed).toList();
     }
     return value instanceof HistoryValue v && v.kind() == HistoryValue.Kind.WORD
-        ? HistoryValue.typed(v.text())
+        ? HistoryValue.parse(v.text())
         : value;
   }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record Operation(
     int number,
     String client,
-    OperationType operationType,
+    OperationType type,
     String key,
     List<HistoryValue> arguments,
     Outcome outcome,
@@ -71,17 +71,7 @@ public record Operation(
   /** The same operation with an answer. */
   Operation complete(Outcome result, List<HistoryValue> values, long at, long nanos) {
     return new Operation(
-        number,
-        client,
-        operationType,
-        key,
-        arguments,
-        result,
-        values,
-        invoked,
-        at,
-        startNanos,
-        nanos);
+        number, client, type, key, arguments, result, values, invoked, at, startNanos, nanos);
   }
 
   /** A successful read of the value, in the same interval. */
@@ -92,7 +82,7 @@ public record Operation(
   }
 
   public boolean is(OperationType other) {
-    return operationType == other;
+    return type == other;
   }
 
   /** Whether this is a compare-and-set that found another value. */
@@ -102,12 +92,12 @@ public record Operation(
 
   /** Whether it observes the state and leaves it unchanged. */
   public boolean readOnly() {
-    return operationType.reads() || mismatch();
+    return type.reads() || mismatch();
   }
 
   /** False if the operation did not happen, or is a read without an answer. */
   public boolean affectsVerdict() {
-    return outcome != Outcome.NOT && !(outcome == Outcome.UNKNOWN && operationType.reads());
+    return outcome != Outcome.NOT && !(outcome == Outcome.UNKNOWN && type.reads());
   }
 
   /** The value that a write or compare-and-set stores if it takes effect; otherwise null. */
@@ -145,7 +135,7 @@ public record Operation(
     return new Operation(
         other,
         client,
-        operationType,
+        type,
         key,
         arguments,
         outcome,
@@ -163,14 +153,14 @@ public record Operation(
 
   /** The label for pictures: {@code read 3}, {@code cas 1 -> 2}. */
   public String shown() {
-    return switch (operationType) {
+    return switch (type) {
       case READ -> answer.isEmpty() ? "read" : "read " + answer.get(0).shown();
       case WRITE -> argument().isNil() && !key.isEmpty() ? "remove" : "write " + argument().shown();
       case CAS ->
           "cas " + argument() + " -> " + arguments.get(1) + (mismatch() ? " (no match)" : "");
-      case APPEND, ADD -> operationType.word() + " " + argument().shown();
+      case APPEND, ADD -> type.word() + " " + argument().shown();
       case MEMBERS -> "members " + HistoryValue.shown(answer);
-      case ACQUIRE, RELEASE -> operationType.word();
+      case ACQUIRE, RELEASE -> type.word();
       case RENAME -> "rename " + key + " -> " + argument().text();
     };
   }

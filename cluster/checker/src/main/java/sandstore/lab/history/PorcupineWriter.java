@@ -69,12 +69,9 @@ final class PorcupineWriter {
 
   private void require(String format, Set<OperationType> known) {
     for (Operation o : history.operations()) {
-      if (!known.contains(o.operationType())) {
+      if (!known.contains(o.type())) {
         throw new IllegalArgumentException(
-            format
-                + " does not know the operation "
-                + o.operationType().word()
-                + "; edn and jsonl do");
+            format + " does not know the operation " + o.type().word() + "; edn and jsonl do");
       }
     }
   }

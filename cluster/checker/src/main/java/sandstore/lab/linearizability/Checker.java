@@ -19,13 +19,13 @@ public final class Checker {
   }
 
   /** A checker that uses at most half of the heap, and at most 800 MiB. */
-  public static Checker usual() {
+  public static Checker withDefaultMemory() {
     return new Checker(Math.min(400L << 20, Runtime.getRuntime().maxMemory() / 4));
   }
 
   /** Receives the number of checked keys after each key. */
   public interface Progress {
-    void judged(int keys, int of);
+    void onKeyChecked(int keys, int of);
   }
 
   /**
@@ -35,7 +35,7 @@ public final class Checker {
    * @param startKnown if false, any value that a client saw may also be the initial value
    * @throws IllegalArgumentException if one key has operations of different models
    */
-  public CheckResult judge(
+  public CheckResult check(
       History history, HistoryValue start, boolean startKnown, Progress progress)
       throws InterruptedException {
     List<SubHistory> keys = new HistoryPartition(start, startKnown).split(history);
@@ -62,7 +62,7 @@ public final class Checker {
           unknown.add(
               "the %s %s could not be judged: %s".formatted(pruned.size(), subject, result.why()));
         }
-        progress.judged(++checked, keys.size());
+        progress.onKeyChecked(++checked, keys.size());
       }
     }
     Verdict withoutViolation = unknown.isEmpty() ? Verdict.LINEARIZABLE : Verdict.UNKNOWN;

@@ -77,7 +77,7 @@ final class CompareAndSetPlacement {
   private void orderZones(List<Integer> byInvocation) {
     Map<Integer, List<Integer>> readers = new HashMap<>();
     for (int i : byInvocation) {
-      if (operations[i].operationType().reads()) {
+      if (operations[i].type().reads()) {
         readers.computeIfAbsent(groups.saw[i], v -> new ArrayList<>()).add(i);
       }
     }

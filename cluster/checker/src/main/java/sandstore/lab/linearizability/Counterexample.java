@@ -75,6 +75,6 @@ public record Counterexample(
 
   private static Map<String, Object> faultFields(FaultPeriod fault) {
     long to = fault.to() == Operation.NEVER ? -1 : fault.to();
-    return Map.of("what", fault.words(), "from", fault.from(), "to", to);
+    return Map.of("what", fault.description(), "from", fault.from(), "to", to);
   }
 }

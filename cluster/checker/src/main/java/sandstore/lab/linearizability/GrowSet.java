@@ -43,10 +43,10 @@ record GrowSet() implements Model {
   @Override
   public @Nullable Object after(Object state, Operation o) {
     Elements elements = (Elements) state;
-    return switch (o.operationType()) {
+    return switch (o.type()) {
       case ADD -> elements.with(o.argument());
       case MEMBERS -> sees(o, elements) ? elements : null;
-      default -> throw new IllegalArgumentException("a set does not " + o.operationType().word());
+      default -> throw new IllegalArgumentException("a set does not " + o.type().word());
     };
   }
 

@@ -55,8 +55,7 @@ record HistoryPartition(HistoryValue start, boolean startKnown) {
 
   private SubHistory withModel(List<Operation> operations) {
     List<String> keys = History.of(operations).keys().stream().sorted().toList();
-    Set<OperationType> types =
-        operations.stream().map(Operation::operationType).collect(Collectors.toSet());
+    Set<OperationType> types = operations.stream().map(Operation::type).collect(Collectors.toSet());
     String name = keys.stream().limit(4).collect(Collectors.joining(", "));
     if (types.contains(OperationType.ACQUIRE) || types.contains(OperationType.RELEASE)) {
       require(types, Set.of(OperationType.ACQUIRE, OperationType.RELEASE), "a lock");

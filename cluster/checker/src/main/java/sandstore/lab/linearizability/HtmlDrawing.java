@@ -49,7 +49,7 @@ final class HtmlDrawing {
     for (FaultPeriod fault : faults) {
       int begin = x(fault.from());
       out.append(FAULT.formatted(begin, Math.max(6, x(fault.to()) - begin), height));
-      out.append(text(begin + 4, 16, fault.words()));
+      out.append(text(begin + 4, 16, fault.description()));
     }
     for (int i = 0; i < lanes.size(); i++) {
       int y = 40 + i * LANE + 18;
@@ -76,6 +76,6 @@ final class HtmlDrawing {
   }
 
   static String escaped(String text) {
-    return HtmlEscapers.htmlEscaper().escape(Style.harmless(text));
+    return HtmlEscapers.htmlEscaper().escape(Style.sanitize(text));
   }
 }

@@ -61,7 +61,7 @@ final class IndexedHistory {
       previousEqual[i] = -1;
       unread[i] = !o.open() && model.unread(o);
       if (o.open()) {
-        Integer last = same.put(List.of(o.operationType(), o.key(), o.arguments()), i);
+        Integer last = same.put(List.of(o.type(), o.key(), o.arguments()), i);
         previousEqual[i] = last == null ? -1 : last;
       } else {
         all.add(2 * i + 1);

@@ -15,10 +15,10 @@ record Mutex() implements Model {
 
   @Override
   public @Nullable Object after(Object state, Operation o) {
-    return switch (o.operationType()) {
+    return switch (o.type()) {
       case ACQUIRE -> state.equals(FREE) ? HELD : null;
       case RELEASE -> state.equals(HELD) ? FREE : null;
-      default -> throw new IllegalArgumentException("a mutex does not " + o.operationType().word());
+      default -> throw new IllegalArgumentException("a mutex does not " + o.type().word());
     };
   }
 }

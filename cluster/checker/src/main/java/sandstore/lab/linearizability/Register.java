@@ -17,13 +17,12 @@ record Register() implements Model {
   @Override
   public @Nullable Object after(Object state, Operation o) {
     HistoryValue value = (HistoryValue) state;
-    return switch (o.operationType()) {
+    return switch (o.type()) {
       case READ -> o.answer().get(0).equals(value) ? value : null;
       case WRITE -> o.argument();
       case APPEND -> HistoryValue.text(value.text() + o.argument().text());
       case CAS -> compareAndSet(value, o);
-      default ->
-          throw new IllegalArgumentException("a register does not " + o.operationType().word());
+      default -> throw new IllegalArgumentException("a register does not " + o.type().word());
     };
   }
 

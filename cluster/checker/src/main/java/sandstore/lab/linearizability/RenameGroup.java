@@ -26,7 +26,7 @@ record RenameGroup(List<String> keys) implements Model {
     List<?> values = (List<?>) state;
     int at = keys.indexOf(o.key());
     Object here = values.get(at);
-    if (o.operationType() != OperationType.RENAME) {
+    if (o.type() != OperationType.RENAME) {
       Object then = ONE.after(here, o);
       return then == null ? null : with(values, at, then);
     }

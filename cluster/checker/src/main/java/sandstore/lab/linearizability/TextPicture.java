@@ -43,24 +43,24 @@ public final class TextPicture {
   }
 
   private static String label(Operation o, boolean numbered) {
-    return numbered ? "#" + o.number() : Style.harmless(o.shown());
+    return numbered ? "#" + o.number() : Style.sanitize(o.shown());
   }
 
   private static String lane(Operation o) {
-    String client = Style.harmless(o.client());
+    String client = Style.sanitize(o.client());
     return "client " + (client.length() > 16 ? client.substring(0, 16) : client);
   }
 
   /** The lines of the picture, with {@link Style}s. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
-    String title = "No order explains these operations on " + Style.harmless(example.subject());
+    String title = "No order explains these operations on " + Style.sanitize(example.subject());
     String others = example.leftOut() == 1 ? "1 other does" : example.leftOut() + " others do";
     String leftOut = example.leftOut() == 0 ? "" : "  (" + others + " not matter)";
     lines.add(Style.STRONG.of(title) + Style.DIM.of(leftOut));
     lines.add("");
     String earlier = example.earlier() == 0 ? "" : Style.DIM.of("  " + example.earlierText());
-    lines.add(row("before", Style.harmless(String.join(" or ", example.starts())) + earlier));
+    lines.add(row("before", Style.sanitize(String.join(" or ", example.starts())) + earlier));
     for (FaultPeriod fault : example.faults()) {
       lines.add(row("faults", Style.WARN.of(band(fault))));
     }
@@ -75,7 +75,7 @@ public final class TextPicture {
       example.operations().forEach(o -> lines.add(legend(o)));
     }
     lines.add("");
-    example.sentences().forEach(s -> lines.addAll(wrapped(Style.harmless(s))));
+    example.sentences().forEach(s -> lines.addAll(wrapped(Style.sanitize(s))));
     if (example.operations().stream().anyMatch(Operation::open)) {
       lines.addAll(
           wrapped("A bar without an end has an unknown outcome: it may take effect at any time."));
@@ -89,7 +89,7 @@ public final class TextPicture {
 
   private String legend(Operation o) {
     boolean bad = o.number() == example.culprit().number();
-    String text = String.format(Locale.ROOT, "  #%-6d %s", o.number(), Style.harmless(o.shown()));
+    String text = String.format(Locale.ROOT, "  #%-6d %s", o.number(), Style.sanitize(o.shown()));
     return bad ? Style.BAD.of(text + "  impossible") : text;
   }
 
@@ -118,7 +118,7 @@ public final class TextPicture {
   private String band(FaultPeriod fault) {
     int from = timeline.position(fault.from());
     int length = timeline.position(fault.to()) - from;
-    String band = Strings.padEnd("[" + Style.harmless(fault.words()), length, '=');
+    String band = Strings.padEnd("[" + Style.sanitize(fault.description()), length, '=');
     return " ".repeat(from) + band + (fault.to() <= timeline.end() ? "]" : "..");
   }
 

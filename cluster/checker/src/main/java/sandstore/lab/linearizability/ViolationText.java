@@ -27,7 +27,7 @@ record ViolationText(SubHistory whole, SubHistory small, Operation culprit, Set<
   private String observation() {
     String who = "Client " + culprit.client();
     String of = culprit.key().isEmpty() ? "" : " of " + culprit.key();
-    return switch (culprit.operationType()) {
+    return switch (culprit.type()) {
       case READ ->
           culprit.answer().get(0).isNil() && culprit.key().startsWith("/")
               ? who + " found nothing at " + culprit.key()

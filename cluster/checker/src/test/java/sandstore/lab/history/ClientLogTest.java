@@ -13,18 +13,19 @@ final class ClientLogTest {
   private final HistoryRecorder historyRecorder = new HistoryRecorder();
 
   private void recordOperations() {
-    ClientLog.Lane one = historyRecorder.clientLog().lane("registers-1");
-    ClientLog.Lane two = historyRecorder.clientLog().lane("registers-2");
-    ClientLog.Note write =
-        one.asks(OperationType.WRITE, "/a", HistoryValue.content("aa".repeat(32)));
-    ClientLog.Note read = two.asks(OperationType.READ, "/a");
+    ClientLog.ClientRecorder one = historyRecorder.clientLog().recorder("registers-1");
+    ClientLog.ClientRecorder two = historyRecorder.clientLog().recorder("registers-2");
+    ClientLog.RecordedCall write =
+        one.invoke(OperationType.WRITE, "/a", HistoryValue.content("aa".repeat(32)));
+    ClientLog.RecordedCall read = two.invoke(OperationType.READ, "/a");
     write.ok();
     read.ok(HistoryValue.NIL);
-    one.asks(OperationType.WRITE, "/a", HistoryValue.content("bb".repeat(32))).unknown();
-    one.asks(OperationType.CAS, "/a", HistoryValue.NIL, HistoryValue.content("cc".repeat(32)))
+    one.invoke(OperationType.WRITE, "/a", HistoryValue.content("bb".repeat(32))).unknown();
+    one.invoke(OperationType.CAS, "/a", HistoryValue.NIL, HistoryValue.content("cc".repeat(32)))
         .mismatch();
-    two.asks(OperationType.RENAME, "/b", HistoryValue.text("/c")).found(HistoryValue.NIL);
-    two.asks(OperationType.WRITE, "/b", HistoryValue.NIL).not();
+    two.invoke(OperationType.RENAME, "/b", HistoryValue.text("/c"))
+        .completeAsRead(HistoryValue.NIL);
+    two.invoke(OperationType.WRITE, "/b", HistoryValue.NIL).fail();
   }
 
   @Test
@@ -67,7 +68,7 @@ final class ClientLogTest {
       for (int i = 0; i < read.size(); i++) {
         Operation was = history.operations().get(i);
         assertThat(read.get(i).client()).isEqualTo(was.client());
-        assertThat(read.get(i).operationType()).isEqualTo(was.operationType());
+        assertThat(read.get(i).type()).isEqualTo(was.type());
         assertThat(read.get(i).key()).isEqualTo(was.key());
         assertThat(read.get(i).arguments()).isEqualTo(was.arguments());
         assertThat(read.get(i).answer()).isEqualTo(was.answer());

@@ -34,7 +34,7 @@ final class JepsenHistoriesTest {
     assertThat(saved.format()).isEqualTo(HistoryFormat.EDN);
     assertThat(shown(saved)).isEqualTo(OPERATIONS);
     assertThat(saved.history().faults())
-        .extracting(FaultPeriod::words)
+        .extracting(FaultPeriod::description)
         .containsExactly("start-partition");
   }
 

@@ -123,7 +123,7 @@ final class EnginesTest {
       List<Operation> operations =
           new RandomHistories(seed).register(60, 4, true, false, 0.1, 0.05);
       CheckResult judged =
-          new Checker(BYTES).judge(History.of(operations), HistoryValue.NIL, true, (k, n) -> {});
+          new Checker(BYTES).check(History.of(operations), HistoryValue.NIL, true, (k, n) -> {});
       if (judged.counterexample().isPresent()) {
         Counterexample c = judged.counterexample().get();
         assertThat(c.operations()).as("seed %d", seed).contains(c.culprit());
@@ -139,7 +139,7 @@ final class EnginesTest {
   void memoryThatEndsIsUnknownAndNotAPass() throws InterruptedException {
     List<Operation> operations = new RandomHistories(1).register(400, 8, true, false, 0, 0.1);
     CheckResult judged =
-        new Checker(2000).judge(History.of(operations), HistoryValue.NIL, true, (k, n) -> {});
+        new Checker(2000).check(History.of(operations), HistoryValue.NIL, true, (k, n) -> {});
     assertThat(judged.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judged.unknown()).hasSize(1);
   }
@@ -149,7 +149,7 @@ final class EnginesTest {
         "",
         new Register(),
         List.of(appends ? HistoryValue.text("") : HistoryValue.NIL),
-        operations.stream().filter(o -> !(o.open() && o.operationType().reads())).toList());
+        operations.stream().filter(o -> !(o.open() && o.type().reads())).toList());
   }
 
   /** Every order that respects real time, with each open operation in it or not. */

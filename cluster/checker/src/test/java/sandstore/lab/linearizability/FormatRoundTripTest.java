@@ -102,7 +102,7 @@ final class FormatRoundTripTest {
     return new Operation(
         o.number(),
         key + o.client(),
-        o.operationType(),
+        o.type(),
         key,
         o.arguments(),
         o.outcome(),
@@ -133,6 +133,6 @@ final class FormatRoundTripTest {
   }
 
   private static Verdict verdict(History history, HistoryValue start) throws InterruptedException {
-    return Checker.usual().judge(history, start, true, (k, n) -> {}).verdict();
+    return Checker.withDefaultMemory().check(history, start, true, (k, n) -> {}).verdict();
   }
 }

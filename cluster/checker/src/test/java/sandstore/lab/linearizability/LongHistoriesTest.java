@@ -38,7 +38,7 @@ final class LongHistoriesTest {
     write(name, operations);
     long begun = System.nanoTime();
     CheckResult judged =
-        new Checker(300L << 20).judge(History.of(operations), HistoryValue.NIL, true, (k, n) -> {});
+        new Checker(300L << 20).check(History.of(operations), HistoryValue.NIL, true, (k, n) -> {});
     System.out.printf(
         "%s: %d operations, %d clients, one key: %s in %.1f s%n",
         name,

@@ -104,7 +104,8 @@ final class PictureTest {
 
   private static String picture(String history) throws InterruptedException {
     SavedHistory saved = SavedHistory.parse(history, "h", Optional.empty());
-    CheckResult judged = Checker.usual().judge(saved.history(), saved.start(), true, (k, n) -> {});
+    CheckResult judged =
+        Checker.withDefaultMemory().check(saved.history(), saved.start(), true, (k, n) -> {});
     Counterexample example = judged.counterexample().orElseThrow();
     assertThat(HtmlPicture.page(judged, saved.history(), "t"))
         .contains("<h1>Not linearizable</h1>", "<svg", "\u2717")

@@ -55,8 +55,9 @@ final class PublishedHistoriesTest {
     Verdict right = linearizable ? Verdict.LINEARIZABLE : Verdict.NOT_LINEARIZABLE;
     SavedHistory saved = SavedHistory.read(file, Optional.empty());
     assertThat(saved.format()).isEqualTo(HistoryFormat.named(format).orElseThrow());
-    for (HistoryValue start : List.of(saved.start(), HistoryValue.typed(init))) {
-      CheckResult judged = Checker.usual().judge(saved.history(), start, true, (k, n) -> {});
+    for (HistoryValue start : List.of(saved.start(), HistoryValue.parse(init))) {
+      CheckResult judged =
+          Checker.withDefaultMemory().check(saved.history(), start, true, (k, n) -> {});
       assertThat(judged.verdict()).isEqualTo(right);
       assertThat(judged.counterexample().isPresent()).isEqualTo(!linearizable);
     }

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
-import sandstore.wire.DaemonThreads;
-import sandstore.wire.GrpcServers;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
+import sandstore.wire.server.GrpcServers;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Lets other terminals attach to a lab until it closes. {@link #open} opens only a small socket.

@@ -69,16 +69,16 @@ public final class AttachedLab implements LabSession {
    * @param workingFolder absolute; local paths in commands are relative to it
    * @throws UsageException if no lab runs there, or it refuses the connection
    */
-  public static AttachedLab to(Path home, Path workingFolder) throws InterruptedException {
-    return to(home, workingFolder, false);
+  public static AttachedLab connect(Path home, Path workingFolder) throws InterruptedException {
+    return connect(home, workingFolder, false);
   }
 
   /**
-   * Like {@link #to(Path, Path)}.
+   * Like {@link #connect(Path, Path)}.
    *
    * @param readOnly whether to refuse every command that could change anything
    */
-  public static AttachedLab to(Path home, Path workingFolder, boolean readOnly)
+  public static AttachedLab connect(Path home, Path workingFolder, boolean readOnly)
       throws InterruptedException {
     try {
       String holder = holder(home);
@@ -141,7 +141,7 @@ public final class AttachedLab implements LabSession {
   }
 
   @Override
-  public AutoCloseable hear(Consumer<Reply> listener) {
+  public AutoCloseable addReplyListener(Consumer<Reply> listener) {
     return remoteView.addReplyListener(listener);
   }
 
@@ -153,7 +153,7 @@ public final class AttachedLab implements LabSession {
     } catch (UsageException e) {
       return new CommandResult(2, String.valueOf(e.getMessage()), e.hint());
     }
-    Optional<String> over = ended();
+    Optional<String> over = endReason();
     if (over.isPresent()) {
       return new CommandResult(1, over.get(), "");
     }
@@ -197,7 +197,7 @@ public final class AttachedLab implements LabSession {
   }
 
   @Override
-  public Optional<String> ended() {
+  public Optional<String> endReason() {
     return remoteView.ended();
   }
 

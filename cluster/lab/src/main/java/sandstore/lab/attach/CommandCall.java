@@ -15,7 +15,7 @@ import sandstore.proto.RunRequest;
 import sandstore.proto.RunResponse;
 import sandstore.proto.Typed;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Runs one line of an attached terminal on its own thread. Ctrl-C or a disconnect interrupts it.

@@ -10,7 +10,7 @@ import sandstore.proto.RunRequest;
 import sandstore.proto.RunResponse;
 import sandstore.proto.WatchRequest;
 import sandstore.proto.WatchResponse;
-import sandstore.wire.DaemonThreads;
+import sandstore.wire.transport.DaemonThreads;
 
 /** The gRPC service for attached terminals. */
 final class LabEndpoint extends LabServiceImplBase implements AutoCloseable {

@@ -16,7 +16,7 @@ import sandstore.proto.LabServiceGrpc.LabServiceStub;
 import sandstore.proto.RunRequest;
 import sandstore.proto.RunResponse;
 import sandstore.proto.Typed;
-import sandstore.wire.DaemonThreads;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * One line that runs in the lab of another process. The first interrupt is forwarded as Ctrl-C, and

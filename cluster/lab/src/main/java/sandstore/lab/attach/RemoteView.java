@@ -89,7 +89,7 @@ final class RemoteView implements StreamObserver<WatchResponse> {
     if (response.hasEvent()) {
       LabEvent event = new LabEvent(response.getOrder(), System.nanoTime(), response.getEvent());
       events.add(event, folded);
-      viewListeners.tell(event, folded);
+      viewListeners.publish(event, folded);
     }
     first.countDown();
   }

@@ -15,10 +15,10 @@ final class SidePanelCodec {
   static SheetPicture of(SidePanel panel) {
     SheetPicture.Builder picture =
         SheetPicture.newBuilder()
-            .setWhere(panel.where())
+            .setWhere(panel.position())
             .setTitle(panel.title())
             .setView(panel.view())
-            .setSuggests(panel.suggests());
+            .setSuggests(panel.suggestion());
     for (SidePanel.Piece piece : panel.pieces()) {
       picture.addPieces(SheetPiece.newBuilder().setKind(piece.kind().name()).setText(piece.text()));
     }

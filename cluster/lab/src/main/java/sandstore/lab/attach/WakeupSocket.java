@@ -10,8 +10,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.Token;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * A cheap loopback socket that starts the real server on demand. A client sends the token, and

@@ -48,7 +48,7 @@ public record BenchmarkLoad(Work work, int threads, long size, Duration time, Du
     }
 
     /** Whether bytes are moved, so that the size of a file matters. */
-    public boolean moves() {
+    public boolean movesBytes() {
       return mix.contains(PUT) || mix.contains(GET);
     }
 

@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * The measurements of a {@link BenchmarkLoad}, and their conditions.
  *
- * @param promise the guarantee behind each answer
+ * @param guarantee the guarantee behind each answer
  * @param seconds from the start of the first operation to the end of the last
  * @param failures the number of failed operations, by code
  * @param cpuSeconds processor time, by process
@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public record BenchmarkResult(
     BenchmarkLoad load,
-    String promise,
+    String guarantee,
     double seconds,
     Map<OperationKind, LatencyHistogram> latencies,
     Map<String, Long> failures,
@@ -59,7 +59,7 @@ public record BenchmarkResult(
         String.format(Locale.ROOT, "%.2f", cpu()),
         cpuPer(bytes() / 1e9),
         cpuPer(operations() / 1e3),
-        "\"" + promise + "\"");
+        "\"" + guarantee + "\"");
   }
 
   /** Formats the operations per second, and the units of {@code unitBytes} per second. */
@@ -81,7 +81,7 @@ public record BenchmarkResult(
     fields.put("size", load.size());
     fields.put("warmUpSeconds", load.warmUp().toMillis() / 1e3);
     fields.put("seconds", seconds);
-    fields.put("promise", promise);
+    fields.put("promise", guarantee);
     List<Map<String, Object>> kinds = new ArrayList<>();
     latencies.forEach((kind, latency) -> kinds.add(fields(kind, latency)));
     fields.put("operations", kinds);
@@ -123,7 +123,7 @@ public record BenchmarkResult(
                 "%-7s %9s ".formatted(kind.word(), latency.count())
                     + rates("%9.1f %10.1f   ", latency, 1e6)
                     + latency.columns("%9.2f %9.2f %9.2f %9.2f %9.2f")));
-    lines.add("promised: " + promise);
+    lines.add("promised: " + guarantee);
     lines.add(costs());
     lines.add("memory at most: " + join(residentMiB, "%.0f MiB"));
     if (!failures.isEmpty()) {

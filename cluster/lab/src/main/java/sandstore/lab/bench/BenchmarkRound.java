@@ -9,8 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.StoreException;
+import sandstore.wire.transport.DaemonThreads;
 
 /** Runs all threads of a load for a fixed time. */
 final class BenchmarkRound {

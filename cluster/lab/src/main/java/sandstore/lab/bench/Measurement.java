@@ -20,7 +20,7 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) 
      * @param task e.g. {@code bench puts, warming up}
      * @param rates e.g. {@code 12.1 ops/s, 96.8 MB/s, p99 120 ms}
      */
-    void moved(String task, long seconds, long of, String rates);
+    void progress(String task, long seconds, long of, String rates);
 
     /** Reports a message for the user. */
     void note(String text);
@@ -35,7 +35,7 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) 
   public BenchmarkResult run() throws InterruptedException, IOException {
     String folder =
         "/bench-" + Long.toHexString(ThreadLocalRandom.current().nextLong() >>> 1 | 1L << 62);
-    try (UnrecordedClient connection = cluster.visitor("bench")) {
+    try (UnrecordedClient connection = cluster.openClient("bench")) {
       BenchmarkOperations operations = new BenchmarkOperations(connection.client(), folder, load);
       boolean done = false;
       try {
@@ -57,7 +57,7 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) 
     OperationCounter counter = new OperationCounter(load.work().kinds());
     double seconds = round(operations, load.time(), "", counter, usage);
     usage.sampleMemory();
-    String guarantee = WriteGuarantee.of(load.work(), cluster.clusterSpec());
+    String guarantee = WriteGuarantee.of(load.work(), cluster.spec());
     var latencies = counter.latencies();
     return new BenchmarkResult(
         load,
@@ -86,10 +86,10 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) 
           if (usage != null) {
             usage.sampleMemory();
           }
-          watcher.moved(task, Math.min(total - 1, (long) at), total, rates(counter, at));
+          watcher.progress(task, Math.min(total - 1, (long) at), total, rates(counter, at));
         };
     double seconds = new BenchmarkRound(operations, load, counter).run(time, tick);
-    watcher.moved(task, total, total, rates(counter, seconds));
+    watcher.progress(task, total, total, rates(counter, seconds));
     return seconds;
   }
 

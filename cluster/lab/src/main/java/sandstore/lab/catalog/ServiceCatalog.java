@@ -38,6 +38,6 @@ public record ServiceCatalog<T extends CatalogEntry>(Class<T> type, String noun)
       }
     }
     String hint = "there are " + String.join(", ", names());
-    throw new UsageException("there is no " + noun + " " + Style.harmless(name), hint);
+    throw new UsageException("there is no " + noun + " " + Style.sanitize(name), hint);
   }
 }

@@ -34,13 +34,13 @@ import sandstore.proto.InvariantJudged;
 import sandstore.proto.Orders;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
-import sandstore.wire.RpcKinds;
 import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 import sandstore.wire.Token;
+import sandstore.wire.rpc.RpcKinds;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * A running cluster. It creates, connects and closes the parts that act on the nodes and observe
@@ -122,7 +122,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   private ClusterView fold(ClusterView view, Event event) {
-    recorder.take(event);
+    recorder.accept(event);
     return EventFold.fold(view, event);
   }
 
@@ -180,7 +180,7 @@ public final class Cluster implements AutoCloseable {
     clients.apply(config);
   }
 
-  public ClusterSpec clusterSpec() {
+  public ClusterSpec spec() {
     return stateFile.spec();
   }
 
@@ -291,15 +291,15 @@ public final class Cluster implements AutoCloseable {
   }
 
   /** Reports the verdict on an invariant as an event. */
-  public void judged(InvariantJudged judged) {
-    labEvents.tell(Event.newBuilder().setInvariantJudged(judged));
+  public void reportVerdict(InvariantJudged judged) {
+    labEvents.report(Event.newBuilder().setInvariantJudged(judged));
   }
 
   /**
    * The cluster's one resource of this class. It is created at first use, and closed before the
    * nodes stop.
    */
-  public <T extends AutoCloseable> T along(Class<T> kind, Function<Cluster, T> factory) {
+  public <T extends AutoCloseable> T resource(Class<T> kind, Function<Cluster, T> factory) {
     return resources.of(kind, () -> factory.apply(this));
   }
 
@@ -309,7 +309,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   /** Opens another client, for load. The caller must close it. */
-  public UnrecordedClient visitor(String name) {
+  public UnrecordedClient openClient(String name) {
     return clients.open(name, faults.config());
   }
 

@@ -68,7 +68,7 @@ public record ClusterSpec(
   }
 
   /** A cluster with default values. {@code nodes} is 0 for the default number. */
-  public static ClusterSpec usual(String topology, int nodes) {
+  public static ClusterSpec withDefaults(String topology, int nodes) {
     int number = nodes != 0 ? nodes : topology.equals("basic") ? 1 : 3;
     int zones = Math.max(1, number);
     return new ClusterSpec(
@@ -88,7 +88,7 @@ public record ClusterSpec(
   }
 
   /** The largest number of Raft voters. More would slow every commit and add little safety. */
-  public static int mostVoters() {
+  public static int maxVoters() {
     return MAX_VOTERS;
   }
 
@@ -179,7 +179,7 @@ public record ClusterSpec(
   }
 
   /** In a few words: {@code raft of 5 nodes}. */
-  public String words() {
+  public String describe() {
     return topology + " of " + nodes + (nodes == 1 ? " node" : " nodes");
   }
 }

@@ -13,10 +13,10 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Failure;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.FileErrors;
 import sandstore.wire.NodeId;
+import sandstore.wire.error.FileErrors;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Starts all nodes and waits until they form a cluster: each has reported its state, and a leader
@@ -197,7 +197,7 @@ final class ClusterStartup {
     if (cause.startsWith(refused)) {
       return new UsageException(
           node + " refuses to start: " + cause.substring(refused.length()),
-          FileErrors.saysNoSpace(cause) ? FileErrors.MAKE_ROOM : "");
+          FileErrors.mentionsNoSpace(cause) ? FileErrors.NO_SPACE_HINT : "");
     }
     return new DefiniteFailure(Failure.Code.UNREACHABLE, node + " did not start: " + cause);
   }

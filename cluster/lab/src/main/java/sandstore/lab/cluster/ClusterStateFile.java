@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.FileErrors;
+import sandstore.wire.error.FileErrors;
 
 /** The current specification and members of a cluster. Every change is written to the home. */
 final class ClusterStateFile {

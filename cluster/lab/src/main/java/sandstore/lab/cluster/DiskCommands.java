@@ -8,8 +8,8 @@ import sandstore.lab.process.DiskDamage;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.FileErrors;
 import sandstore.wire.NodeId;
+import sandstore.wire.error.FileErrors;
 import sandstore.wire.unsynced.PowerFailure;
 
 /** Damages and wipes the disks of nodes. */

@@ -161,7 +161,7 @@ public final class FaultPublisher {
    * @throws sandstore.wire.DefiniteFailure if a running node has not applied them after 5 s
    */
   public void setRepairSettings(RepairSettings settings) throws InterruptedException {
-    feed.must(
+    feed.awaitOrFail(
         allApplied(publish(() -> repair = settings)), TIMEOUT, "not every node has the settings");
   }
 
@@ -205,12 +205,12 @@ public final class FaultPublisher {
     Map<Object, FaultSet> after = visibleFaults();
     for (var fault : before.entrySet()) {
       if (!after.containsKey(fault.getKey())) {
-        labEvents.tell(Event.newBuilder().setFaultCleared(cleared(fault.getValue())));
+        labEvents.report(Event.newBuilder().setFaultCleared(cleared(fault.getValue())));
       }
     }
     for (var fault : after.entrySet()) {
       if (!fault.getValue().equals(before.get(fault.getKey()))) {
-        labEvents.tell(Event.newBuilder().setFaultSet(fault.getValue()));
+        labEvents.report(Event.newBuilder().setFaultSet(fault.getValue()));
       }
     }
     nextVersion();
@@ -241,13 +241,13 @@ public final class FaultPublisher {
   private Collection<NodeId> awaitApplied(long version) throws InterruptedException {
     var unused = feed.await(allApplied(version), TIMEOUT);
     return feed.view().running().stream()
-        .filter(node -> node.ordersVersion() >= version)
+        .filter(node -> node.faultVersion() >= version)
         .map(NodeView::id)
         .toList();
   }
 
   private static Predicate<ClusterView> allApplied(long version) {
-    return view -> view.running().stream().allMatch(node -> node.ordersVersion() >= version);
+    return view -> view.running().stream().allMatch(node -> node.faultVersion() >= version);
   }
 
   private static Link link(LinkRule rule) {
@@ -269,7 +269,7 @@ public final class FaultPublisher {
             .build();
     applyLocally.accept(config);
     var applied = OrdersObeyed.newBuilder().setVersion(config.getVersion());
-    labEvents.tell(Event.newBuilder().setOrdersObeyed(applied));
+    labEvents.report(Event.newBuilder().setOrdersObeyed(applied));
   }
 
   private void deliver() {

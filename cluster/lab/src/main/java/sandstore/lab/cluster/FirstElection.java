@@ -82,7 +82,7 @@ final class FirstElection {
     List<NodeView> ready =
         view.running().stream()
             .filter(node -> node.known() && voters.contains(node.id()))
-            .filter(node -> reachable != 0 && node.ordersVersion() >= reachable)
+            .filter(node -> reachable != 0 && node.faultVersion() >= reachable)
             .sorted(
                 Comparator.comparingLong(FirstElection::lastTerm)
                     .thenComparingLong(NodeView::lastIndex)

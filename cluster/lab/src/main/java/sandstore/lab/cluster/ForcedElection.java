@@ -51,7 +51,7 @@ public final class ForcedElection {
     if (!answer.getCampaigned()) {
       return answer.getReason();
     }
-    feed.must(
+    feed.awaitOrFail(
         view -> term(view, node) > own, TIMEOUT, node + " campaigned, but no new term was seen");
     Duration wait = spec.manual() ? Duration.ZERO : spec.electionTimeout(); // votes may be held
     var unused = feed.await(view -> view.leader().filter(l -> l.term() > before).isPresent(), wait);

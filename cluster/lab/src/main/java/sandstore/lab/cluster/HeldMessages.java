@@ -51,8 +51,8 @@ public final class HeldMessages {
 
   private List<Held> release(List<Held> held, HeldFate fate) throws InterruptedException {
     List<Held> done = sendAll(held, ReleaseRequest.newBuilder().setFate(fate).build());
-    feed.must(
-        view -> done.stream().noneMatch(h -> view.heldMessagesView().held().contains(h)),
+    feed.awaitOrFail(
+        view -> done.stream().noneMatch(h -> view.heldMessages().held().contains(h)),
         TIMEOUT,
         "the messages were released, but no event shows it");
     return done;
@@ -63,7 +63,7 @@ public final class HeldMessages {
     Map<NodeId, Long> newest = new LinkedHashMap<>();
     held.forEach(h -> newest.put(h.holder(), newest(feed.view(), h.holder())));
     List<Held> done = sendAll(held, ReleaseRequest.newBuilder().setCopy(true).build());
-    feed.must(
+    feed.awaitOrFail(
         view -> done.stream().allMatch(h -> !copies(view, h, newest).isEmpty()),
         TIMEOUT,
         "the messages were copied, but no event shows it");
@@ -72,7 +72,7 @@ public final class HeldMessages {
   }
 
   private static long newest(ClusterView view, NodeId holder) {
-    return view.heldMessagesView().held().stream()
+    return view.heldMessages().held().stream()
         .filter(h -> h.holder().equals(holder))
         .mapToLong(h -> h.message().getHeld())
         .max()
@@ -80,7 +80,7 @@ public final class HeldMessages {
   }
 
   private static List<Held> copies(ClusterView view, Held of, Map<NodeId, Long> after) {
-    return view.heldMessagesView().held().stream()
+    return view.heldMessages().held().stream()
         .filter(h -> h.holder().equals(of.holder()))
         .filter(h -> h.message().getCopyOf() == of.message().getHeld())
         .filter(h -> h.message().getHeld() > after.getOrDefault(h.holder(), 0L))

@@ -53,7 +53,7 @@ public final class HiddenFaults {
   }
 
   /** Adds link rules. Returns when all running nodes have applied them, or after 5 s. */
-  public void links(List<LinkRule> rules) throws InterruptedException {
+  public void addLinkRules(List<LinkRule> rules) throws InterruptedException {
     active.set(true);
     eventFilter.on(
         event -> event.hasRpcDropped() && rules.stream().anyMatch(r -> dropped(event, r)));
@@ -68,7 +68,7 @@ public final class HiddenFaults {
   }
 
   /** Adds a node rule. Returns when all running nodes have applied it, or after 5 s. */
-  public void node(NodeRule rule) throws InterruptedException {
+  public void addNodeRule(NodeRule rule) throws InterruptedException {
     active.set(true);
     faults.addHidden(List.of(), List.of(rule));
   }
@@ -111,7 +111,7 @@ public final class HiddenFaults {
     paused = null;
     if (process != null && processes.process(process.node()).equals(Optional.of(process))) {
       NodeId node = process.node();
-      labEvents.tell(
+      labEvents.report(
           Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));
       var unused =
           feed.await(view -> ProcessControl.state(view, node) != NodeView.Process.RUNNING, TIMEOUT);

@@ -9,9 +9,9 @@ import sandstore.lab.view.NodeView;
 import sandstore.proto.Failure;
 import sandstore.proto.MemberServiceGrpc.MemberServiceBlockingStub;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.Failures;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.error.Failures;
 
 /**
  * Sends one step of a membership change to the current leader. Steps are idempotent, so a retry

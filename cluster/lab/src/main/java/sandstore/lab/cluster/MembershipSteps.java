@@ -101,7 +101,7 @@ record MembershipSteps(
   }
 
   void awaitView(String otherwise, Predicate<ClusterView> condition) throws InterruptedException {
-    feed.must(condition, VIEW_TIMEOUT, otherwise);
+    feed.awaitOrFail(condition, VIEW_TIMEOUT, otherwise);
   }
 
   String quorumText() {

@@ -18,8 +18,8 @@ import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc.ObserveServiceBlockingStub;
 import sandstore.proto.RepairServiceGrpc;
 import sandstore.wire.Channels;
-import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
+import sandstore.wire.error.Failures;
 
 /**
  * Stubs that call one node directly, leader or not. No link rule applies to them. Unless stated
@@ -62,7 +62,7 @@ public final class NodeCalls {
    *
    * @throws sandstore.wire.StoreException if the node refuses or does not answer
    */
-  public BeginResponse begin(NodeId node, BeginRequest request) {
+  public BeginResponse startRepair(NodeId node, BeginRequest request) {
     try {
       return withTimeout(RepairServiceGrpc.newBlockingStub(channels.free(node)), REPAIR_TIMEOUT)
           .begin(request);

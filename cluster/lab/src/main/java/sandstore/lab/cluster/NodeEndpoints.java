@@ -33,12 +33,12 @@ public record NodeEndpoints(String host, Optional<Path> certificates) {
       loopback = InetAddress.getByName(host).isLoopbackAddress();
     } catch (UnknownHostException e) {
       throw new UsageException(
-          "there is no address " + Style.harmless(host), "up raft --bind 0.0.0.0");
+          "there is no address " + Style.sanitize(host), "up raft --bind 0.0.0.0");
     }
     if (!loopback && certificates.isEmpty()) {
       throw new UsageException(
-          Style.harmless(host) + " can be reached from other machines, and needs certificates",
-          "certs DIR makes them; then up raft --bind " + Style.harmless(host) + " --tls DIR");
+          Style.sanitize(host) + " can be reached from other machines, and needs certificates",
+          "certs DIR makes them; then up raft --bind " + Style.sanitize(host) + " --tls DIR");
     }
   }
 

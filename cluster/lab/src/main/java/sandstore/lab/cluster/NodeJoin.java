@@ -43,7 +43,7 @@ record NodeJoin(
     NodeId node = named == null ? next(table) : named;
     if (!node.isNode()) {
       throw new UsageException(
-          "a node is named node6 or the like, not " + Style.harmless(node.name()));
+          "a node is named node6 or the like, not " + Style.sanitize(node.name()));
     }
     if (stateFile.nodeList().has(node)) {
       resume(node, zone, learner, report);
@@ -157,8 +157,8 @@ record NodeJoin(
     if (!vote) {
       return;
     }
-    if (feed.view().voters().size() >= ClusterSpec.mostVoters()) {
-      report.accept(node + " stays a learner: " + ClusterSpec.mostVoters() + " voters are enough");
+    if (feed.view().voters().size() >= ClusterSpec.maxVoters()) {
+      report.accept(node + " stays a learner: " + ClusterSpec.maxVoters() + " voters are enough");
       return;
     }
     steps.configure(Step.ADD_VOTER, node, generation);

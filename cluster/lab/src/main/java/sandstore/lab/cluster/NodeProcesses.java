@@ -37,10 +37,10 @@ import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.Orders;
 import sandstore.proto.PowerLost;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
 import sandstore.wire.events.EventLogFile;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.unsynced.PowerFailure;
 
 /**
@@ -136,7 +136,7 @@ final class NodeProcesses {
 
   private void reportSpawned(NodeProcess process, long incarnation) {
     var spawned = NodeSpawned.newBuilder().setNode(process.node().name()).setPid(process.pid());
-    labEvents.tell(Event.newBuilder().setNodeSpawned(spawned.setIncarnation(incarnation)));
+    labEvents.report(Event.newBuilder().setNodeSpawned(spawned.setIncarnation(incarnation)));
   }
 
   /** Chooses the ports of all nodes before they start, so that each knows its peers at once. */
@@ -156,7 +156,7 @@ final class NodeProcesses {
   }
 
   private Address address(NodeId node, int port) {
-    String host = endpoints.listening(node).reached();
+    String host = endpoints.listening(node).connectHost();
     return Address.newBuilder().setNode(node.name()).setHost(host).setPort(port).build();
   }
 
@@ -242,7 +242,7 @@ final class NodeProcesses {
       children.remove(node, child);
       var exited = NodeExited.newBuilder().setNode(node.name()).setPid(process.pid());
       exited.setStatus(process.status()).setCause(process.cause() + reason);
-      labEvents.tell(Event.newBuilder().setNodeExited(exited));
+      labEvents.report(Event.newBuilder().setNodeExited(exited));
       child.ended.complete(null);
     }
   }
@@ -319,21 +319,21 @@ final class NodeProcesses {
     }
     PowerFailure lost =
         Files.exists(home.folder(node))
-            ? PowerFailure.to(home.folder(node), new Random())
+            ? PowerFailure.applyTo(home.folder(node), new Random())
             : new PowerFailure(0, 0, 0);
     var event = PowerLost.newBuilder().setNode(node.name());
     event.setFiles(lost.files()).setBytes(lost.bytes()).setNames(lost.names());
-    labEvents.tell(Event.newBuilder().setPowerLost(event));
+    labEvents.report(Event.newBuilder().setPowerLost(event));
     return lost;
   }
 
   List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage) throws IOException {
-    List<DiskDamage.Place> places = damage.to(home.folder(node));
+    List<DiskDamage.Place> places = damage.applyTo(home.folder(node));
     for (DiskDamage.Place place : places) {
       var event = BytesFlipped.newBuilder().setNode(node.name());
       event.setFile(place.file()).setOffset(place.offset()).setBytes((int) place.bytes());
-      event.setGone(damage.how() != DiskDamage.How.FLIP);
-      labEvents.tell(Event.newBuilder().setBytesFlipped(event));
+      event.setGone(damage.kind() != DiskDamage.Kind.FLIP);
+      labEvents.report(Event.newBuilder().setBytesFlipped(event));
     }
     return places;
   }

@@ -50,7 +50,7 @@ record NodeRemoval(
     steps.retireFolder(node, member.generation());
     stateFile.change(r -> r.without(node));
     var left = NodeLeft.newBuilder().setNode(node.name()).setGeneration(member.generation());
-    labEvents.tell(Event.newBuilder().setNodeLeft(left));
+    labEvents.report(Event.newBuilder().setNodeLeft(left));
     steps.awaitView(node + " is still seen", view -> view.node(node).isEmpty());
     report.accept(node + " is stopped and left the cluster; its folder stays");
   }

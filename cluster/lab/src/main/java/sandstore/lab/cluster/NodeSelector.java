@@ -86,7 +86,7 @@ public final class NodeSelector {
     NodeId node = new NodeId(word);
     if (!nodeList.has(node)) {
       throw new UsageException(
-          "there is no " + (node.isNode() ? "" : "node named ") + Style.harmless(word),
+          "there is no " + (node.isNode() ? "" : "node named ") + Style.sanitize(word),
           "nodes are " + names());
     }
     return List.of(node);

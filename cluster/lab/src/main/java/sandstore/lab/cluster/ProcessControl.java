@@ -95,7 +95,7 @@ public final class ProcessControl implements NodeControl {
       throw new DefiniteFailure(
           Failure.Code.INTERNAL, node + " cannot be started: " + e.getMessage(), e);
     }
-    feed.must(
+    feed.awaitOrFail(
         view -> ClusterStartup.hasStartedOrExited(view, process),
         START_TIMEOUT,
         node + " has not started");
@@ -112,8 +112,10 @@ public final class ProcessControl implements NodeControl {
       throw new UsageException(node + " is paused already", "resume " + node + " lets it go on");
     }
     signal(process::pause);
-    labEvents.tell(Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));
-    feed.must(view -> state(view, node) != Process.RUNNING, TIMEOUT, node + " is not seen paused");
+    labEvents.report(
+        Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));
+    feed.awaitOrFail(
+        view -> state(view, node) != Process.RUNNING, TIMEOUT, node + " is not seen paused");
   }
 
   /** Sends SIGCONT. Returns when the node has applied the newest fault configuration. */
@@ -123,10 +125,11 @@ public final class ProcessControl implements NodeControl {
       throw new UsageException(node + " is not paused", "");
     }
     signal(process::resume);
-    labEvents.tell(
+    labEvents.report(
         Event.newBuilder().setNodeResumed(NodeResumed.newBuilder().setNode(node.name())));
     long version = faults.config().getVersion();
-    feed.must(view -> hasAppliedOrExited(view, node, version), TIMEOUT, node + " does not answer");
+    feed.awaitOrFail(
+        view -> hasAppliedOrExited(view, node, version), TIMEOUT, node + " does not answer");
   }
 
   /** Sends SIGSTOP to paused nodes again, after the shell's {@code fg} has resumed all of them. */
@@ -166,11 +169,12 @@ public final class ProcessControl implements NodeControl {
 
   private static boolean hasAppliedOrExited(ClusterView view, NodeId node, long version) {
     return view.node(node)
-        .filter(n -> n.ordersVersion() >= version || n.process() == Process.EXITED)
+        .filter(n -> n.faultVersion() >= version || n.process() == Process.EXITED)
         .isPresent();
   }
 
   private void awaitExit(NodeProcess process) throws InterruptedException {
-    feed.must(view -> hasExited(view, process), EXIT_TIMEOUT, process.node() + " has not ended");
+    feed.awaitOrFail(
+        view -> hasExited(view, process), EXIT_TIMEOUT, process.node() + " has not ended");
   }
 }

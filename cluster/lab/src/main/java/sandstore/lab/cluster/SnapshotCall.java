@@ -9,8 +9,8 @@ import java.util.concurrent.TimeoutException;
 import sandstore.proto.SnapshotRequest;
 import sandstore.proto.SnapshotResponse;
 import sandstore.proto.StateRequest;
-import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
+import sandstore.wire.error.Failures;
 
 /**
  * Makes a node save a snapshot. The time grows with the state, so there is no timeout: the lab

@@ -75,7 +75,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList)
     }
     boolean usual = spec.placement().equals(PlacementName.DEFAULT);
     throw new UsageException(
-        (home + " holds the data of another cluster: " + spec.words())
+        (home + " holds the data of another cluster: " + spec.describe())
             + (" in " + spec.zones() + (spec.zones() == 1 ? " zone, " : " zones, "))
             + (spec.replicas() + (spec.replicas() == 1 ? " replica" : " replicas"))
             + (usual ? "" : ", " + spec.placement() + " placement"),

@@ -18,7 +18,7 @@ import sandstore.lab.LabSettings;
  */
 public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<String> progress) {
   /** What an answer guarantees on each side. */
-  public static final String PROMISE =
+  public static final String GUARANTEES =
       "written: 3 copies, each fsynced before the answer; ours also hashes (SHA-256) and fsyncs "
           + "metadata on 2 of 3 nodes; read: checksums verified; "
           + "ours linearizable";
@@ -47,7 +47,7 @@ public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<St
     List<String> text = new ArrayList<>();
     text.add(TaskResult.HEADER);
     results.forEach(result -> text.add(result.describe()));
-    text.add(PROMISE);
+    text.add(GUARANTEES);
     return new Table(text, results.stream().map(TaskResult::fields).toList());
   }
 }

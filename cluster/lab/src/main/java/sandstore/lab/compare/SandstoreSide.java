@@ -28,7 +28,7 @@ import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.cluster.NodeEndpoints;
 import sandstore.lab.cluster.UnrecordedClient;
 import sandstore.lab.figures.RandomBytes;
-import sandstore.wire.DaemonThreads;
+import sandstore.wire.transport.DaemonThreads;
 
 /** A cluster of three nodes in a home of its own, and a client in this process. */
 final class SandstoreSide implements StoreSide {
@@ -46,7 +46,7 @@ final class SandstoreSide implements StoreSide {
   private SandstoreSide(Lab lab, Cluster cluster) {
     this.lab = lab;
     this.cluster = cluster;
-    this.connection = cluster.visitor("compare");
+    this.connection = cluster.openClient("compare");
   }
 
   /** Starts the cluster. The home must hold nothing else. */
@@ -54,7 +54,7 @@ final class SandstoreSide implements StoreSide {
     Lab lab = new LocalLab(settings);
     try {
       lab.lifecycle().reset();
-      ClusterSpec spec = ClusterSpec.usual("raft", NODES);
+      ClusterSpec spec = ClusterSpec.withDefaults("raft", NODES);
       return new SandstoreSide(
           lab,
           lab.lifecycle()

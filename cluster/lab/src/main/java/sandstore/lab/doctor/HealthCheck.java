@@ -30,22 +30,22 @@ public final class HealthCheck {
   public List<CheckFinding> run() throws InterruptedException {
     List<CheckFinding> findings = new ArrayList<>();
     String java = Runtime.version() + " in " + System.getProperty("java.home");
-    findings.add(SystemFigures.java(Runtime.version().feature(), java));
-    findings.add(SystemFigures.processors(Runtime.getRuntime().availableProcessors()));
+    findings.add(ResourceChecks.java(Runtime.version().feature(), java));
+    findings.add(ResourceChecks.processors(Runtime.getRuntime().availableProcessors()));
     findings.add(memory());
-    CheckFinding writing = SystemTrials.write(home);
+    CheckFinding writing = SystemProbes.write(home);
     findings.add(writing);
     if (writing.level() == CheckFinding.Level.OK) {
-      findings.addAll(FileSystemTrials.run(home, FileSystemTrials.ALL));
+      findings.addAll(FileSystemProbes.run(home, FileSystemProbes.ALL));
     }
     findings.add(disk());
-    findings.add(SystemTrials.loopback());
-    findings.add(SystemTrials.signals());
+    findings.add(SystemProbes.loopback());
+    findings.add(SystemProbes.signals());
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-      findings.add(SystemFigures.openFiles(unix.getMaxFileDescriptorCount()));
+      findings.add(ResourceChecks.openFiles(unix.getMaxFileDescriptorCount()));
     }
     findings.add(terminal());
-    findings.add(SystemFigures.clock(Instant.now()));
+    findings.add(ResourceChecks.clock(Instant.now()));
     return findings;
   }
 
@@ -55,7 +55,7 @@ public final class HealthCheck {
     try {
       // The free memory of macOS says little. Half of the total is a fair estimate.
       long available = Files.exists(MEMORY_ON_LINUX) ? memoryOnLinux() : total / 2;
-      return SystemFigures.memory(Math.min(total, available));
+      return ResourceChecks.memory(Math.min(total, available));
     } catch (IOException e) {
       return CheckFinding.warn("memory", "cannot be read", "look with: free -m");
     }
@@ -72,9 +72,9 @@ public final class HealthCheck {
   }
 
   private CheckFinding disk() {
-    Path place = SystemTrials.nearest(home);
+    Path place = SystemProbes.nearest(home);
     try {
-      return SystemFigures.disk(Files.getFileStore(place).getUsableSpace(), place.toString());
+      return ResourceChecks.disk(Files.getFileStore(place).getUsableSpace(), place.toString());
     } catch (IOException e) {
       return CheckFinding.warn("disk", "cannot be read", "look with: df -h " + place);
     }
@@ -83,7 +83,7 @@ public final class HealthCheck {
   private CheckFinding terminal() throws InterruptedException {
     String colours =
         environment.getOrDefault("NO_COLOR", "").isEmpty() ? "colours" : "no colours (NO_COLOR)";
-    return SystemFigures.terminal(
-        environment.getOrDefault("TERM", ""), SystemTrials.terminalSize(), colours);
+    return ResourceChecks.terminal(
+        environment.getOrDefault("TERM", ""), SystemProbes.terminalSize(), colours);
   }
 }

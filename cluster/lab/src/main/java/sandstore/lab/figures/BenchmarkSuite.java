@@ -20,7 +20,7 @@ public interface BenchmarkSuite {
   int order();
 
   /** Whether it runs by default. A suite that needs much disk space does not. */
-  default boolean usual() {
+  default boolean runsByDefault() {
     return true;
   }
 

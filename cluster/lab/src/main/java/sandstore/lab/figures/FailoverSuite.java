@@ -33,7 +33,7 @@ public final class FailoverSuite implements BenchmarkSuite {
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
-    return bed.raft(
+    return bed.onRaftCluster(
         3,
         (lab, cluster) -> {
           List<Double> samples = new ArrayList<>();

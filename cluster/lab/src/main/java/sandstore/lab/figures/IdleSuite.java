@@ -32,13 +32,13 @@ public final class IdleSuite implements BenchmarkSuite {
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
-    return bed.raft(
+    return bed.onRaftCluster(
         3,
         (lab, cluster) -> {
           bed.progress().accept("watching 3 idle nodes for " + IDLE.toSeconds() + " s");
           ConcurrentLinkedQueue<Double> delays = new ConcurrentLinkedQueue<>();
           long from = lab.lifecycle().requireCluster().events().last();
-          TestBed.listening(
+          TestBed.withListener(
               lab,
               (event, view) -> recordDelay(event, from, delays),
               () -> cluster.await(v -> false, IDLE));

@@ -18,7 +18,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.NodeView;
-import sandstore.wire.DaemonThreads;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Measures the peak memory of three nodes and the client while a 4 GiB file is written and read.
@@ -49,14 +49,14 @@ public final class MemorySuite implements BenchmarkSuite {
   }
 
   @Override
-  public boolean usual() {
+  public boolean runsByDefault() {
     return false;
   }
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
     List<MeasuredFigure> figures =
-        bed.raft(NODES, (lab, cluster) -> putAndGet(cluster, bed.progress()));
+        bed.onRaftCluster(NODES, (lab, cluster) -> putAndGet(cluster, bed.progress()));
     try (Lab lab = new LocalLab(bed.settings())) {
       lab.lifecycle().reset(); // frees 12 GiB
     }

@@ -48,7 +48,7 @@ public final class RepairSuite implements BenchmarkSuite {
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
-    return bed.raft(NODES, (lab, cluster) -> loseNode(lab, cluster, bed.progress()));
+    return bed.onRaftCluster(NODES, (lab, cluster) -> loseNode(lab, cluster, bed.progress()));
   }
 
   private List<MeasuredFigure> loseNode(Lab lab, Cluster cluster, Consumer<String> progress)
@@ -59,7 +59,7 @@ public final class RepairSuite implements BenchmarkSuite {
     fill(cluster, victim, progress);
     double before = TestBed.cpuSeconds(cluster);
     progress.accept("killing " + victim + ", and waiting until all chunks have 3 copies");
-    TestBed.listening(
+    TestBed.withListener(
         lab,
         (event, view) -> onEvent(event),
         () -> {

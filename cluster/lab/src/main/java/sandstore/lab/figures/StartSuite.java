@@ -62,14 +62,16 @@ public final class StartSuite implements BenchmarkSuite {
         lab.lifecycle().reset();
         AtomicLong firstApplied = new AtomicLong();
         long started = System.nanoTime();
-        TestBed.listening(
+        TestBed.withListener(
             lab,
             (event, view) -> {
               if (event.event().hasApplied()) {
                 firstApplied.compareAndSet(0, System.nanoTime());
               }
             },
-            () -> lab.lifecycle().up(ClusterSpec.usual("raft", nodes), (done, total, what) -> {}));
+            () ->
+                lab.lifecycle()
+                    .up(ClusterSpec.withDefaults("raft", nodes), (done, total, what) -> {}));
         all.add(TestBed.secondsSince(started));
         applied.add((firstApplied.get() - started) / 1e9);
       }

@@ -31,16 +31,18 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
   }
 
   /** Runs the body on a new Raft cluster, and stops the cluster afterwards. */
-  public <T> T raft(int nodes, Body<T> body) throws IOException, InterruptedException {
+  public <T> T onRaftCluster(int nodes, Body<T> body) throws IOException, InterruptedException {
     try (Lab lab = new LocalLab(settings)) {
       lab.lifecycle().reset();
       return body.on(
-          lab, lab.lifecycle().up(ClusterSpec.usual("raft", nodes), (done, total, what) -> {}));
+          lab,
+          lab.lifecycle().up(ClusterSpec.withDefaults("raft", nodes), (done, total, what) -> {}));
     }
   }
 
   /** Runs the body, and passes each event to the listener until the body returns. */
-  public static <T> T listening(Lab lab, BiConsumer<LabEvent, ClusterView> listener, Action<T> body)
+  public static <T> T withListener(
+      Lab lab, BiConsumer<LabEvent, ClusterView> listener, Action<T> body)
       throws IOException, InterruptedException {
     try (AutoCloseable subscription = lab.listen(listener)) {
       return body.run();

@@ -35,7 +35,7 @@ public final class TransferSuite implements BenchmarkSuite {
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
-    return bed.raft(
+    return bed.onRaftCluster(
         3,
         (lab, cluster) -> {
           List<Double> put = new ArrayList<>();

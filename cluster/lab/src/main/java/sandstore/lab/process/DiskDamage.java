@@ -19,7 +19,7 @@ import sandstore.wire.chunk.ChunkKey;
  * @param files finds the files in the node's folder; there may be none
  * @param offsets where to flip bytes, given the size of the file in bytes
  */
-public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, How how) {
+public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, Kind kind) {
   /** A flip inverts this many consecutive bytes. */
   public static final int BYTES = 4;
 
@@ -27,7 +27,7 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, How
   private static final int CHUNK_HEAD_BYTES = 4096;
 
   /** What is done to a file. */
-  public enum How {
+  public enum Kind {
     /** Some bytes are inverted. */
     FLIP,
     /** The second half is cut off. */
@@ -36,11 +36,11 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, How
   }
 
   DiskDamage(FileFinder files, LongFunction<List<Long>> offsets) {
-    this(files, offsets, How.FLIP);
+    this(files, offsets, Kind.FLIP);
   }
 
   /** Another kind of damage to the same files. */
-  public DiskDamage by(How other) {
+  public DiskDamage withKind(Kind other) {
     return new DiskDamage(files, offsets, other);
   }
 
@@ -104,11 +104,11 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, How
   }
 
   /** Damages the files in a node's folder, and returns the damaged ranges. */
-  public List<Place> to(Path folder) throws IOException {
+  public List<Place> applyTo(Path folder) throws IOException {
     List<Place> done = new ArrayList<>();
     for (Path path : files.in(folder)) {
       String name = folder.relativize(path).toString();
-      if (how != How.FLIP) {
+      if (kind != Kind.FLIP) {
         done.add(shorten(path, name));
         continue;
       }
@@ -126,7 +126,7 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, How
 
   private Place shorten(Path path, String name) throws IOException {
     long size = Files.size(path);
-    if (how == How.DELETE) {
+    if (kind == Kind.DELETE) {
       Files.delete(path);
       return new Place(name, 0, size);
     }

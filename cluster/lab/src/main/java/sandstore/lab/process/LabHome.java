@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sandstore.wire.FileErrors;
 import sandstore.wire.NodeId;
 import sandstore.wire.Token;
+import sandstore.wire.error.FileErrors;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -149,7 +149,7 @@ public final class LabHome implements AutoCloseable {
   }
 
   public Path faultConfigFile(NodeId node) {
-    return folder(node).resolve(NodeSettings.ORDERS_FILE);
+    return folder(node).resolve(NodeSettings.FAULT_CONFIG_FILE);
   }
 
   public Path eventsFile(NodeId node) {

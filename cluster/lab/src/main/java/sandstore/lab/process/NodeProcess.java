@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
+import sandstore.wire.transport.DaemonThreads;
 
 /** One process of a node, from its start to its end. */
 public final class NodeProcess {

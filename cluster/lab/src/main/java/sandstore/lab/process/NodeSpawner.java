@@ -59,7 +59,7 @@ public record NodeSpawner(
   }
 
   /**
-   * Selects English system errors, which {@link sandstore.wire.FileErrors} recognises. The
+   * Selects English system errors, which {@link sandstore.wire.error.FileErrors} recognises. The
    * character set stays, because file names depend on it.
    */
   static void useEnglishMessages(Map<String, String> environment) {

@@ -48,7 +48,7 @@ public final class Recording implements EventTimeline {
    * @throws UsageException if it is not a recording, is damaged, or has an unknown version
    */
   public static Recording read(Path path) throws IOException {
-    String name = Style.harmless(String.valueOf(path.getFileName()));
+    String name = Style.sanitize(String.valueOf(path.getFileName()));
     try (FileChannel channel = FileChannel.open(path)) {
       long size = channel.size();
       if (size > Integer.MAX_VALUE) {

@@ -32,7 +32,7 @@ final class RunningScene implements AutoCloseable {
   private long baseTerm;
 
   static RunningScene on(Cluster cluster) {
-    return cluster.along(RunningScene.class, c -> new RunningScene());
+    return cluster.resource(RunningScene.class, c -> new RunningScene());
   }
 
   /** The last act that was played of this scene; empty if there is none. */
@@ -77,7 +77,7 @@ final class RunningScene implements AutoCloseable {
       int index = scene.actNames().indexOf(name);
       if (index < 0) {
         throw new UsageException(
-            scene.name() + " has no act " + Style.harmless(name),
+            scene.name() + " has no act " + Style.sanitize(name),
             "it has " + String.join(", ", scene.actNames()) + "; next plays the one that follows");
       }
       path.add(0, scene.acts().get(index));
@@ -91,7 +91,7 @@ final class RunningScene implements AutoCloseable {
     current = "";
     played.clear();
     ClusterView view = context.view();
-    if (!view.faults().isEmpty() || !view.heldMessagesView().rules().isEmpty()) {
+    if (!view.faults().isEmpty() || !view.heldMessages().rules().isEmpty()) {
       runLine(context, "heal");
     }
     for (NodeView node : view.nodes().values()) {
@@ -115,7 +115,7 @@ final class RunningScene implements AutoCloseable {
 
   private static void requireSuitableCluster(CommandContext context, Scene scene) {
     int nodes = scene.nodes();
-    if (!context.cluster().clusterSpec().manual()
+    if (!context.cluster().spec().manual()
         || context.cluster().nodes().size() != nodes
         || context.view().voters().size() != nodes) {
       throw new UsageException(

@@ -61,7 +61,7 @@ class AttachServerTest {
   }
 
   private AttachedLab attach() throws InterruptedException {
-    return AttachedLab.to(home, folder);
+    return AttachedLab.connect(home, folder);
   }
 
   private String texts() {
@@ -78,7 +78,7 @@ class AttachServerTest {
 
   @Test
   void aReadOnlyTerminalChangesNothing() throws Exception {
-    try (AttachedLab attached = AttachedLab.to(home, folder, true)) {
+    try (AttachedLab attached = AttachedLab.connect(home, folder, true)) {
       for (String line : List.of("up raft", "mkdir /a", "sample 1KiB", "next", "kill node1 &")) {
         CommandResult refused = attached.run(line, replies::add);
         if (line.endsWith("&")) {
@@ -122,7 +122,7 @@ class AttachServerTest {
   @Test
   void localPathsBelongToTheAttachedTerminal() throws Exception {
     Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
-    try (AttachedLab attached = AttachedLab.to(home, elsewhere)) {
+    try (AttachedLab attached = AttachedLab.connect(home, elsewhere)) {
       assertThat(attached.run("sample 1KiB x", replies::add)).isEqualTo(CommandResult.OK);
     }
     assertThat(elsewhere.resolve("x")).hasSize(1024);
@@ -168,10 +168,10 @@ class AttachServerTest {
       CompletableFuture<CommandResult> running =
           CompletableFuture.supplyAsync(() -> attached.run("sample 4GiB huge", replies::add));
       await().until(() -> Files.exists(folder.resolve("huge")));
-      assertThat(attached.ended()).isEmpty();
+      assertThat(attached.endReason()).isEmpty();
       lab.close();
       assertThat(running.join().status()).isEqualTo(3);
-      await().until(() -> attached.ended().isPresent());
+      await().until(() -> attached.endReason().isPresent());
       assertThat(attached.run("status", replies::add))
           .isEqualTo(new CommandResult(1, "the lab has ended, and its cluster with it", ""));
       await().until(() -> !Files.exists(folder.resolve("huge")));
@@ -240,7 +240,7 @@ class AttachServerTest {
   @Test
   void whereThereIsNoLabThereIsNothingToJoin() {
     Path nowhere = folder.resolve("nowhere");
-    assertThatThrownBy(() -> AttachedLab.to(nowhere, folder))
+    assertThatThrownBy(() -> AttachedLab.connect(nowhere, folder))
         .isInstanceOf(UsageException.class)
         .hasMessage("no lab runs on " + nowhere);
     assertThat(nowhere).doesNotExist();

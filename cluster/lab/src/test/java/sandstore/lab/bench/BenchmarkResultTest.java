@@ -27,7 +27,7 @@ final class BenchmarkResultTest {
     cpu.put("client and lab", 2.0);
     return new BenchmarkResult(
         PUTS,
-        WriteGuarantee.of(PUTS.work(), ClusterSpec.usual("raft", 3)),
+        WriteGuarantee.of(PUTS.work(), ClusterSpec.withDefaults("raft", 3)),
         10,
         counter.latencies(),
         counter.failures(),
@@ -55,7 +55,7 @@ final class BenchmarkResultTest {
     assertThat(lines).hasSize(1);
     assertThat(lines.get(0))
         .startsWith("puts,put,4,67108864,10.000,100,1,10.0,100000000,50.004,")
-        .endsWith(",6.00,6.000,60.000,\"" + result().promise() + "\"");
+        .endsWith(",6.00,6.000,60.000,\"" + result().guarantee() + "\"");
     int withoutPromise = lines.get(0).indexOf('"');
     assertThat(lines.get(0).substring(0, withoutPromise).split(",", -1))
         .hasSameSizeAs(BenchmarkResult.CSV_HEADER.split(","));
@@ -63,11 +63,12 @@ final class BenchmarkResultTest {
 
   @Test
   void whatIsPromisedDependsOnTheTopology() {
-    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.CREATES, ClusterSpec.usual("raft", 5)))
+    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.CREATES, ClusterSpec.withDefaults("raft", 5)))
         .isEqualTo("metadata fsynced on 3 of 5 voters");
-    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.STATS, ClusterSpec.usual("basic", 1)))
+    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.STATS, ClusterSpec.withDefaults("basic", 1)))
         .isEqualTo("from the one node");
-    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.PUTS, ClusterSpec.usual("replicated", 3)))
+    assertThat(
+            WriteGuarantee.of(BenchmarkLoad.Work.PUTS, ClusterSpec.withDefaults("replicated", 3)))
         .endsWith("metadata fsynced on every node that is believed alive");
   }
 

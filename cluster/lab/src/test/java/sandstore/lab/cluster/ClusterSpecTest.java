@@ -35,18 +35,19 @@ class ClusterSpecTest {
 
   @Test
   void fiveVoteAtTheMost() {
-    ClusterSpec spec = ClusterSpec.usual("raft", 7);
+    ClusterSpec spec = ClusterSpec.withDefaults("raft", 7);
     assertThat(spec.voters()).hasSize(5).doesNotContain(NodeId.of(6));
     assertThat(spec.quorum()).isEqualTo(3);
   }
 
   @Test
   void usualClustersAreWhatTheTableSays() {
-    assertThat(ClusterSpec.usual("basic", 0).words()).isEqualTo("basic of 1 node");
-    assertThat(ClusterSpec.usual("replicated", 0).words()).isEqualTo("replicated of 3 nodes");
-    assertThat(ClusterSpec.usual("raft", 5).replicas()).isEqualTo(3);
-    assertThat(ClusterSpec.usual("raft", 5).minReplicas()).isEqualTo(2);
-    assertThat(ClusterSpec.usual("raft", 1).minReplicas()).isEqualTo(1);
+    assertThat(ClusterSpec.withDefaults("basic", 0).describe()).isEqualTo("basic of 1 node");
+    assertThat(ClusterSpec.withDefaults("replicated", 0).describe())
+        .isEqualTo("replicated of 3 nodes");
+    assertThat(ClusterSpec.withDefaults("raft", 5).replicas()).isEqualTo(3);
+    assertThat(ClusterSpec.withDefaults("raft", 5).minReplicas()).isEqualTo(2);
+    assertThat(ClusterSpec.withDefaults("raft", 1).minReplicas()).isEqualTo(1);
   }
 
   @Test

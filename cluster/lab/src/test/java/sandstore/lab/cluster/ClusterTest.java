@@ -46,7 +46,7 @@ class ClusterTest {
     cluster =
         lab.lifecycle()
             .up(
-                ClusterSpec.usual("raft", 3),
+                ClusterSpec.withDefaults("raft", 3),
                 (done, total, what) -> progress.add(done + " of " + total + ": " + what));
     unheard = cluster.view().unheard();
   }
@@ -190,7 +190,7 @@ class ClusterTest {
             KindCase.FAULT_CLEARED,
             KindCase.ORDERS_OBEYED,
             KindCase.LEADER_ELECTED);
-    for (NodeId node : cluster.clusterSpec().nodeIds()) {
+    for (NodeId node : cluster.spec().nodeIds()) {
       long sequence = 0;
       long incarnation = 0;
       for (LabEvent e : events) {

@@ -51,11 +51,13 @@ class LabTest {
 
   @Test
   void dataOfAnotherClusterIsNotTouched() throws IOException {
-    StoredCluster.fresh(ClusterSpec.usual("raft", 5)).write(home.resolve("cluster.properties"));
+    StoredCluster.fresh(ClusterSpec.withDefaults("raft", 5))
+        .write(home.resolve("cluster.properties"));
     String before = Files.readString(home.resolve("cluster.properties"));
 
     assertThatThrownBy(
-            () -> lab.lifecycle().up(ClusterSpec.usual("raft", 3), (done, total, what) -> {}))
+            () ->
+                lab.lifecycle().up(ClusterSpec.withDefaults("raft", 3), (done, total, what) -> {}))
         .isInstanceOfSatisfying(
             UsageException.class,
             e ->
@@ -69,7 +71,7 @@ class LabTest {
 
   @Test
   void resetRemovesTheDataAndNothingElse() throws Exception {
-    ClusterSpec spec = ClusterSpec.usual("raft", 3);
+    ClusterSpec spec = ClusterSpec.withDefaults("raft", 3);
     StoredCluster.fresh(spec).write(home.resolve("cluster.properties"));
     Files.createDirectories(home.resolve("node1/chunks"));
     Files.writeString(home.resolve("node1/chunks/a"), "bytes");
@@ -87,7 +89,8 @@ class LabTest {
   @Test
   void aClusterThatDoesNotStartLeavesNothing() {
     assertThatThrownBy(
-            () -> lab.lifecycle().up(ClusterSpec.usual("basic", 0), (done, total, what) -> {}))
+            () ->
+                lab.lifecycle().up(ClusterSpec.withDefaults("basic", 0), (done, total, what) -> {}))
         .hasMessageContaining("node1 did not start: exit status");
     assertThat(lab.cluster()).isEmpty();
     assertThat(home.resolve("cluster.properties")).doesNotExist();

@@ -18,45 +18,45 @@ class HealthCheckTest {
 
   @Test
   void javaIsOldOrNot() {
-    assertThat(SystemFigures.java(11, "11.0.2").level()).isEqualTo(Level.PROBLEM);
-    assertThat(SystemFigures.java(17, "17.0.15").level()).isEqualTo(Level.OK);
+    assertThat(ResourceChecks.java(11, "11.0.2").level()).isEqualTo(Level.PROBLEM);
+    assertThat(ResourceChecks.java(17, "17.0.15").level()).isEqualTo(Level.OK);
   }
 
   @Test
   void memoryIsCountedInNodes() {
-    assertThat(SystemFigures.memory(300 * MIB).level()).isEqualTo(Level.PROBLEM);
-    assertThat(SystemFigures.memory(500 * MIB).level()).isEqualTo(Level.WARN);
-    assertThat(SystemFigures.memory(1500 * MIB))
+    assertThat(ResourceChecks.memory(300 * MIB).level()).isEqualTo(Level.PROBLEM);
+    assertThat(ResourceChecks.memory(500 * MIB).level()).isEqualTo(Level.WARN);
+    assertThat(ResourceChecks.memory(1500 * MIB))
         .isEqualTo(CheckFinding.ok("memory", "1,500 MiB available, enough for 10 nodes"));
   }
 
   @Test
   void diskIsForThreeCopies() {
-    assertThat(SystemFigures.disk(100 * MIB, "/home").level()).isEqualTo(Level.PROBLEM);
-    assertThat(SystemFigures.disk(1000 * MIB, "/home").level()).isEqualTo(Level.WARN);
-    assertThat(SystemFigures.disk(9000 * MIB, "/home").level()).isEqualTo(Level.OK);
+    assertThat(ResourceChecks.disk(100 * MIB, "/home").level()).isEqualTo(Level.PROBLEM);
+    assertThat(ResourceChecks.disk(1000 * MIB, "/home").level()).isEqualTo(Level.WARN);
+    assertThat(ResourceChecks.disk(9000 * MIB, "/home").level()).isEqualTo(Level.OK);
   }
 
   @Test
   void terminalsDiffer() {
-    assertThat(SystemFigures.terminal("xterm-256color", "24 80\n", "colours"))
+    assertThat(ResourceChecks.terminal("xterm-256color", "24 80\n", "colours"))
         .isEqualTo(CheckFinding.ok("terminal", "xterm-256color, 80x24, colours"));
-    assertThat(SystemFigures.terminal("dumb", "24 80", "colours").level()).isEqualTo(Level.WARN);
-    assertThat(SystemFigures.terminal("xterm", "5 80", "colours").level()).isEqualTo(Level.WARN);
-    assertThat(SystemFigures.terminal("xterm", "", "colours").level()).isEqualTo(Level.OK);
+    assertThat(ResourceChecks.terminal("dumb", "24 80", "colours").level()).isEqualTo(Level.WARN);
+    assertThat(ResourceChecks.terminal("xterm", "5 80", "colours").level()).isEqualTo(Level.WARN);
+    assertThat(ResourceChecks.terminal("xterm", "", "colours").level()).isEqualTo(Level.OK);
   }
 
   @Test
   void clocksCanStandInThePast() {
-    assertThat(SystemFigures.clock(Instant.EPOCH).level()).isEqualTo(Level.WARN);
-    assertThat(SystemFigures.clock(Instant.parse("2030-01-01T00:00:00Z")).level())
+    assertThat(ResourceChecks.clock(Instant.EPOCH).level()).isEqualTo(Level.WARN);
+    assertThat(ResourceChecks.clock(Instant.parse("2030-01-01T00:00:00Z")).level())
         .isEqualTo(Level.OK);
   }
 
   @Test
   void aHomeThatIsNotThereIsTriedAboveAndNotMade(@TempDir Path folder) {
     Path home = folder.resolve("a/b");
-    assertThat(SystemTrials.write(home))
+    assertThat(SystemProbes.write(home))
         .isEqualTo(CheckFinding.ok("home", home + " (will be made)"));
     assertThat(folder).isEmptyDirectory();
   }
@@ -64,21 +64,21 @@ class HealthCheckTest {
   @Test
   void aFileIsNoHome(@TempDir Path folder) throws IOException {
     Path file = Files.createFile(folder.resolve("file"));
-    assertThat(SystemTrials.write(file).level()).isEqualTo(Level.PROBLEM);
+    assertThat(SystemProbes.write(file).level()).isEqualTo(Level.PROBLEM);
   }
 
   @Test
   void whatAFileSystemLacksIsSaidWithWhatItMeans(@TempDir Path folder) throws InterruptedException {
-    FileSystemTrials.Call refused =
+    FileSystemProbes.Call refused =
         in -> {
           Files.writeString(in.resolve("left"), "behind");
           throw new FileSystemException("a", "b", "Operation not permitted");
         };
-    List<FileSystemTrials.Trial> trials =
+    List<FileSystemProbes.Probe> trials =
         List.of(
-            new FileSystemTrials.Trial("a hard link", Level.WARN, "the lab works", refused),
-            new FileSystemTrials.Trial("a file", Level.PROBLEM, "it does not", in -> {}));
-    List<CheckFinding> findings = FileSystemTrials.run(folder, trials);
+            new FileSystemProbes.Probe("a hard link", Level.WARN, "the lab works", refused),
+            new FileSystemProbes.Probe("a file", Level.PROBLEM, "it does not", in -> {}));
+    List<CheckFinding> findings = FileSystemProbes.run(folder, trials);
     assertThat(findings).hasSize(1);
     assertThat(findings.get(0).found())
         .endsWith(": a hard link does not work: Operation not permitted");

@@ -7,7 +7,7 @@ import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.FileErrors;
+import sandstore.wire.error.FileErrors;
 
 /**
  * Reports failures of the disk as events, and turns them into failures of calls. After a failed

@@ -132,7 +132,7 @@ final class OpenFileBytes {
   private boolean hasOverwrittenAfter(long sequence) {
     return unsyncedWriteRecorder.ask(
         state -> {
-          var body = state.body(file);
+          var body = state.dirtyFile(file);
           return body != null
               && body.overwritten().stream().anyMatch(old -> old.sequence() > sequence);
         });

@@ -103,9 +103,10 @@ public final class PowerLossDisk extends ForwardingDisk {
         disk.delete(kept.resolve(name));
       }
     }
-    for (UnsyncedWrites.Body body : unsyncedWriteRecorder.ask(s -> List.copyOf(s.bodies()))) {
-      List<String> places = body.found(place -> disk.exists(root.resolve(place)));
-      if (!places.isEmpty() && !places.equals(body.places())) {
+    for (UnsyncedWrites.DirtyFile body :
+        unsyncedWriteRecorder.ask(s -> List.copyOf(s.dirtyFiles()))) {
+      List<String> places = body.existingPaths(place -> disk.exists(root.resolve(place)));
+      if (!places.isEmpty() && !places.equals(body.paths())) {
         unsyncedWriteRecorder.add(new UnsyncedWrite.Dirty(body.file(), body.forced(), places));
         body.overwritten().forEach(unsyncedWriteRecorder::add);
       }
@@ -118,7 +119,7 @@ public final class PowerLossDisk extends ForwardingDisk {
       return null;
     }
     String name = root.relativize(path).toString();
-    if (name.length() > UnsyncedWriteFormat.MOST_PATH_BYTES / 4) {
+    if (name.length() > UnsyncedWriteFormat.MAX_PATH_BYTES / 4) {
       throw new IOException("the name is too long: " + name);
     }
     return name;
@@ -152,7 +153,8 @@ public final class PowerLossDisk extends ForwardingDisk {
   }
 
   private OpenFileBytes bytes(String name, long size) {
-    UnsyncedWrites.Body body = unsyncedWriteRecorder.ask(s -> s.bodyAt(name)).orElse(null);
+    UnsyncedWrites.DirtyFile body =
+        unsyncedWriteRecorder.ask(s -> s.dirtyFileAt(name)).orElse(null);
     int file = body == null ? unsyncedWriteRecorder.nextFile() : body.file();
     long forced = body == null ? size : Math.min(size, body.forced());
     return new OpenFileBytes(unsyncedWriteRecorder, file, name, size, forced, body != null);
@@ -161,7 +163,7 @@ public final class PowerLossDisk extends ForwardingDisk {
   /** A handle is about to be closed. */
   void closed(OpenFileBytes bytes, DiskFile handle) throws IOException {
     try {
-      if (bytes.wantsForce() && unsyncedWriteRecorder.ask(s -> s.bodies().size()) > MAX_FILES) {
+      if (bytes.wantsForce() && unsyncedWriteRecorder.ask(s -> s.dirtyFiles().size()) > MAX_FILES) {
         handle.force();
       }
     } finally {
@@ -209,7 +211,7 @@ public final class PowerLossDisk extends ForwardingDisk {
 
   private void renameWithoutKeeping(Path from, String a, Path to, String b) throws IOException {
     UnsyncedWrites.Name replaced = unsyncedWriteRecorder.ask(s -> s.name(b));
-    record(new UnsyncedWrite.RenamingForGood(a, b), open.remove(b), 0);
+    record(new UnsyncedWrite.DurableRename(a, b), open.remove(b), 0);
     finishRename(from, a, to, b);
     if (replaced != null) {
       forgetOpenFile(replaced);
@@ -352,7 +354,7 @@ public final class PowerLossDisk extends ForwardingDisk {
     forcing.remove(folder, upTo);
     notifyAll();
     List<UnsyncedWrites.Name> durable =
-        forced ? unsyncedWriteRecorder.ask(s -> s.settledBy(folder, upTo)) : List.of();
+        forced ? unsyncedWriteRecorder.ask(s -> s.syncedBy(folder, upTo)) : List.of();
     if (!durable.isEmpty()) {
       unsyncedWriteRecorder.add(new UnsyncedWrite.FolderForced(folder, upTo));
       durable.forEach(this::forgetOpenFile);

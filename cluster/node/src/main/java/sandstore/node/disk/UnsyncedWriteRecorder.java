@@ -36,7 +36,7 @@ final class UnsyncedWriteRecorder {
     for (UnsyncedWrites.Name name : state.names()) {
       sequence = Math.max(sequence, Math.max(name.sequence(), name.kept()));
     }
-    for (UnsyncedWrites.Body body : state.bodies()) {
+    for (UnsyncedWrites.DirtyFile body : state.dirtyFiles()) {
       files = Math.max(files, body.file());
       body.overwritten().forEach(o -> sequence = Math.max(sequence, o.sequence()));
     }

@@ -21,9 +21,9 @@ import sandstore.proto.LogItem;
 import sandstore.proto.NodeState;
 import sandstore.proto.Operation;
 import sandstore.proto.Role;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * The journal of topology {@code basic}: one log on one disk.

@@ -22,11 +22,11 @@ import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
 import sandstore.proto.Role;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * The journal of topology {@code replicated}: primary-backup replication without consensus.

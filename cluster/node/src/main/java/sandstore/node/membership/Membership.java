@@ -59,12 +59,12 @@ public final class Membership implements AutoCloseable {
       EventReporter events,
       Supplier<HeartbeatRequest> self,
       PeerActivity activity,
-      HeartbeatSender schedule) {
+      HeartbeatSchedule schedule) {
     this.settings = settings;
     this.channels = channels;
     this.events = events;
     this.self = self;
-    long timeout = settings.silence().toMillis();
+    long timeout = settings.suspicionTimeout().toMillis();
     this.intervalMillis = Math.max(25, timeout / BEATS_PER_TIMEOUT);
     this.turns = new HeartbeatTurns(intervalMillis);
     this.firstMillis = Math.max(intervalMillis, schedule.first().toMillis());

@@ -106,7 +106,7 @@ final class ApplyCommitFile {
   private static List<PlacedChunk> chunks(CommitFile request) {
     int chunkSize = request.getChunkSize();
     List<ChunkRef> refs =
-        PackedChunkList.either(
+        PackedChunkList.plainOrPacked(
             request.getChunksList(), request.getPacked(), chunkSize, request.getLength());
     int count = refs.size();
     if (count > ChunkKey.MAX_CHUNKS) {

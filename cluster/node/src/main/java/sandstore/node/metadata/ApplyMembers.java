@@ -106,7 +106,7 @@ final class ApplyMembers {
 
   /** Removes the node from the replicas of all chunks, and returns how many it had. */
   private static long forget(NamespaceDraft draft, NodeId node) {
-    long places = draft.chunks.owned().census().chunksOn(node);
+    long places = draft.chunks.owned().replicaCounts().chunksOn(node);
     if (draft.chunks.draining().contains(node)) {
       draft.effects.add(new Namespace.Effect.Draining(node, false, draft.index));
     }

@@ -109,7 +109,7 @@ record ChunkRecords(
    */
   ChunkRecords forget(NodeId node) {
     ChunkRecords now = draining(node, false);
-    if (owned.census().chunksOn(node) == 0) {
+    if (owned.replicaCounts().chunksOn(node) == 0) {
       return now;
     }
     for (PlacedChunk chunk : owned) {

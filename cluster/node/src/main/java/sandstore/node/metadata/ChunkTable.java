@@ -22,11 +22,11 @@ final class ChunkTable implements Iterable<PlacedChunk> {
   private static final long FREE = (1L << ChunkPages.FREE_BITS) - 1;
 
   private final ChunkPages pages;
-  private final ReplicaCounts census;
+  private final ReplicaCounts replicaCounts;
 
   private ChunkTable(ChunkPages pages, ReplicaCounts census) {
     this.pages = pages;
-    this.census = census;
+    this.replicaCounts = census;
   }
 
   int size() {
@@ -34,8 +34,8 @@ final class ChunkTable implements Iterable<PlacedChunk> {
   }
 
   /** How many chunks are on which nodes. */
-  ReplicaCounts census() {
-    return census;
+  ReplicaCounts replicaCounts() {
+    return replicaCounts;
   }
 
   boolean contains(ChunkName name) {
@@ -50,7 +50,7 @@ final class ChunkTable implements Iterable<PlacedChunk> {
   /** Whether a file has the chunk and it is on other nodes than these now, or in another order. */
   boolean hasMoved(ChunkName name, List<NodeId> from) {
     long part = pages.part(name, 2, NOWHERE);
-    return part != NOWHERE && !census.nodes((int) part).equals(from);
+    return part != NOWHERE && !replicaCounts.nodes((int) part).equals(from);
   }
 
   private PlacedChunk chunk(long[] record) {
@@ -58,13 +58,14 @@ final class ChunkTable implements Iterable<PlacedChunk> {
         ChunkPages.name(record),
         (int) (record[1] & FREE),
         (int) (record[2] >>> Integer.SIZE),
-        census.nodes((int) record[2]));
+        replicaCounts.nodes((int) record[2]));
   }
 
   /** Adds the chunk, or replaces the one with the same name. */
   ChunkTable with(PlacedChunk chunk) {
     PlacedChunk before = find(chunk.name());
-    ReplicaCounts counted = (before == null ? census : census.minus(before)).plus(chunk);
+    ReplicaCounts counted =
+        (before == null ? replicaCounts : replicaCounts.minus(before)).plus(chunk);
     long[] record = pages.record(chunk.name());
     record[1] |= chunk.length();
     record[2] = ((long) chunk.crc32c() << Integer.SIZE) | counted.number(chunk.replicas());
@@ -73,7 +74,7 @@ final class ChunkTable implements Iterable<PlacedChunk> {
 
   /** Removes a chunk that is in the table. */
   ChunkTable without(PlacedChunk chunk) {
-    return new ChunkTable(pages.without(chunk.name()), census.minus(chunk));
+    return new ChunkTable(pages.without(chunk.name()), replicaCounts.minus(chunk));
   }
 
   /** In order of name. */

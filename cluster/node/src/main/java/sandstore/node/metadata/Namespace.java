@@ -152,7 +152,7 @@ public final class Namespace {
       throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, "is a folder: " + parsed);
     }
     Manifest.Builder manifest = Manifest.newBuilder().setInfo(file.info(parsed.toString()));
-    if (file.chunks().size() > PackedChunkList.PLAIN) {
+    if (file.chunks().size() > PackedChunkList.MAX_UNPACKED) {
       manifest.setPacked(PlacedChunks.pack(current(file)));
     } else {
       current(file).forEach(chunk -> manifest.addChunks(chunk.toProto()));
@@ -244,8 +244,8 @@ public final class Namespace {
   }
 
   /** How many chunks are on which nodes. Takes constant time. */
-  public ReplicaCounts census() {
-    return chunks.owned().census();
+  public ReplicaCounts replicaCounts() {
+    return chunks.owned().replicaCounts();
   }
 
   /** The nodes whose chunks must move away. */

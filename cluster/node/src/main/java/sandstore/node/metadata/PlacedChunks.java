@@ -28,7 +28,7 @@ final class PlacedChunks extends AbstractList<PlacedChunk> implements RandomAcce
       chunk.replicas().forEach(node -> nodes.add(node.number()));
       packer.add(chunk.name().upload(), chunk.name().attempt(), chunk.crc32c(), nodes);
     }
-    return packer.done();
+    return packer.build();
   }
 
   @Override

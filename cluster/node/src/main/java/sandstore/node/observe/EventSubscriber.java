@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 import sandstore.proto.Event;
 import sandstore.proto.NodeState;
 import sandstore.proto.SubscribeRequest;
-import sandstore.wire.DaemonThreads;
-import sandstore.wire.Failures;
+import sandstore.wire.error.Failures;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * One subscriber of the event stream: a bounded queue, and a thread that sends the queued events as

@@ -15,10 +15,10 @@ import sandstore.proto.HeldFate;
 import sandstore.proto.RpcAnswered;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcSent;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.HeldRpc;
-import sandstore.wire.RpcKinds;
 import sandstore.wire.RpcTap;
+import sandstore.wire.rpc.RpcKinds;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Reports every RPC that this node sends, receives, answers, drops or fails. Under load it reports
@@ -90,13 +90,13 @@ public final class RpcReporter implements RpcTap, Closeable {
   /** Reports every held message, also under load. */
   @Override
   public void held(HeldRpc held) {
-    reporter.report(Event.newBuilder().setRpcHeld(held.told()));
+    reporter.report(Event.newBuilder().setRpcHeld(held.toProto()));
   }
 
   @Override
   public void released(HeldRpc held, HeldFate fate, String reason) {
     Event.Builder event = Event.newBuilder();
-    event.getRpcReleasedBuilder().setMessage(held.told()).setFate(fate).setReason(reason);
+    event.getRpcReleasedBuilder().setMessage(held.toProto()).setFate(fate).setReason(reason);
     reporter.report(event);
   }
 

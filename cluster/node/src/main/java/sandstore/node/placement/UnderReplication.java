@@ -17,7 +17,7 @@ public final class UnderReplication {
    * @return how many chunks have fewer
    */
   public static long count(Namespace namespace, Set<NodeId> alive, int wanted) {
-    return namespace.census().chunks(nodes -> copies(nodes, alive) < wanted);
+    return namespace.replicaCounts().chunks(nodes -> copies(nodes, alive) < wanted);
   }
 
   private static int copies(List<NodeId> nodes, Set<NodeId> alive) {

@@ -21,8 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import sandstore.wire.CallerId;
 import sandstore.wire.NodeId;
+import sandstore.wire.server.CallerId;
 
 /**
  * Serves Raft's RPCs on the node's gRPC server, and passes them to JRaft's processors. JRaft's

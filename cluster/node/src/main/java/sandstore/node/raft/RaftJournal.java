@@ -29,10 +29,10 @@ import sandstore.proto.LogItem;
 import sandstore.proto.NodeState;
 import sandstore.proto.Operation;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.transport.DaemonThreads;
 
 /** The journal of topology {@code raft}: this node as a member of a SOFAJRaft group. */
 public final class RaftJournal implements Journal {

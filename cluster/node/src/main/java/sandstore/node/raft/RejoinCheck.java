@@ -30,7 +30,7 @@ final class RejoinCheck {
   /** Returns the first objection, or null if no peer objected in time. */
   static @Nullable String ask(Channels channels, NodeSettings settings, Claim claim) {
     var request = VouchRequest.newBuilder().setNode(settings.node().name()).setClaim(claim).build();
-    long millis = Math.min(settings.silence().toMillis(), MAX_TIMEOUT_MILLIS);
+    long millis = Math.min(settings.suspicionTimeout().toMillis(), MAX_TIMEOUT_MILLIS);
     List<ListenableFuture<VouchResponse>> asked = new ArrayList<>();
     for (NodeId other : settings.others()) {
       if (channels.book().of(other) != null) {

@@ -18,7 +18,7 @@ final class ChunkSurvey {
 
   /** How many chunks have too few or too many listed replicas that count. */
   static long needingRepair(Namespace namespace, ClusterSnapshot now) {
-    return namespace.census().chunks(now::needsRepair);
+    return namespace.replicaCounts().chunks(now::needsRepair);
   }
 
   /** How many chunks must be copied if the nodes that are away do not come back. */
@@ -29,7 +29,7 @@ final class ChunkSurvey {
     }
     ClusterSnapshot later = now.withoutAwayNodes();
     return namespace
-        .census()
+        .replicaCounts()
         .chunks(nodes -> nodes.stream().anyMatch(away::contains) && later.needsRepair(nodes));
   }
 
@@ -67,7 +67,7 @@ final class ChunkSurvey {
    */
   static long underReplicated(
       Namespace namespace, ReportedReplicas reported, Set<NodeId> alive, int wanted) {
-    long count = namespace.census().chunks(nodes -> replicas(nodes, alive) < wanted);
+    long count = namespace.replicaCounts().chunks(nodes -> replicas(nodes, alive) < wanted);
     for (ChunkKey key : reported.faulty()) {
       var chunk = namespace.chunk(key.toProto());
       if (chunk != null) {

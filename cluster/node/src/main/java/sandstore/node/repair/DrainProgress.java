@@ -26,7 +26,7 @@ final class DrainProgress {
   /** How many chunks would have too few replicas without this node. */
   private static long chunksLeft(Namespace namespace, NodeId node, ClusterSnapshot now) {
     return namespace
-        .census()
+        .replicaCounts()
         .chunks(
             nodes ->
                 nodes.contains(node) && nodes.stream().filter(now::counts).count() < now.wanted());

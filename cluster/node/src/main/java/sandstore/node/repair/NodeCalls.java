@@ -25,9 +25,9 @@ import sandstore.proto.RepairServiceGrpc.RepairServiceFutureStub;
 import sandstore.proto.StatChunksRequest;
 import sandstore.proto.StatChunksResponse;
 import sandstore.wire.Channels;
-import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.error.Failures;
 
 /** Asynchronous calls to other nodes, or to this one. They fail with a {@link StoreException}. */
 public record NodeCalls(Channels channels) {

@@ -30,7 +30,7 @@ final class RebalancePlan {
     this.now = now;
     for (NodeId node : now.nodes().keySet()) {
       if (now.isHere(node) && !now.isDraining(node)) {
-        bytes.put(node, namespace.census().bytesOn(node));
+        bytes.put(node, namespace.replicaCounts().bytesOn(node));
       }
     }
     mean = bytes.values().stream().mapToLong(Long::longValue).average().orElse(0);

@@ -29,11 +29,11 @@ import sandstore.proto.RepairSettings;
 import sandstore.proto.ReportRequest;
 import sandstore.proto.ReportResponse;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Runs all repair work on one thread, every 250 ms: each node compares its own replicas with the

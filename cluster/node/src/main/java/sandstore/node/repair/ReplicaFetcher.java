@@ -14,10 +14,10 @@ import sandstore.proto.FetchResponse;
 import sandstore.proto.ReadChunkRequest;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.error.Failures;
 
 /**
  * Copies a chunk from another node to this one. The metadata decides whether a replica is sound: a

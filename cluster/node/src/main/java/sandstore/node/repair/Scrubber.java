@@ -17,11 +17,11 @@ import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.proto.ScrubProgress;
 import sandstore.proto.Work;
-import sandstore.wire.DaemonThreads;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Reads all replicas that this node should have, and compares them with the metadata. So the node
@@ -72,8 +72,8 @@ final class Scrubber {
     Namespace namespace = journal.readLocal().namespace();
     BeginResponse all =
         BeginResponse.newBuilder()
-            .setChunks(namespace.census().chunksOn(self))
-            .setBytes(namespace.census().bytesOn(self))
+            .setChunks(namespace.replicaCounts().chunksOn(self))
+            .setBytes(namespace.replicaCounts().bytesOn(self))
             .build();
     Runnable scrub =
         () -> {

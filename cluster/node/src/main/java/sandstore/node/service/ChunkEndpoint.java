@@ -26,14 +26,14 @@ import sandstore.proto.StatChunksRequest;
 import sandstore.proto.StatChunksResponse;
 import sandstore.proto.WriteFrame;
 import sandstore.proto.WriteResult;
-import sandstore.wire.CallerId;
 import sandstore.wire.Channels;
-import sandstore.wire.DaemonThreads;
-import sandstore.wire.DataConnectionListener;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkSender;
+import sandstore.wire.server.CallerId;
+import sandstore.wire.server.DataConnectionListener;
+import sandstore.wire.transport.DaemonThreads;
 
 /** The gRPC service for chunks on this node's disk. It passes new chunks on along the chain. */
 public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {

@@ -61,7 +61,7 @@ record ChunkVerification(Channels channels, int minReplicas) {
 
   private static List<ChunkRef> chunks(CommitFile commit) {
     return List.copyOf(
-        PackedChunkList.either(
+        PackedChunkList.plainOrPacked(
             commit.getChunksList(), commit.getPacked(), commit.getChunkSize(), commit.getLength()));
   }
 
@@ -100,7 +100,7 @@ record ChunkVerification(Channels channels, int minReplicas) {
       kept.add(chunk.toBuilder().clearReplicas().addAllReplicas(nodes).build());
     }
     CommitFile.Builder verified = commit.toBuilder().clearChunks().clearPacked();
-    return (kept.size() > PackedChunkList.PLAIN
+    return (kept.size() > PackedChunkList.MAX_UNPACKED
             ? verified.setPacked(PackedChunkList.pack(kept))
             : verified.addAllChunks(kept))
         .build();

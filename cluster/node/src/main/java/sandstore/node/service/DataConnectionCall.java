@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Failure;
-import sandstore.wire.DataConnection;
-import sandstore.wire.DataConnectionListener;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.data.DataConnection;
+import sandstore.wire.server.DataConnectionListener;
 
 /** The data connection of one gRPC call, on the server's side. Not thread-safe. */
 final class DataConnectionCall {
@@ -74,7 +74,7 @@ final class DataConnectionCall {
    * @return false if the call was cancelled before all bytes were sent
    * @throws DefiniteFailure if the connection breaks, or the caller accepts no bytes
    */
-  boolean write(ByteBuffer from, DataConnection.Patience patience) {
+  boolean write(ByteBuffer from, DataConnection.StallPolicy patience) {
     try {
       return connection != null && connection.write(from, patience);
     } catch (IOException e) {
@@ -83,7 +83,7 @@ final class DataConnectionCall {
   }
 
   /** Sends bytes of a source without a copy in this process. */
-  boolean write(DataConnection.Source source, long length, DataConnection.Patience patience) {
+  boolean write(DataConnection.Source source, long length, DataConnection.StallPolicy patience) {
     try {
       return connection != null && connection.write(source, length, patience);
     } catch (IOException e) {

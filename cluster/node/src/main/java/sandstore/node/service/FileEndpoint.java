@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import sandstore.node.journal.Journal;
 import sandstore.node.membership.Membership;
-import sandstore.node.membership.SlowWriters;
+import sandstore.node.membership.SlowNodeTracker;
 import sandstore.node.placement.FaultToleranceCounts;
 import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementPolicy;
@@ -44,7 +44,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
   private final NodeSettings settings;
   private final NamespaceAccess access;
   private final Membership membership;
-  private final SlowWriters slowWriters;
+  private final SlowNodeTracker slowWriters;
   private final PlacementPolicy placement;
   private final ChunkVerification verification;
 
@@ -52,7 +52,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
       NodeSettings settings,
       NamespaceAccess access,
       Membership membership,
-      SlowWriters slowWriters,
+      SlowNodeTracker slowWriters,
       PlacementPolicy placement,
       Channels channels) {
     this.settings = settings;

@@ -5,7 +5,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.Failures;
+import sandstore.wire.error.Failures;
 
 /**
  * Sends a stream of replies as fast as the caller accepts them. Create it in the gRPC handler, and

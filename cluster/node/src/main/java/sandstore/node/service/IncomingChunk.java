@@ -16,14 +16,14 @@ import sandstore.proto.WriteFrame;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
 import sandstore.wire.Channels;
-import sandstore.wire.DataConnection;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkSender;
+import sandstore.wire.data.DataConnection;
+import sandstore.wire.error.Failures;
 
 /**
  * Receives one chunk. It verifies each frame, writes it here, sends it to the next node of the
@@ -135,7 +135,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
       return;
     }
     check(
-        frame.getLength() > 0 && frame.getLength() <= ChunkSender.CONDUIT_FRAME_BYTES,
+        frame.getLength() > 0 && frame.getLength() <= ChunkSender.DATA_CONNECTION_FRAME_BYTES,
         "a frame that is too long");
     check(frame.getData().isEmpty(), "data both in the frame and on the data connection");
     ByteBuffer buffer = data.buffers().take();

@@ -33,7 +33,7 @@ final class NodeRemovalCheck {
     staying.removeAll(namespace.draining()); // their replicas are being moved, so they do not count
     staying.remove(node);
     long wanted = Math.min(replicas, staying.size());
-    var census = namespace.census();
+    var census = namespace.replicaCounts();
     Predicate<List<NodeId>> tooFew =
         nodes -> nodes.stream().filter(staying::contains).count() < wanted;
     return Holding.newBuilder()

@@ -9,15 +9,16 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
 import sandstore.wire.Channels;
-import sandstore.wire.DataConnection;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkSender;
+import sandstore.wire.data.DataConnection;
 
 /**
  * Sends a chunk to the next node of the chain, which passes it on to the others. Failures do not
- * throw: they become the outcomes of those replicas. It gives up after {@link ChunkSender#patience}
- * without progress. The node before this one waits longer, so this node can still answer it.
+ * throw: they become the outcomes of those replicas. It gives up after {@link
+ * ChunkSender#idleTimeout} without progress. The node before this one waits longer, so this node
+ * can still answer it.
  */
 final class ReplicaChain {
   /** Time of the caller's deadline that is left for the answer. */
@@ -32,7 +33,7 @@ final class ReplicaChain {
 
   private ReplicaChain(List<NodeId> nodes) {
     this.nodes = nodes;
-    this.patience = ChunkSender.patience(nodes.size());
+    this.patience = ChunkSender.idleTimeout(nodes.size());
   }
 
   /**

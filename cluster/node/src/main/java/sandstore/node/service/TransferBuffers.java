@@ -24,10 +24,10 @@ final class TransferBuffers {
       }
       if (created < DIRECT) {
         created++;
-        return ByteBuffer.allocateDirect(ChunkSender.CONDUIT_FRAME_BYTES);
+        return ByteBuffer.allocateDirect(ChunkSender.DATA_CONNECTION_FRAME_BYTES);
       }
     }
-    return ByteBuffer.allocate(ChunkSender.CONDUIT_FRAME_BYTES);
+    return ByteBuffer.allocate(ChunkSender.DATA_CONNECTION_FRAME_BYTES);
   }
 
   /** Takes a buffer back. The caller must not use it any more. */

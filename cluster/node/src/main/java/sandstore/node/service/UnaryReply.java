@@ -6,7 +6,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import sandstore.wire.Failures;
+import sandstore.wire.error.Failures;
 
 /** Answers a unary gRPC call, with a value or with the exception that was thrown. */
 final class UnaryReply {

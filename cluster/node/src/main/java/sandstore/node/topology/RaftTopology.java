@@ -3,7 +3,7 @@ package sandstore.node.topology;
 import com.google.auto.service.AutoService;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
-import sandstore.node.membership.HeartbeatSender;
+import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
 import sandstore.node.raft.RaftJournal;
 import sandstore.wire.Channels;
@@ -22,8 +22,8 @@ public final class RaftTopology implements Topology {
    * connections between all nodes would delay the first election.
    */
   @Override
-  public HeartbeatSender heartbeats(NodeSettings settings) {
-    return new HeartbeatSender(settings.silence().multipliedBy(2), false);
+  public HeartbeatSchedule heartbeats(NodeSettings settings) {
+    return new HeartbeatSchedule(settings.suspicionTimeout().multipliedBy(2), false);
   }
 
   @Override

@@ -5,7 +5,7 @@ import java.time.Duration;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
 import sandstore.node.journal.PrimaryBackupJournal;
-import sandstore.node.membership.HeartbeatSender;
+import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
 import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
@@ -22,8 +22,8 @@ public final class ReplicatedTopology implements Topology {
 
   /** Heartbeats start at once, because the choice of a primary depends on their replies. */
   @Override
-  public HeartbeatSender heartbeats(NodeSettings settings) {
-    return new HeartbeatSender(Duration.ZERO, true);
+  public HeartbeatSchedule heartbeats(NodeSettings settings) {
+    return new HeartbeatSchedule(Duration.ZERO, true);
   }
 
   @Override

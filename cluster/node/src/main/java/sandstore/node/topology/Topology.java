@@ -3,7 +3,7 @@ package sandstore.node.topology;
 import java.util.ServiceLoader;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
-import sandstore.node.membership.HeartbeatSender;
+import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
 import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
@@ -17,8 +17,8 @@ public interface Topology {
   Journal journal(JournalContext context, Channels channels, Membership membership);
 
   /** How the nodes send heartbeats. */
-  default HeartbeatSender heartbeats(NodeSettings settings) {
-    return HeartbeatSender.PLAIN;
+  default HeartbeatSchedule heartbeats(NodeSettings settings) {
+    return HeartbeatSchedule.PLAIN;
   }
 
   /**

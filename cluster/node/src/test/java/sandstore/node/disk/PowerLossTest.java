@@ -56,7 +56,7 @@ class PowerLossTest {
   }
 
   private PowerFailure cut() throws IOException {
-    return PowerFailure.to(root, new Random(1));
+    return PowerFailure.applyTo(root, new Random(1));
   }
 
   @Test
@@ -222,7 +222,7 @@ class PowerLossTest {
       } catch (KilledDisk.Killed e) {
         ends++;
       }
-      PowerFailure.to(folder, new Random(at));
+      PowerFailure.applyTo(folder, new Random(at));
       assertThat(Files.exists(folder.resolve("old")) ^ Files.exists(folder.resolve("new")))
           .as("end %d", at)
           .isTrue();
@@ -279,7 +279,7 @@ class PowerLossTest {
           file.close();
         }
       }
-      PowerFailure.to(folder, chance);
+      PowerFailure.applyTo(folder, chance);
       model.check(folder, NAMES);
     }
 

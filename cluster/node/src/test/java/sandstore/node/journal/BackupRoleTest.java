@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.node.disk.SystemDisk;
-import sandstore.node.membership.HeartbeatSender;
+import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.PeerActivity;
 import sandstore.proto.BackupEntry;
@@ -76,7 +76,7 @@ final class BackupRoleTest {
             event -> {},
             () -> HeartbeatRequest.newBuilder().setNode(TWO.name()).build(),
             signs,
-            new HeartbeatSender(Duration.ZERO, true));
+            new HeartbeatSchedule(Duration.ZERO, true));
     for (NodeId peer : settings.others()) {
       signs.received(new RpcTap.Rpc(1, peer, TWO, "Heartbeat"));
       var unused = membership.received(HeartbeatRequest.newBuilder().setNode(peer.name()).build());

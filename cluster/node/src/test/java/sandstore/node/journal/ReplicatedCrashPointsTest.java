@@ -12,7 +12,7 @@ import sandstore.node.LoneNode;
 import sandstore.node.disk.CrashDisk;
 import sandstore.node.disk.CrashPoints;
 import sandstore.node.disk.FailedForces;
-import sandstore.node.membership.HeartbeatSender;
+import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.PeerActivity;
 import sandstore.proto.HeartbeatRequest;
@@ -37,7 +37,7 @@ final class ReplicatedCrashPointsTest {
           event -> {},
           HeartbeatRequest::getDefaultInstance,
           new PeerActivity(),
-          new HeartbeatSender(Duration.ZERO, true));
+          new HeartbeatSchedule(Duration.ZERO, true));
 
   /**
    * What the node has acknowledged to its primary.

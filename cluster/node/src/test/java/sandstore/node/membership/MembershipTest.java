@@ -82,7 +82,7 @@ class MembershipTest {
         this::report,
         HeartbeatRequest::getDefaultInstance,
         signs,
-        HeartbeatSender.PLAIN);
+        HeartbeatSchedule.PLAIN);
   }
 
   private NodeSettings settings() {

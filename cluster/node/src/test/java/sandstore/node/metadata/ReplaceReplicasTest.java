@@ -78,7 +78,7 @@ final class ReplaceReplicasTest {
     Trace trace = new Trace();
     trace.run(FILE + "place a-0-0 +node3\ndrain node1\nretire node1 1");
     Namespace after = trace.namespace;
-    assertThat(after.census().chunksOn(NodeId.of(1))).isZero();
+    assertThat(after.replicaCounts().chunksOn(NodeId.of(1))).isZero();
     assertThat(after.draining()).isEmpty();
     assertThat(after.manifest("/f").getChunks(0).getReplicasList())
         .containsExactly("node2", "node3");
@@ -103,7 +103,7 @@ final class ReplaceReplicasTest {
     assertThat(census(trace)).containsExactly(1, 2, 1, 0);
     trace.run("place a-0-0 +node4 -node1");
     assertThat(census(trace)).containsExactly(0, 2, 1, 1);
-    assertThat(trace.namespace.census().bytesOn(NodeId.of(4))).isEqualTo(65536);
+    assertThat(trace.namespace.replicaCounts().bytesOn(NodeId.of(4))).isEqualTo(65536);
     trace.run("rm /f");
     assertThat(census(trace)).containsExactly(0, 0, 0, 0);
   }
@@ -111,7 +111,7 @@ final class ReplaceReplicasTest {
   private static long[] census(Trace trace) {
     long[] on = new long[4];
     for (int i = 0; i < on.length; i++) {
-      on[i] = trace.namespace.census().chunksOn(NodeId.of(i + 1));
+      on[i] = trace.namespace.replicaCounts().chunksOn(NodeId.of(i + 1));
     }
     return on;
   }

@@ -30,13 +30,13 @@ import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
-import sandstore.wire.GrpcServers;
 import sandstore.wire.LinkGate;
 import sandstore.wire.LinkRules;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 import sandstore.wire.Token;
+import sandstore.wire.server.GrpcServers;
 import sandstore.wire.settings.ListenAddress;
 import sandstore.wire.settings.NodeSettings;
 

@@ -23,7 +23,7 @@ import sandstore.proto.BackupEntry;
 import sandstore.proto.ReplicateRequest;
 import sandstore.proto.ReplicateResponse;
 import sandstore.proto.RpcDetail;
-import sandstore.wire.MessageFields;
+import sandstore.wire.rpc.MessageFields;
 
 /** What a {@code where} may ask about a message is what the message is seen to say. */
 class MessageFieldsTest {

@@ -85,7 +85,7 @@ final class SnapshotsTest {
       // as it was to be
     }
     if (power) {
-      PowerFailure.to(node, new Random(at));
+      PowerFailure.applyTo(node, new Random(at));
     }
 
     Snapshots left = open(PowerLossDisk.open(new SystemDisk(), node), folder);

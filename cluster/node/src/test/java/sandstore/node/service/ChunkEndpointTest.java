@@ -34,12 +34,12 @@ import sandstore.proto.StatChunksRequest;
 import sandstore.proto.WriteFrame;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
-import sandstore.wire.Failures;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkSender;
+import sandstore.wire.error.Failures;
 
 /** Three nodes, real sockets, real files: what a chain stores and what it says it stored. */
 class ChunkEndpointTest {

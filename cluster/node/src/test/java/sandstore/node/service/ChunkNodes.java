@@ -19,14 +19,14 @@ import sandstore.proto.Address;
 import sandstore.proto.LinkRule;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
-import sandstore.wire.DataConnectionListener;
-import sandstore.wire.GrpcServers;
 import sandstore.wire.LinkGate;
 import sandstore.wire.LinkRules;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Token;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.server.DataConnectionListener;
+import sandstore.wire.server.GrpcServers;
 
 /** Nodes that keep chunks and nothing else: real servers on loopback over real folders. */
 final class ChunkNodes implements AutoCloseable {

@@ -33,12 +33,12 @@ import sandstore.proto.ReadChunkRequest;
 import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
-import sandstore.wire.DataConnection;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkSender;
+import sandstore.wire.data.DataConnection;
 
 /** Chunks whose bytes go beside their calls. */
 final class DataConnectionCallTest {

@@ -24,7 +24,7 @@ import sandstore.proto.ProposeResponse;
 import sandstore.proto.StatRequest;
 import sandstore.proto.StatResponse;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.Failures;
+import sandstore.wire.error.Failures;
 
 /**
  * Files by name in a map, shared by all nodes of a test: as much of a namespace as a transfer

@@ -67,7 +67,7 @@ final class ConditionValues {
     values.put("learners", names(view.leader().map(NodeView::learners).orElse(List.of())));
     values.put("elections", elections(view, -1));
     values.put("operations", operations(view.operations()));
-    values.put("held", view.heldMessagesView().held().stream().map(ConditionValues::held).toList());
+    values.put("held", view.heldMessages().held().stream().map(ConditionValues::held).toList());
     values.put("health", health(view));
     values.put("unsafe", SafetySetting.off(view).stream().map(SafetySetting::word).toList());
     return values;

@@ -13,7 +13,7 @@ public final class ConditionWatch extends ExpressionWatch {
   }
 
   /** Evaluates the condition for the view and the events so far. */
-  public ConditionResult judge(ClusterView view, JobStates jobs) {
+  public ConditionResult evaluate(ClusterView view, JobStates jobs) {
     return condition.evaluate(view, jobs, past());
   }
 }

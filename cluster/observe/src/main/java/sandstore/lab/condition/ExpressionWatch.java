@@ -22,12 +22,12 @@ public abstract class ExpressionWatch {
   }
 
   /** Makes the name {@code start} stand for this view. Events that were seen stay seen. */
-  public void startsAt(ClusterView view) {
+  public void setStart(ClusterView view) {
     start = view;
   }
 
   /** Takes the next event. Pass each event once, in order. */
-  public void hears(Event event) {
+  public void observe(Event event) {
     for (int i = 0; i < seen.length; i++) {
       seen[i] = seen[i] || seenCalls.get(i).matches(event);
     }

@@ -32,14 +32,14 @@ public final class ClientEvents implements Listener, RpcTap {
   @Override
   public void invoked(long id, String kind, String path) {
     var invoked = OperationInvoked.newBuilder().setId(id).setKind(kind).setPath(path);
-    client.tell(Event.newBuilder().setOperationInvoked(invoked));
+    client.report(Event.newBuilder().setOperationInvoked(invoked));
   }
 
   @Override
   public void ok(long id, String kind, String path, long index, Content seen) {
     var ok = OperationOk.newBuilder().setId(id).setKind(kind).setPath(path).setIndex(index);
     ok.setValue(seen.value()).setEtag(seen.etag()).setShown(seen.shown()).setStale(seen.stale());
-    client.tell(Event.newBuilder().setOperationOk(ok));
+    client.report(Event.newBuilder().setOperationOk(ok));
   }
 
   @Override
@@ -47,30 +47,30 @@ public final class ClientEvents implements Listener, RpcTap {
     if (e.failure().getDefinite()) {
       var failed = OperationFailed.newBuilder().setId(id).setKind(kind).setPath(path);
       failed.setStale(meant.stale()).setFailure(e.failure());
-      client.tell(Event.newBuilder().setOperationFailed(failed));
+      client.report(Event.newBuilder().setOperationFailed(failed));
     } else {
       unknown.incrementAndGet();
       var outcome = OperationUnknown.newBuilder().setId(id).setKind(kind).setPath(path);
       outcome.setValue(meant.value()).setShown(meant.shown()).setFailure(e.failure());
-      client.tell(Event.newBuilder().setOperationUnknown(outcome));
+      client.report(Event.newBuilder().setOperationUnknown(outcome));
     }
   }
 
   @Override
   public void held(HeldRpc held) {
-    client.tell(Event.newBuilder().setRpcHeld(held.told()));
+    client.report(Event.newBuilder().setRpcHeld(held.toProto()));
   }
 
   @Override
   public void released(HeldRpc held, HeldFate fate, String reason) {
-    var released = RpcReleased.newBuilder().setMessage(held.told()).setFate(fate);
-    client.tell(Event.newBuilder().setRpcReleased(released.setReason(reason)));
+    var released = RpcReleased.newBuilder().setMessage(held.toProto()).setFate(fate);
+    client.report(Event.newBuilder().setRpcReleased(released.setReason(reason)));
   }
 
   @Override
   public void dropped(Rpc rpc, boolean reply, String rule) {
     var dropped = RpcDropped.newBuilder().setId(rpc.id()).setKind(rpc.kind()).setReply(reply);
     dropped.setFrom(rpc.from().name()).setTo(rpc.to().name()).setRule(rule);
-    client.tell(Event.newBuilder().setRpcDropped(dropped));
+    client.report(Event.newBuilder().setRpcDropped(dropped));
   }
 }

@@ -117,7 +117,7 @@ public final class EventFeed {
     ClusterView after = folding.fold(view, item.event());
     log.add(event, after);
     view = after;
-    listeners.tell(event, after);
+    listeners.publish(event, after);
     item.folded().run();
   }
 
@@ -133,7 +133,7 @@ public final class EventFeed {
    * @param otherwise the start of the error message, such as {@code node2 has not ended}
    * @throws DefiniteFailure TIMEOUT if the condition did not hold in time
    */
-  public void must(Predicate<ClusterView> condition, Duration within, String otherwise)
+  public void awaitOrFail(Predicate<ClusterView> condition, Duration within, String otherwise)
       throws InterruptedException {
     if (!await(condition, within)) {
       throw new DefiniteFailure(

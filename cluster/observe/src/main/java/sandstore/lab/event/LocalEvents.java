@@ -15,7 +15,7 @@ public final class LocalEvents {
   }
 
   /** Adds source, sequence and times to the event, and submits it. Set only its kind. */
-  public synchronized void tell(Event.Builder event) {
+  public synchronized void report(Event.Builder event) {
     feed.submit(
         event
             .setNode(source.name())

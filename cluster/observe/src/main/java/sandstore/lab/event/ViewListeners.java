@@ -45,7 +45,7 @@ public final class ViewListeners {
   }
 
   /** Queues the event for all listeners. Never blocks. */
-  public void tell(LabEvent event, ClusterView after) {
+  public void publish(LabEvent event, ClusterView after) {
     Update update = new Update(event, after);
     for (BlockingQueue<Update> queue : queues) {
       var unused = queue.offer(update); // refused when full, by design

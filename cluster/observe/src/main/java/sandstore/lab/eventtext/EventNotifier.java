@@ -24,7 +24,7 @@ import sandstore.wire.NodeId;
  */
 public final class EventNotifier {
   /** A line to print. */
-  public record Line(String text, EventImportance eventImportance) {}
+  public record Line(String text, EventImportance importance) {}
 
   private static final long GAP_MILLIS = 1_000;
   private static final int MAX_ALARMS = 20;

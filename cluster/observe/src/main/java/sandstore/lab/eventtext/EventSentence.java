@@ -27,7 +27,7 @@ public final class EventSentence {
 
   /** Returns the sentence for an event of any kind. It contains no control characters. */
   public static String of(Event event) {
-    return Style.harmless(new EventSentence(event).sentence());
+    return Style.sanitize(new EventSentence(event).sentence());
   }
 
   /** {@code 17..18}, or {@code 17}. */

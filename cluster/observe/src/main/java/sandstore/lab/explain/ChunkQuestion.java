@@ -44,7 +44,7 @@ public final class ChunkQuestion implements Question {
     String word = left.get(left.size() - 1);
     Matcher number = NUMBER.matcher(word);
     if (!number.matches()) {
-      throw new UsageException("\"" + Style.harmless(word) + "\" is not a chunk number", USAGE);
+      throw new UsageException("\"" + Style.sanitize(word) + "\" is not a chunk number", USAGE);
     }
     int index = Integer.parseInt(number.group(1));
     EventStory story = new EventStory(timeline);
@@ -58,13 +58,13 @@ public final class ChunkQuestion implements Question {
         f -> path.isEmpty() ? f.getChunks() > index : f.getPath().equals(path);
     var file = story.newest(e -> e.hasFileCommitted() && meant.test(e.getFileCommitted()));
     if (file.isEmpty()) {
-      String what = path.isEmpty() ? "a file with a chunk " + index : Style.harmless(path);
+      String what = path.isEmpty() ? "a file with a chunk " + index : Style.sanitize(path);
       throw new UsageException("the lab saw no commit of " + what, USAGE);
     }
     long chunks = file.get().event().getFileCommitted().getChunks();
     if (chunks <= index) {
       throw new UsageException(
-          Style.harmless(path) + " has no chunk " + index,
+          Style.sanitize(path) + " has no chunk " + index,
           chunks == 0 ? "it is empty" : "its chunks are 0 to " + (chunks - 1));
     }
     return file.get();

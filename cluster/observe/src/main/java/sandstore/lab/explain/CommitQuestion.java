@@ -65,7 +65,7 @@ public final class CommitQuestion implements Question {
   private static long index(List<String> words) {
     if (words.size() != 2 || !String.join(" ", words).matches("committed [1-9][0-9]{0,14}")) {
       throw new UsageException(
-          "\"" + Style.harmless("not " + String.join(" ", words)) + "\" is not a question",
+          "\"" + Style.sanitize("not " + String.join(" ", words)) + "\" is not a question",
           "like this: why not committed 17");
     }
     return Long.parseLong(words.get(1));

@@ -23,7 +23,7 @@ final class EventStory {
   private final EventTimeline timeline;
   private final long last;
   private final ClusterView view;
-  private final TreeMap<Long, Explanation.Because> chain = new TreeMap<>();
+  private final TreeMap<Long, Explanation.Citation> chain = new TreeMap<>();
 
   EventStory(EventTimeline timeline) {
     this.timeline = timeline;
@@ -38,7 +38,7 @@ final class EventStory {
 
   /** The messages of one kind that are held after the last event, oldest first. */
   Stream<Held> held(String kind) {
-    return view.heldMessagesView().held().stream().filter(h -> h.message().getKind().equals(kind));
+    return view.heldMessages().held().stream().filter(h -> h.message().getKind().equals(kind));
   }
 
   /** Restricts a test to the events that one node reported. */
@@ -75,7 +75,7 @@ final class EventStory {
 
   /** Adds the event to the chain of the answer. */
   void cite(LabEvent event) {
-    chain.putIfAbsent(event.order(), new Explanation.Because(event));
+    chain.putIfAbsent(event.order(), new Explanation.Citation(event));
   }
 
   /** Cites the event that reported the held message, if the timeline still has it. */

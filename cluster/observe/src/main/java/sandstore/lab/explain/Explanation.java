@@ -10,10 +10,10 @@ import sandstore.lab.eventtext.EventSentence;
  * @param says one sentence, without a full stop
  * @param chain the events that support the answer, oldest first
  */
-public record Explanation(String says, List<Because> chain) {
+public record Explanation(String says, List<Citation> chain) {
   /** One step of the chain. */
-  public record Because(LabEvent event, String says) {
-    Because(LabEvent event) {
+  public record Citation(LabEvent event, String says) {
+    Citation(LabEvent event) {
       this(event, EventSentence.of(event.event()));
     }
 

@@ -52,7 +52,7 @@ public final class LeaderQuestion implements Question {
             : new NodeId(words.get(0));
     if (story.view().node(named).isEmpty()) {
       throw new UsageException(
-          "there is no node named " + Style.harmless(words.get(0)), "status shows which there are");
+          "there is no node named " + Style.sanitize(words.get(0)), "status shows which there are");
     }
     return named;
   }

@@ -38,7 +38,7 @@ public final class Questions {
 
   private static UsageException noSuchQuestion(List<String> words) {
     return new UsageException(
-        "the lab cannot explain why " + Style.harmless(String.join(" ", words)),
+        "the lab cannot explain why " + Style.sanitize(String.join(" ", words)),
         "ask why " + String.join(", or why ", all().stream().map(Question::example).toList()));
   }
 

@@ -21,7 +21,7 @@ import sandstore.wire.NodeId;
  * @param nodes sorted by name
  * @param faults the published link rules; some nodes may not have them yet
  * @param nodeFaults the published disk and clock faults, at most one rule for each node
- * @param ordersVersion the newest known version of the fault configuration
+ * @param faultVersion the newest known version of the fault configuration
  * @param elections the latest 50, sorted by term
  * @param operations what the lab's clients did since {@code up}
  * @param files the leader's last count of files; empty after a fault, until it counts again
@@ -30,7 +30,7 @@ import sandstore.wire.NodeId;
  * @param namespaceIndex the log index of the last file operation that the current leader applied; a
  *     count at a lower index is out of date
  * @param repairState repair, scrubbing, orphans and draining
- * @param heldMessagesView messages that wait until the lab releases them
+ * @param heldMessages messages that wait until the lab releases them
  * @param invariants the invariants that the lab checks, by name ({@code I5})
  */
 public record ClusterView(
@@ -39,7 +39,7 @@ public record ClusterView(
     SortedMap<NodeId, NodeView> nodes,
     List<LinkRule> faults,
     List<NodeRule> nodeFaults,
-    long ordersVersion,
+    long faultVersion,
     List<Election> elections,
     Operations operations,
     OptionalLong files,
@@ -47,8 +47,8 @@ public record ClusterView(
     OptionalLong underReplicated,
     long namespaceIndex,
     RepairState repairState,
-    HeldMessagesView heldMessagesView,
-    SortedMap<String, Watched> invariants) {
+    HeldMessagesView heldMessages,
+    SortedMap<String, InvariantState> invariants) {
 
   /** Before the first event. */
   public static final ClusterView EMPTY =
@@ -75,7 +75,7 @@ public record ClusterView(
    * @param brokenAt the order of the event that reported its first violation; 0 if none was seen
    * @param sentence what must hold, or how it was violated
    */
-  public record Watched(long brokenAt, String sentence) {
+  public record InvariantState(long brokenAt, String sentence) {
     public boolean broken() {
       return brokenAt != 0;
     }
@@ -85,7 +85,7 @@ public record ClusterView(
    * One election, as far as the lab saw it.
    *
    * @param tally the voters of each candidate, including the candidate itself
-   * @param campaigning candidates that have not given up, moved to another term, or died
+   * @param candidates candidates that have not given up, moved to another term, or died
    * @param leader the winner
    * @param outcome {@code open}, {@code won}, or {@code none} when no candidate is left or a later
    *     term has a leader
@@ -93,7 +93,7 @@ public record ClusterView(
   public record Election(
       long term,
       SortedMap<NodeId, List<NodeId>> tally,
-      List<NodeId> campaigning,
+      List<NodeId> candidates,
       Optional<NodeId> leader,
       String outcome) {}
 
@@ -155,7 +155,7 @@ public record ClusterView(
 
   /** Whether the node has a process that has not yet applied the newest fault configuration. */
   public boolean pending(NodeView node) {
-    return node.process() != NodeView.Process.EXITED && node.ordersVersion() < ordersVersion;
+    return node.process() != NodeView.Process.EXITED && node.faultVersion() < faultVersion;
   }
 
   /** The view as a few lines of text, for people and for tests. */

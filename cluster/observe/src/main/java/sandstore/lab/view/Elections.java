@@ -31,14 +31,14 @@ final class Elections {
   void addCandidate(NodeId candidate, long term) {
     change(
         term,
-        e -> e.outcome().equals("open") ? with(e, e.tally(), plus(e.campaigning(), candidate)) : e);
+        e -> e.outcome().equals("open") ? with(e, e.tally(), plus(e.candidates(), candidate)) : e);
   }
 
   void voted(NodeId voter, NodeId candidate, long term) {
     if (voter.equals(candidate)) {
       addCandidate(candidate, term);
     }
-    change(term, e -> with(e, tallied(e.tally(), voter, candidate), e.campaigning()));
+    change(term, e -> with(e, tallied(e.tally(), voter, candidate), e.candidates()));
   }
 
   /** Records the winner, and closes the open elections of earlier terms. */
@@ -60,10 +60,10 @@ final class Elections {
   }
 
   private static Election without(Election e, NodeId node) {
-    if (!e.campaigning().contains(node)) {
+    if (!e.candidates().contains(node)) {
       return e;
     }
-    List<NodeId> left = e.campaigning().stream().filter(c -> !c.equals(node)).toList();
+    List<NodeId> left = e.candidates().stream().filter(c -> !c.equals(node)).toList();
     Election fewer = with(e, e.tally(), left);
     return left.isEmpty() ? closed(fewer) : fewer;
   }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  */
 public record InvariantSummary(String text, boolean broken) {
   public static InvariantSummary of(ClusterView view) {
-    Map<String, ClusterView.Watched> all = view.invariants();
+    Map<String, ClusterView.InvariantState> all = view.invariants();
     if (all.isEmpty()) {
       return new InvariantSummary("", false);
     }

@@ -100,11 +100,11 @@ final class LabEventCases {
   /** A broken invariant stays broken until a new check of it starts. */
   private static void judged(ViewDraft view, Event event) {
     InvariantJudged judged = event.getInvariantJudged();
-    TreeMap<String, ClusterView.Watched> next = new TreeMap<>(view.invariants);
-    ClusterView.Watched before = next.get(judged.getInvariant());
+    TreeMap<String, ClusterView.InvariantState> next = new TreeMap<>(view.invariants);
+    ClusterView.InvariantState before = next.get(judged.getInvariant());
     if (!judged.getBroken() || before == null || !before.broken()) {
       long at = judged.getBroken() ? view.order() : 0;
-      next.put(judged.getInvariant(), new ClusterView.Watched(at, judged.getSentence()));
+      next.put(judged.getInvariant(), new ClusterView.InvariantState(at, judged.getSentence()));
     }
     view.invariants = Collections.unmodifiableSortedMap(next);
   }

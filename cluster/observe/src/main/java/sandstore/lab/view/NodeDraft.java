@@ -85,7 +85,7 @@ final class NodeDraft {
     chunks = from.chunks();
     chunkBytes = from.chunkBytes();
     corruptChunks = from.corruptChunks();
-    faultVersion = from.ordersVersion();
+    faultVersion = from.faultVersion();
     quarantined = from.quarantined();
     electionTimeoutMillis = from.electionTimeoutMillis();
     slow = from.slow();

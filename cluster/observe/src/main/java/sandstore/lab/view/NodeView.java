@@ -31,7 +31,7 @@ import sandstore.wire.NodeId;
  * @param health what its failure detector says about each peer
  * @param files the files in its applied namespace
  * @param chunks the complete chunks on its disk
- * @param ordersVersion the version of the fault configuration that it uses
+ * @param faultVersion the version of the fault configuration that it uses
  * @param quarantined why it refuses to serve; empty if it serves
  * @param electionTimeoutMillis 0 if not known
  * @param slow the nodes on which it places no new chunks, because they are slow
@@ -67,7 +67,7 @@ public record NodeView(
     long chunks,
     long chunkBytes,
     long corruptChunks,
-    long ordersVersion,
+    long faultVersion,
     List<String> quarantined,
     long electionTimeoutMillis,
     List<NodeId> slow) {

@@ -29,12 +29,13 @@ final class RepairEventCases {
   }
 
   /** The nodes and the lab run on one machine, so they share the monotonic clock. */
-  private static Optional<RepairState.Awaited> awaited(NodeId by, RepairAwaits wait, long nanos) {
+  private static Optional<RepairState.GracePeriod> awaited(
+      NodeId by, RepairAwaits wait, long nanos) {
     List<NodeId> nodes = NodeDraft.names(wait.getNodesList());
     long until = nanos + TimeUnit.MILLISECONDS.toNanos(wait.getMillis());
     return nodes.isEmpty()
         ? Optional.empty()
-        : Optional.of(new RepairState.Awaited(by, nodes, wait.getChunks(), until));
+        : Optional.of(new RepairState.GracePeriod(by, nodes, wait.getChunks(), until));
   }
 
   private static RepairState drainingSet(RepairState repair, DrainingSet set) {

@@ -26,7 +26,7 @@ public record RepairState(
     TreePSet<NodeId> draining,
     TreePSet<NodeId> drained,
     long drainingIndex,
-    Optional<Awaited> awaited) {
+    Optional<GracePeriod> awaited) {
   public static final RepairState NONE =
       new RepairState(
           TreePMap.empty(),
@@ -85,7 +85,7 @@ public record RepairState(
    * @param chunks how many chunks it must re-replicate if they stay away
    * @param untilNanos the end of the first grace period, on the machine's monotonic clock
    */
-  public record Awaited(NodeId by, List<NodeId> nodes, long chunks, long untilNanos) {
+  public record GracePeriod(NodeId by, List<NodeId> nodes, long chunks, long untilNanos) {
     /** Rounded up; 0 when the time is over. */
     public long secondsLeft(long nowNanos) {
       long second = TimeUnit.SECONDS.toNanos(1);
@@ -142,7 +142,7 @@ public record RepairState(
     return new RepairState(works, orphans, draining, drained.plus(node), drainingIndex, awaited);
   }
 
-  RepairState withAwaited(Optional<Awaited> now) {
+  RepairState withAwaited(Optional<GracePeriod> now) {
     return new RepairState(works, orphans, draining, drained, drainingIndex, now);
   }
 }

@@ -23,7 +23,7 @@ final class RepairStateCodec {
     state.draining().forEach(n -> picture.addDraining(n.name()));
     state.drained().forEach(n -> picture.addDrained(n.name()));
     if (state.awaited().isPresent()) {
-      RepairState.Awaited a = state.awaited().get();
+      RepairState.GracePeriod a = state.awaited().get();
       var awaited = picture.getAwaitedBuilder().setBy(a.by().name()).setChunks(a.chunks());
       awaited.addAllNodes(ViewCodec.names(a.nodes())).setUntilNanos(a.untilNanos());
     }
@@ -62,8 +62,8 @@ final class RepairStateCodec {
         picture.hasAwaited() ? Optional.of(awaited(picture.getAwaited())) : Optional.empty());
   }
 
-  private static RepairState.Awaited awaited(AwaitedPicture picture) {
-    return new RepairState.Awaited(
+  private static RepairState.GracePeriod awaited(AwaitedPicture picture) {
+    return new RepairState.GracePeriod(
         new NodeId(picture.getBy()),
         NodeDraft.names(picture.getNodesList()),
         picture.getChunks(),

@@ -29,7 +29,7 @@ public final class ViewCodec {
             .setTopology(view.topology())
             .addAllFaults(view.faults())
             .addAllNodeFaults(view.nodeFaults())
-            .setOrdersVersion(view.ordersVersion())
+            .setOrdersVersion(view.faultVersion())
             .setOperations(
                 OperationCounts.newBuilder()
                     .setInvoked(view.operations().invoked())
@@ -38,7 +38,7 @@ public final class ViewCodec {
                     .setUnknown(view.operations().unknown()))
             .setNamespaceIndex(view.namespaceIndex())
             .setUpkeep(RepairStateCodec.of(view.repairState()))
-            .setGate(HeldMessagesCodec.of(view.heldMessagesView()));
+            .setGate(HeldMessagesCodec.of(view.heldMessages()));
     view.nodes().values().forEach(node -> picture.addNodes(of(node)));
     view.invariants().forEach((name, watched) -> picture.addInvariants(of(name, watched)));
     view.elections().forEach(election -> picture.addElections(of(election)));
@@ -76,7 +76,7 @@ public final class ViewCodec {
         invariants(picture));
   }
 
-  private static InvariantPicture of(String name, ClusterView.Watched watched) {
+  private static InvariantPicture of(String name, ClusterView.InvariantState watched) {
     return InvariantPicture.newBuilder()
         .setInvariant(name)
         .setBrokenAt(watched.brokenAt())
@@ -84,10 +84,10 @@ public final class ViewCodec {
         .build();
   }
 
-  private static SortedMap<String, ClusterView.Watched> invariants(Picture picture) {
-    SortedMap<String, ClusterView.Watched> all = new TreeMap<>();
+  private static SortedMap<String, ClusterView.InvariantState> invariants(Picture picture) {
+    SortedMap<String, ClusterView.InvariantState> all = new TreeMap<>();
     for (InvariantPicture i : picture.getInvariantsList()) {
-      all.put(i.getInvariant(), new ClusterView.Watched(i.getBrokenAt(), i.getSentence()));
+      all.put(i.getInvariant(), new ClusterView.InvariantState(i.getBrokenAt(), i.getSentence()));
     }
     return Collections.unmodifiableSortedMap(all);
   }
@@ -131,7 +131,7 @@ public final class ViewCodec {
             .setChunks(node.chunks())
             .setChunkBytes(node.chunkBytes())
             .setCorruptChunks(node.corruptChunks())
-            .setOrdersVersion(node.ordersVersion())
+            .setOrdersVersion(node.faultVersion())
             .setPid(node.pid())
             .setPort(node.port())
             .addAllQuarantined(node.quarantined())
@@ -163,7 +163,7 @@ public final class ViewCodec {
     ElectionPicture.Builder picture =
         ElectionPicture.newBuilder()
             .setTerm(election.term())
-            .addAllCampaigning(names(election.campaigning()))
+            .addAllCampaigning(names(election.candidates()))
             .setLeader(name(election.leader()))
             .setOutcome(election.outcome());
     for (var e : election.tally().entrySet()) {

@@ -28,7 +28,7 @@ final class ViewDraft {
   long namespaceIndex;
   RepairState repair;
   HeldMessagesView held;
-  SortedMap<String, ClusterView.Watched> invariants;
+  SortedMap<String, ClusterView.InvariantState> invariants;
 
   ViewDraft(ClusterView before) {
     this.before = before;
@@ -36,7 +36,7 @@ final class ViewDraft {
     topology = before.topology();
     faults = before.faults();
     nodeFaults = before.nodeFaults();
-    faultVersion = before.ordersVersion();
+    faultVersion = before.faultVersion();
     elections = new Elections(before.elections());
     operations = before.operations();
     files = before.files();
@@ -44,7 +44,7 @@ final class ViewDraft {
     underReplicated = before.underReplicated();
     namespaceIndex = before.namespaceIndex();
     repair = before.repairState();
-    held = before.heldMessagesView();
+    held = before.heldMessages();
     invariants = before.invariants();
   }
 

@@ -29,7 +29,7 @@ final class ViewText {
           "faults: " + String.join(", ", view.faults().stream().map(ViewText::rule).toList()));
     }
     view.nodeFaults().forEach(r -> lines.add("fault: " + NodeFault.describe(r)));
-    view.heldMessagesView().held().forEach(h -> lines.add("held: " + held(h)));
+    view.heldMessages().held().forEach(h -> lines.add("held: " + held(h)));
     view.elections().forEach(e -> lines.add(election(e)));
     return lines.toString();
   }

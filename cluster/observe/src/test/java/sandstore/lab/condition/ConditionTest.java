@@ -84,16 +84,16 @@ class ConditionTest {
             Condition.compileWatched(
                 "leader == 'node1' && seen('VoteCast', event.node == 'node3' && event.term == 2)"),
             trace.view());
-    assertThat(cut.judge(trace.view(), JobStates.NONE).truth())
+    assertThat(cut.evaluate(trace.view(), JobStates.NONE).truth())
         .isEqualTo(ConditionResult.Truth.FALSE);
 
     trace.votes(3, 1, 1);
-    cut.hears(trace.last());
-    assertThat(cut.judge(trace.view(), JobStates.NONE).isTrue()).isFalse();
+    cut.observe(trace.last());
+    assertThat(cut.evaluate(trace.view(), JobStates.NONE).isTrue()).isFalse();
     trace.votes(3, 2, 2);
-    cut.hears(trace.last());
+    cut.observe(trace.last());
 
-    assertThat(cut.judge(trace.view(), JobStates.NONE).isTrue()).isTrue();
+    assertThat(cut.evaluate(trace.view(), JobStates.NONE).isTrue()).isTrue();
   }
 
   @Test
@@ -102,11 +102,11 @@ class ConditionTest {
     ConditionWatch won =
         new ConditionWatch(
             Condition.compileWatched("elections.exists(e, e.outcome == 'won')"), trace.view());
-    assertThat(won.judge(trace.view(), JobStates.NONE).isTrue()).isFalse();
+    assertThat(won.evaluate(trace.view(), JobStates.NONE).isTrue()).isFalse();
 
     trace.wins(2, 2, 3);
 
-    assertThat(won.judge(trace.view(), JobStates.NONE).isTrue()).isTrue();
+    assertThat(won.evaluate(trace.view(), JobStates.NONE).isTrue()).isTrue();
   }
 
   @ParameterizedTest

@@ -45,7 +45,7 @@ class ValueExpressionTest {
     assertThat(watch.value(trace.view(), JobStates.NONE)).contains("no vote");
 
     trace.votes(4, 3, 4);
-    watch.hears(trace.last());
+    watch.observe(trace.last());
 
     assertThat(watch.value(trace.view(), JobStates.NONE)).contains("a vote");
   }

@@ -44,7 +44,7 @@ class EventFeedTest {
     for (int t = 0; t < tellers; t++) {
       LocalEvents teller = new LocalEvents(new NodeId("client" + t), feed);
       threads.add(
-          new Thread(() -> LongStream.range(0, each).forEach(i -> teller.tell(invoked(i)))));
+          new Thread(() -> LongStream.range(0, each).forEach(i -> teller.report(invoked(i)))));
     }
     threads.forEach(Thread::start);
     assertThat(feed.await(v -> v.operations().invoked() == tellers * each, Duration.ofSeconds(10)))
@@ -81,7 +81,7 @@ class EventFeedTest {
               return EventFold.fold(before, event);
             },
             viewListeners);
-    new LocalEvents(NodeId.CLIENT, slow).tell(invoked(1));
+    new LocalEvents(NodeId.CLIENT, slow).report(invoked(1));
     List<Long> found = new CopyOnWriteArrayList<>();
     Thread settling =
         new Thread(
@@ -105,8 +105,8 @@ class EventFeedTest {
     LocalEvents client = new LocalEvents(NodeId.CLIENT, feed);
     try (AutoCloseable handle =
         viewListeners.add((e, view) -> heard.add(e.order() + ":" + view.operations().invoked()))) {
-      client.tell(invoked(1));
-      client.tell(invoked(2));
+      client.report(invoked(1));
+      client.report(invoked(2));
       await().until(() -> heard.size() == 2);
     }
     assertThat(heard).containsExactly("1:1", "2:2");
@@ -129,7 +129,7 @@ class EventFeedTest {
               }
             })) {
       for (int i = 0; i < many; i++) {
-        client.tell(invoked(i));
+        client.report(invoked(i));
       }
       assertThat(feed.await(v -> v.operations().invoked() == many, Duration.ofSeconds(10)))
           .isTrue();

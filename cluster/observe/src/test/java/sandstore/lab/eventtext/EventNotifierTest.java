@@ -102,6 +102,6 @@ class EventNotifierTest {
   }
 
   private void print(java.util.Optional<EventNotifier.Line> line) {
-    line.ifPresent(l -> printed.add(now + " " + l.eventImportance() + " " + l.text()));
+    line.ifPresent(l -> printed.add(now + " " + l.importance() + " " + l.text()));
   }
 }

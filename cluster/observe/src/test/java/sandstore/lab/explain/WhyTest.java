@@ -60,7 +60,7 @@ class WhyTest {
   private static void holdsOnlyFor(Question question, String words, List<Event> events) {
     Explanation explanation = ask(question, words, events);
     assertThat(explanation.chain()).isNotEmpty();
-    for (Explanation.Because because : explanation.chain()) {
+    for (Explanation.Citation because : explanation.chain()) {
       long order = because.event().order();
       assertThat(because.event().event()).isEqualTo(events.get((int) order - 1));
       List<Event> without = new ArrayList<>(events);
@@ -78,7 +78,7 @@ class WhyTest {
   private static String sentences(Explanation explanation) {
     return explanation.says()
         + explanation.chain().stream()
-            .map(Explanation.Because::says)
+            .map(Explanation.Citation::says)
             .collect(Collectors.joining("\n"));
   }
 

@@ -37,7 +37,7 @@ class HeldMessagesViewTest {
   }
 
   private static List<String> ids(Trace trace) {
-    return trace.view().heldMessagesView().held().stream().map(HeldMessagesView.Held::id).toList();
+    return trace.view().heldMessages().held().stream().map(HeldMessagesView.Held::id).toList();
   }
 
   @Test
@@ -47,9 +47,9 @@ class HeldMessagesViewTest {
     trace.node(2, held(append(1, 1, 2).toBuilder().setReply(true).build()));
 
     assertThat(ids(trace)).containsExactly("node1.1", "node1.2", "node2.1");
-    assertThat(trace.view().heldMessagesView().held("node2.1").map(HeldMessagesView.Held::from))
+    assertThat(trace.view().heldMessages().held("node2.1").map(HeldMessagesView.Held::from))
         .contains(Trace.id(2));
-    assertThat(trace.view().heldMessagesView().held("node2.1").map(HeldMessagesView.Held::to))
+    assertThat(trace.view().heldMessages().held("node2.1").map(HeldMessagesView.Held::to))
         .contains(Trace.id(1));
     assertThat(trace.view().describe()).contains("held: node2.1 reply to AppendEntries node2");
 
@@ -70,10 +70,10 @@ class HeldMessagesViewTest {
     trace.node(1, held(append(1, 1, 2))).node(2, held(append(1, 2, 1)));
     NodeState.Builder state =
         NodeState.newBuilder().addHeld(append(1, 1, 2)).addHeld(append(4, 1, 3));
-    long since = trace.view().heldMessagesView().held().get(0).order();
+    long since = trace.view().heldMessages().held().get(0).order();
 
     assertThat(ids(trace.state(1, state, 3))).containsExactly("node1.1", "node2.1", "node1.4");
-    assertThat(trace.view().heldMessagesView().held().get(0).order()).isEqualTo(since);
+    assertThat(trace.view().heldMessages().held().get(0).order()).isEqualTo(since);
     assertThat(ids(trace.state(1, NodeState.newBuilder(), 3))).containsExactly("node2.1");
   }
 
@@ -81,9 +81,9 @@ class HeldMessagesViewTest {
   void rulesComeAndGo() {
     Trace trace = new Trace().up("raft", 3);
     trace.lab(Event.newBuilder().setFaultSet(FaultSet.newBuilder().setHoldRule(RULE)));
-    assertThat(trace.view().heldMessagesView().rules()).containsExactly(RULE);
+    assertThat(trace.view().heldMessages().rules()).containsExactly(RULE);
     assertThat(trace.view().faults()).isEmpty();
     trace.lab(Event.newBuilder().setFaultCleared(FaultCleared.newBuilder().setHoldRule(RULE)));
-    assertThat(trace.view().heldMessagesView()).isEqualTo(HeldMessagesView.OPEN);
+    assertThat(trace.view().heldMessages()).isEqualTo(HeldMessagesView.OPEN);
   }
 }

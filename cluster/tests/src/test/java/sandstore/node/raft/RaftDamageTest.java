@@ -56,8 +56,8 @@ class RaftDamageTest {
       assertRefused(group, "meta", () -> Files.write(folder.resolve("meta"), new byte[8192]));
       assertRefused(group, "snapshot", () -> flip(newest("snapshots", ".snapshot"), 40));
       assertRefused(group, "snapshot", () -> deleteAll(folder.resolve("snapshots")));
-      for (MetadataDamage.Harm harm : MetadataDamage.HARMS) {
-        assertRefused(group, harm.what(), () -> harm.diskDamage().to(temp.resolve("node3")));
+      for (MetadataDamage.FileDamage harm : MetadataDamage.DAMAGES) {
+        assertRefused(group, harm.what(), () -> harm.diskDamage().applyTo(temp.resolve("node3")));
       }
 
       Group.make(group.awaitLeader(), session, 12);

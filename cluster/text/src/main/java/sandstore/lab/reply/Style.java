@@ -27,7 +27,7 @@ public enum Style {
   }
 
   /** Replaces control characters in untrusted text, such as file names and the output of a node. */
-  public static String harmless(String text) {
+  public static String sanitize(String text) {
     return text.replaceAll("\\p{Cntrl}", "\u00b7");
   }
 }

@@ -243,7 +243,7 @@ public final class CommandLineParser {
 
   private void noteUnusualBlank(char c) {
     if (TypographicCharacters.isUnusualBlank(c) && !words.isEmpty()) {
-      String word = Style.harmless(words.get(words.size() - 1).text());
+      String word = Style.sanitize(words.get(words.size() - 1).text());
       String space = String.format(Locale.ROOT, "an unusual space (U+%04X)", (int) c);
       ambiguity = word + " is followed by " + space + "; if it is part of a name, quote the name";
     }

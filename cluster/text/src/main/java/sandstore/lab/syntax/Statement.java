@@ -9,30 +9,30 @@ import sandstore.lab.reply.CommandResult;
  * @param words at least one; the first names the command
  * @param background it ended with {@code &}
  * @param line its first line, from 1
- * @param doubt describes input that has two possible meanings, for the hint of a usage error; empty
- *     if there is none
+ * @param ambiguity describes input that has two possible meanings, for the hint of a usage error;
+ *     empty if there is none
  */
-public record Statement(List<Word> words, boolean background, int line, String doubt) {
+public record Statement(List<Word> words, boolean background, int line, String ambiguity) {
   public Statement {
     words = List.copyOf(words);
   }
 
   /** The same command with other words. */
   public Statement with(List<Word> others) {
-    return new Statement(others, background, line, doubt);
+    return new Statement(others, background, line, ambiguity);
   }
 
   /** The same command without {@code &}. */
   public Statement inForeground() {
-    return new Statement(words, false, line, doubt);
+    return new Statement(words, false, line, ambiguity);
   }
 
   /** Adds the note about ambiguous input to the hint of a usage error. */
-  public CommandResult explained(CommandResult result) {
-    if (result.status() != 2 || doubt.isEmpty()) {
+  public CommandResult withAmbiguityHint(CommandResult result) {
+    if (result.status() != 2 || ambiguity.isEmpty()) {
       return result;
     }
-    String hint = result.hint().isEmpty() ? doubt : result.hint() + "; " + doubt;
+    String hint = result.hint().isEmpty() ? ambiguity : result.hint() + "; " + ambiguity;
     return new CommandResult(result.status(), result.message(), hint);
   }
 

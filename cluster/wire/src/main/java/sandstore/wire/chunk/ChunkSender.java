@@ -19,12 +19,12 @@ import sandstore.proto.WriteFrame;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
 import sandstore.wire.Channels;
-import sandstore.wire.DataConnection;
-import sandstore.wire.Failures;
 import sandstore.wire.HoldableCall;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.data.DataConnection;
+import sandstore.wire.error.Failures;
 
 /**
  * The caller's side of one {@code ChunkService.Write}. It sends frames as fast as the receiver
@@ -39,7 +39,7 @@ public final class ChunkSender {
   public static final int FRAME_BYTES = 512 << 10;
 
   /** The data in one frame on a data connection. It is larger, to need fewer announcements. */
-  public static final int CONDUIT_FRAME_BYTES = 1 << 20;
+  public static final int DATA_CONNECTION_FRAME_BYTES = 1 << 20;
 
   /**
    * How long a sender waits without progress, for each remaining node of the chain. The sender
@@ -79,7 +79,7 @@ public final class ChunkSender {
   }
 
   /** Returns how long to wait without progress when this many nodes of the chain remain. */
-  public static Duration patience(int nodesAhead) {
+  public static Duration idleTimeout(int nodesAhead) {
     return TIMEOUT_PER_HOP.multipliedBy(Math.max(1, nodesAhead));
   }
 
@@ -183,7 +183,7 @@ public final class ChunkSender {
 
   /** Returns the maximum number of data bytes in a frame. */
   public int frameBytes() {
-    return connection == null ? FRAME_BYTES : CONDUIT_FRAME_BYTES;
+    return connection == null ? FRAME_BYTES : DATA_CONNECTION_FRAME_BYTES;
   }
 
   /** Sends the first frame. */
@@ -229,7 +229,7 @@ public final class ChunkSender {
       return;
     }
     send(WriteFrame.newBuilder().setData(frame.setLength(data.remaining())).build());
-    DataConnection.Patience policy = idle -> keepWaiting(idle, timeout);
+    DataConnection.StallPolicy policy = idle -> keepWaiting(idle, timeout);
     boolean sent = false;
     try {
       sent =

@@ -56,7 +56,7 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
   }
 
   /** Whether enough copies or voters are alive now. */
-  public boolean kept() {
+  public boolean isAvailable() {
     return nodes >= 0;
   }
 
@@ -65,7 +65,7 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
    *
    * @param byZone whether to count zones. That is useful only if a zone has several nodes
    */
-  public String words(boolean byZone) {
+  public String describe(boolean byZone) {
     if (equals(NOTHING_TO_LOSE)) {
       return "empty: nothing to lose";
     }

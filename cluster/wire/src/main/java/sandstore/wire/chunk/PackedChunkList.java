@@ -20,7 +20,7 @@ import sandstore.wire.NodeId;
 /** An immutable list view of packed chunks. It decodes a chunk on demand, in constant time. */
 public final class PackedChunkList extends AbstractList<ChunkRef> implements RandomAccess {
   /** A message lists up to this many chunks unpacked, so that people can read it. */
-  public static final int PLAIN = 256;
+  public static final int MAX_UNPACKED = 256;
 
   private static final int BYTES = 8;
   private static final int MAX_CODE = 0xFFFF;
@@ -111,7 +111,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
   }
 
   /** Returns the chunks of a message, whether it lists them plain or packed. */
-  public static List<ChunkRef> either(
+  public static List<ChunkRef> plainOrPacked(
       List<ChunkRef> plain, PackedChunks packed, int chunkSize, long length) {
     return packed.getChunks().isEmpty() ? plain : new PackedChunkList(packed, chunkSize, length);
   }
@@ -140,7 +140,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
       packer.add(
           HexFormat.fromHexDigitsToLong(key.upload()), key.attempt(), chunk.getCrc32C(), nodes);
     }
-    return packer.done();
+    return packer.build();
   }
 
   /** Packs chunks in file order. It numbers uploads and replica lists as they first occur. */
@@ -182,7 +182,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
       chunks[at++] = (byte) twoBytes;
     }
 
-    public PackedChunks done() {
+    public PackedChunks build() {
       PackedChunks.Builder packed = PackedChunks.newBuilder();
       sources.keySet().forEach(s -> packed.addUploads(s.upload()).addAttempts(s.attempt()));
       places.keySet().forEach(p -> packed.addPlaces(Places.newBuilder().addAllNodes(p)));

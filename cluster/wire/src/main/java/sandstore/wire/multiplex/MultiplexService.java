@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
 import sandstore.proto.TrunkServiceGrpc;
-import sandstore.wire.Headers;
+import sandstore.wire.transport.Headers;
 
 /** The gRPC service that accepts multiplexed streams and dispatches their calls. */
 public final class MultiplexService implements AutoCloseable {

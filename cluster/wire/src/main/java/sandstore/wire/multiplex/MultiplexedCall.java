@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
-import sandstore.wire.Headers;
+import sandstore.wire.transport.Headers;
 
 /**
  * One unary call on a multiplexed stream. It falls back to an ordinary gRPC call if the request is

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkServiceGrpc;
-import sandstore.wire.Headers;
+import sandstore.wire.transport.Headers;
 
 /** A channel that sends small unary calls on one shared stream while that stream is open. */
 public final class MultiplexedChannel extends Channel {

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
-import sandstore.wire.Headers;
+import sandstore.wire.transport.Headers;
 
 /** The server's end of a multiplexed stream. It dispatches requests and sends replies. */
 final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {

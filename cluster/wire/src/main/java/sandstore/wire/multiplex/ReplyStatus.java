@@ -5,7 +5,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import sandstore.proto.TrunkReply;
-import sandstore.wire.Headers;
+import sandstore.wire.transport.Headers;
 
 /** Converts the status and trailers of a call to and from a reply message. */
 final class ReplyStatus {

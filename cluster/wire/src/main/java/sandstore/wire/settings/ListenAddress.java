@@ -11,9 +11,9 @@ import sandstore.wire.TlsCredentials;
  * Where a node listens, and its TLS credentials.
  *
  * @param host an address of this machine, or {@code 0.0.0.0} for all
- * @param papers may be empty only on loopback
+ * @param credentials may be empty only on loopback
  */
-public record ListenAddress(String host, Optional<TlsCredentials> papers) {
+public record ListenAddress(String host, Optional<TlsCredentials> credentials) {
   /** On loopback, where the token is enough. */
   public static final ListenAddress LOOPBACK = new ListenAddress("127.0.0.1", Optional.empty());
 
@@ -21,14 +21,14 @@ public record ListenAddress(String host, Optional<TlsCredentials> papers) {
    * @throws IOException if the host is unknown, or is not loopback and has no credentials
    */
   public void check() throws IOException {
-    if (papers.isEmpty() && !address().isLoopbackAddress()) {
+    if (credentials.isEmpty() && !address().isLoopbackAddress()) {
       throw new IOException(
           host + " is beyond loopback: nothing listens there without certificates (lab certs DIR)");
     }
   }
 
   /** Returns the host to which processes of this machine connect. */
-  public String reached() {
+  public String connectHost() {
     return host.equals("0.0.0.0") ? LOOPBACK.host : host;
   }
 

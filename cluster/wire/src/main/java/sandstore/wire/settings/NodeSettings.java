@@ -64,7 +64,7 @@ public record NodeSettings(
   public static final String FILE = "node.properties";
 
   /** The file in the node's folder with the fault configuration at start, as binary protobuf. */
-  public static final String ORDERS_FILE = "orders";
+  public static final String FAULT_CONFIG_FILE = "orders";
 
   /** Marks the folder of a node that has left the cluster permanently. */
   public static final String RETIRED_FILE = "retired";
@@ -129,8 +129,8 @@ public record NodeSettings(
     p.setProperty("generation", Long.toString(generation));
     p.setProperty("founder", Boolean.toString(founder));
     p.setProperty("host", listenAddress.host());
-    if (listenAddress.papers().isPresent()) {
-      TlsCredentials credentials = listenAddress.papers().get();
+    if (listenAddress.credentials().isPresent()) {
+      TlsCredentials credentials = listenAddress.credentials().get();
       p.setProperty("certificateFile", credentials.certificate().toString());
       p.setProperty("keyFile", credentials.key().toString());
       p.setProperty("authorityFile", credentials.authority().toString());
@@ -144,7 +144,7 @@ public record NodeSettings(
   }
 
   /** How long another node may be silent before it is suspected. */
-  public Duration silence() {
+  public Duration suspicionTimeout() {
     return manual() ? heartbeat.multipliedBy(10) : electionTimeout;
   }
 

@@ -25,7 +25,7 @@ import sandstore.wire.unsynced.PowerLossSimulation.Step;
 public record PowerFailure(int files, long bytes, int names) {
 
   /** Applies the power loss and deletes the ledger. All that remains counts as durable. */
-  public static PowerFailure to(Path folder, Random random) throws IOException {
+  public static PowerFailure applyTo(Path folder, Random random) throws IOException {
     Path ledger = folder.resolve(UnsyncedWrites.FILE);
     UnsyncedWrites writes = read(ledger);
     Map<String, Long> sizes = sizes(folder);

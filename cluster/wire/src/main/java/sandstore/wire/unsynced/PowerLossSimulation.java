@@ -53,12 +53,12 @@ public final class PowerLossSimulation {
    */
   public static List<Step> of(UnsyncedWrites writes, Map<String, Long> sizes, Random random) {
     PowerLossSimulation simulation = new PowerLossSimulation(writes, sizes, random);
-    writes.bodies().forEach(simulation::revertContent);
+    writes.dirtyFiles().forEach(simulation::revertContent);
     writes.names().forEach(simulation::revertName);
     return simulation.steps;
   }
 
-  private void revertContent(UnsyncedWrites.Body body) {
+  private void revertContent(UnsyncedWrites.DirtyFile body) {
     String path = locate(body);
     if (path == null) {
       return;
@@ -73,13 +73,13 @@ public final class PowerLossSimulation {
   }
 
   /** If a kept file is missing, its change was recorded but not made: it has its old name. */
-  private @Nullable String locate(UnsyncedWrites.Body body) {
-    for (String place : body.places()) {
+  private @Nullable String locate(UnsyncedWrites.DirtyFile body) {
+    for (String place : body.paths()) {
       if (sizes.containsKey(place)) {
         return place;
       }
     }
-    for (String place : body.places()) {
+    for (String place : body.paths()) {
       String before = writes.keptFor(place).map(UnsyncedWrites.Name::path).orElse("");
       if (sizes.containsKey(before)) {
         return before;

@@ -72,7 +72,7 @@ public sealed interface UnsyncedWrite {
    * A file with a durable name is about to be renamed, and no file can be kept for the old name.
    * The rename counts as durable at once. {@link Renamed} follows.
    */
-  record RenamingForGood(String from, String to) implements UnsyncedWrite {
+  record DurableRename(String from, String to) implements UnsyncedWrite {
     @Override
     public void applyTo(UnsyncedWrites state) {
       state.markDurable(to);
@@ -102,16 +102,16 @@ public sealed interface UnsyncedWrite {
    *
    * @param file identifies the file across renames, like an inode number
    * @param forced the length of the durable part
-   * @param places the paths of the file
+   * @param paths the paths of the file
    */
-  record Dirty(int file, long forced, List<String> places) implements UnsyncedWrite {
+  record Dirty(int file, long forced, List<String> paths) implements UnsyncedWrite {
     public Dirty {
-      places = List.copyOf(places);
+      paths = List.copyOf(paths);
     }
 
     @Override
     public void applyTo(UnsyncedWrites state) {
-      state.dirty(file, forced, places);
+      state.dirty(file, forced, paths);
     }
   }
 

@@ -16,7 +16,7 @@ public final class UnsyncedWriteFormat {
   public static final int BYTES = 1 << 20;
 
   /** The disk layer rejects longer paths, so that an entry always fits into a record. */
-  public static final int MOST_PATH_BYTES = 1024;
+  public static final int MAX_PATH_BYTES = 1024;
 
   private UnsyncedWriteFormat() {}
 
@@ -77,7 +77,7 @@ public final class UnsyncedWriteFormat {
       return out(6, 16, e.path()).putLong(e.sequence()).putLong(e.kept()).array();
     }
     if (entry instanceof UnsyncedWrite.Dirty e) {
-      String[] paths = e.places().toArray(String[]::new);
+      String[] paths = e.paths().toArray(String[]::new);
       return out(7, 12, paths).putInt(e.file()).putLong(e.forced()).array();
     }
     if (entry instanceof UnsyncedWrite.Overwritten e) {
@@ -87,7 +87,7 @@ public final class UnsyncedWriteFormat {
     if (entry instanceof UnsyncedWrite.Forced e) {
       return out(9, 20).putInt(e.file()).putLong(e.length()).putLong(e.upTo()).array();
     }
-    if (entry instanceof UnsyncedWrite.RenamingForGood e) {
+    if (entry instanceof UnsyncedWrite.DurableRename e) {
       return out(11, 0, e.from(), e.to()).array();
     }
     return out(10, 4).putInt(((UnsyncedWrite.Clean) entry).file()).array();
@@ -129,7 +129,7 @@ public final class UnsyncedWriteFormat {
       case 8 -> new UnsyncedWrite.Overwritten(in.getLong(), in.getInt(), in.getLong(), rest(in));
       case 9 -> new UnsyncedWrite.Forced(in.getInt(), in.getLong(), in.getLong());
       case 10 -> new UnsyncedWrite.Clean(in.getInt());
-      case 11 -> new UnsyncedWrite.RenamingForGood(strings.get(0), strings.get(1));
+      case 11 -> new UnsyncedWrite.DurableRename(strings.get(0), strings.get(1));
       default -> throw new IllegalArgumentException("a ledger has no entry of kind " + kind);
     };
   }

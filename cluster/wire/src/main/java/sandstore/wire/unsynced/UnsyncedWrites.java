@@ -38,14 +38,14 @@ public final class UnsyncedWrites {
   /**
    * A file with bytes that are not durable.
    *
-   * @param places its possible paths. A kept path exists only after the change was made
+   * @param paths its possible paths. A kept path exists only after the change was made
    * @param forced the length of the durable part
    * @param overwritten the overwrites in the durable part, oldest first
    */
-  public record Body(
-      int file, List<String> places, long forced, List<UnsyncedWrite.Overwritten> overwritten) {
-    public Body {
-      places = List.copyOf(places);
+  public record DirtyFile(
+      int file, List<String> paths, long forced, List<UnsyncedWrite.Overwritten> overwritten) {
+    public DirtyFile {
+      paths = List.copyOf(paths);
       overwritten = List.copyOf(overwritten);
     }
 
@@ -53,10 +53,10 @@ public final class UnsyncedWrites {
      * Returns the paths that exist after a crash during a rename: at most one ordinary path, and
      * the kept paths.
      */
-    public List<String> found(Predicate<String> exists) {
+    public List<String> existingPaths(Predicate<String> exists) {
       List<String> found = new ArrayList<>();
       boolean named = false;
-      for (String path : places) {
+      for (String path : paths) {
         boolean isKept = folder(path).equals(KEPT);
         if ((isKept || !named) && exists.test(path)) {
           found.add(path);
@@ -68,7 +68,7 @@ public final class UnsyncedWrites {
   }
 
   private final Map<String, Name> names = new TreeMap<>();
-  private final Map<Integer, Body> bodies = new TreeMap<>();
+  private final Map<Integer, DirtyFile> dirtyFiles = new TreeMap<>();
 
   /** Where a kept file is, relative to the node's folder. */
   public static String kept(long number) {
@@ -83,16 +83,16 @@ public final class UnsyncedWrites {
     return names.get(path);
   }
 
-  public Collection<Body> bodies() {
-    return bodies.values();
+  public Collection<DirtyFile> dirtyFiles() {
+    return dirtyFiles.values();
   }
 
-  public @Nullable Body body(int file) {
-    return bodies.get(file);
+  public @Nullable DirtyFile dirtyFile(int file) {
+    return dirtyFiles.get(file);
   }
 
-  public Optional<Body> bodyAt(String path) {
-    return bodies.values().stream().filter(b -> b.places().contains(path)).findFirst();
+  public Optional<DirtyFile> dirtyFileAt(String path) {
+    return dirtyFiles.values().stream().filter(b -> b.paths().contains(path)).findFirst();
   }
 
   /** The name for which this file is kept. */
@@ -108,7 +108,7 @@ public final class UnsyncedWrites {
   }
 
   /** Returns the names that an fsync of the folder makes durable, if it began at {@code upTo}. */
-  public List<Name> settledBy(String folder, long upTo) {
+  public List<Name> syncedBy(String folder, long upTo) {
     return names.values().stream()
         .filter(n -> n.sequence() <= upTo && n.folder().equals(folder))
         .toList();
@@ -120,8 +120,8 @@ public final class UnsyncedWrites {
     for (Name n : names.values()) {
       entries.add(new UnsyncedWrite.Named(n.sequence(), n.path(), n.kept()));
     }
-    for (Body b : bodies.values()) {
-      entries.add(new UnsyncedWrite.Dirty(b.file(), b.forced(), b.places()));
+    for (DirtyFile b : dirtyFiles.values()) {
+      entries.add(new UnsyncedWrite.Dirty(b.file(), b.forced(), b.paths()));
       entries.addAll(b.overwritten());
     }
     return entries;
@@ -145,7 +145,7 @@ public final class UnsyncedWrites {
   }
 
   void syncFolder(String folder, long upTo) {
-    settledBy(folder, upTo).forEach(name -> markDurable(name.path()));
+    syncedBy(folder, upTo).forEach(name -> markDurable(name.path()));
   }
 
   /** Marks a name as durable, so that it needs no kept file. */
@@ -170,44 +170,44 @@ public final class UnsyncedWrites {
 
   /** Replaces one path of a file. Removes a file that has no path left. */
   private void replacePath(String path, List<String> instead) {
-    for (Body b : List.copyOf(bodies.values())) {
-      int i = b.places().indexOf(path);
+    for (DirtyFile b : List.copyOf(dirtyFiles.values())) {
+      int i = b.paths().indexOf(path);
       if (i >= 0) {
-        List<String> places = new ArrayList<>(b.places());
+        List<String> places = new ArrayList<>(b.paths());
         places.remove(i);
         places.removeAll(instead);
         places.addAll(Math.min(i, places.size()), instead);
         if (places.isEmpty()) {
-          bodies.remove(b.file());
+          dirtyFiles.remove(b.file());
         } else {
-          bodies.put(b.file(), new Body(b.file(), places, b.forced(), b.overwritten()));
+          dirtyFiles.put(b.file(), new DirtyFile(b.file(), places, b.forced(), b.overwritten()));
         }
       }
     }
   }
 
   void dirty(int file, long forced, List<String> places) {
-    bodies.put(file, new Body(file, places, forced, List.of()));
+    dirtyFiles.put(file, new DirtyFile(file, places, forced, List.of()));
   }
 
   void overwritten(int file, UnsyncedWrite.Overwritten entry) {
-    Body b = bodies.get(file);
+    DirtyFile b = dirtyFiles.get(file);
     if (b != null) {
       List<UnsyncedWrite.Overwritten> all = new ArrayList<>(b.overwritten());
       all.add(entry);
-      bodies.put(file, new Body(file, b.places(), b.forced(), all));
+      dirtyFiles.put(file, new DirtyFile(file, b.paths(), b.forced(), all));
     }
   }
 
   void forced(int file, long length, long upTo) {
-    Body b = bodies.get(file);
+    DirtyFile b = dirtyFiles.get(file);
     if (b != null) {
       var unsynced = b.overwritten().stream().filter(o -> o.sequence() > upTo).toList();
-      bodies.put(file, new Body(file, b.places(), length, unsynced));
+      dirtyFiles.put(file, new DirtyFile(file, b.paths(), length, unsynced));
     }
   }
 
   void clean(int file) {
-    bodies.remove(file);
+    dirtyFiles.remove(file);
   }
 }

@@ -25,12 +25,13 @@ class FaultToleranceTest {
     "abc, survives any two zones"
   })
   void copiesStandForWhatTheyCanLose(String copies, String words) {
-    assertThat(FaultTolerance.of(zones(copies), 1).words(true)).isEqualTo(words);
+    assertThat(FaultTolerance.of(zones(copies), 1).describe(true)).isEqualTo(words);
   }
 
   @Test
   void whereEachNodeIsAZoneTheNodesAreSpokenOf() {
-    assertThat(FaultTolerance.of(zones("abc"), 1).words(false)).isEqualTo("survives any two nodes");
+    assertThat(FaultTolerance.of(zones("abc"), 1).describe(false))
+        .isEqualTo("survives any two nodes");
   }
 
   /** Five voters need three; the largest zone is the one that dies. */
@@ -45,7 +46,7 @@ class FaultToleranceTest {
   })
   void aMajorityMustBeLeft(String voters, String words) {
     assertThat(FaultTolerance.of(zones(voters), 3).survives(true)).isEqualTo(words);
-    assertThat(FaultTolerance.of(zones(voters), 3).kept()).isEqualTo(voters.length() >= 3);
+    assertThat(FaultTolerance.of(zones(voters), 3).isAvailable()).isEqualTo(voters.length() >= 3);
   }
 
   @Test

@@ -49,7 +49,7 @@ public final class WatchSuite implements BenchmarkSuite {
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
-    return bed.raft(
+    return bed.onRaftCluster(
         NODES,
         (lab, cluster) -> {
           List<MeasuredFigure> figures = new ArrayList<>();
@@ -105,7 +105,7 @@ public final class WatchSuite implements BenchmarkSuite {
       throws IOException, InterruptedException {
     bed.progress().accept(CHANGES_A_SECOND + " changes a second");
     StoreClient client = cluster.client();
-    return TestBed.listening(
+    return TestBed.withListener(
         lab,
         (event, view) -> {
           if (event.event().hasApplied()) {

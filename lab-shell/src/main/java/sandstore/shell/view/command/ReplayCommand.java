@@ -51,7 +51,7 @@ public final class ReplayCommand {
     Matcher m = SECONDS.matcher(typed);
     if (!m.matches()) {
       throw new UsageException(
-          Style.harmless(typed) + " is not a time", "give seconds, as in --at 12.5s");
+          Style.sanitize(typed) + " is not a time", "give seconds, as in --at 12.5s");
     }
     return Double.parseDouble(m.group(1));
   }

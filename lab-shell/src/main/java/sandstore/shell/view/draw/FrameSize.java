@@ -18,7 +18,7 @@ public record FrameSize(int columns, int rows) {
     Matcher m = FORM.matcher(typed);
     if (!m.matches()) {
       throw new UsageException(
-          Style.harmless(typed) + " is not a size", "give columns x rows, as in 120x40");
+          Style.sanitize(typed) + " is not a size", "give columns x rows, as in 120x40");
     }
     return new FrameSize(Integer.parseInt(m.group(1)), Integer.parseInt(m.group(2)));
   }

@@ -134,7 +134,7 @@ public final class EventsView implements View {
     Canvas inside = canvas.panel("e" + e.order() + " in full");
     int y = 0;
     for (String line : e.event().toString().strip().split("\n", -1)) {
-      inside.fitted(0, y++, Style.harmless(line), inside.width(), Ink.PLAIN);
+      inside.fitted(0, y++, Style.sanitize(line), inside.width(), Ink.PLAIN);
     }
   }
 

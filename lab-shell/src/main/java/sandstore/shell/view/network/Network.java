@@ -50,7 +50,7 @@ final class Network {
     links();
     calls(routine);
     places.forEach((id, place) -> view.node(id).ifPresent(n -> node(n, place)));
-    HeldMarks.draw(canvas, view.heldMessagesView(), places);
+    HeldMarks.draw(canvas, view.heldMessages(), places);
   }
 
   /** One ring; in a partition one region with a ring for each side. */

@@ -148,7 +148,7 @@ public final class Overview implements View {
     if (!SafetySetting.words(view).isEmpty()) {
       lines.add(SafetySetting.words(view) + ".");
     }
-    for (var held : view.heldMessagesView().held()) {
+    for (var held : view.heldMessages().held()) {
       lines.add(held.id() + " waits: " + HeldMessageSentences.message(held.message()) + ".");
     }
     HeartbeatAges ages = HeartbeatAges.in(moment);

@@ -36,7 +36,7 @@ record VoteTally(
     }
     List<RpcCall> calls = RpcCall.in(asked);
     TreeSet<NodeId> candidates = new TreeSet<>(election.tally().keySet());
-    candidates.addAll(election.campaigning());
+    candidates.addAll(election.candidates());
     List<VoteTally> rows = new ArrayList<>();
     for (NodeId candidate : candidates) {
       List<NodeId> has = election.tally().getOrDefault(candidate, List.of());

@@ -38,9 +38,9 @@ final class LessonPane {
       strip(canvas, panel);
       return;
     }
-    String title = panel.where() + " · " + panel.title();
+    String title = panel.position() + " · " + panel.title();
     boolean fits = title.length() + 6 <= canvas.width();
-    Canvas inside = canvas.panel(fits ? title : panel.where());
+    Canvas inside = canvas.panel(fits ? title : panel.position());
     List<Row> rows = rows(panel, inside.width());
     if (!fits) {
       rows.add(0, new Row("", Ink.PLAIN, Canvas.fit(panel.title(), inside.width()), Ink.TITLE));
@@ -61,7 +61,7 @@ final class LessonPane {
     line.row(0, ' ', Ink.PLAIN);
     boolean graded = panel.pieces().stream().anyMatch(p -> p.kind() == Kind.GRADED);
     String key = graded ? " z shows your result " : " z shows the lesson ";
-    int x = line.text(1, 0, panel.where(), Ink.GOOD) + 2;
+    int x = line.text(1, 0, panel.position(), Ink.GOOD) + 2;
     int end = line.width() - key.length() - 1;
     List<Row> checks = new ArrayList<>();
     panel.pieces().stream()

@@ -200,7 +200,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
 
   private void readAndRun(Terminal inner) {
     LineReader reader = readers.apply(inner);
-    Predicate<String> leaves = line -> leaves(line, !lab.where().isEmpty());
+    Predicate<String> leaves = line -> leaves(line, !lab.position().isEmpty());
     EnteredText entered =
         new EnteredText(this::run, () -> stopped, leaves, this, reader.getHistory()::add);
     int failures = 0;
@@ -267,7 +267,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private CommandResult run(String line) {
     running = line;
     ran = line;
-    keep(": " + Style.harmless(line));
+    keep(": " + Style.sanitize(line));
     try {
       return lab.run(asOf(line, frozenAt), this);
     } finally {
@@ -313,7 +313,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   }
 
   private void keep(String text) {
-    if (closing || !lab.where().isEmpty()) {
+    if (closing || !lab.position().isEmpty()) {
       scrollback.accept(text);
     }
   }
@@ -374,7 +374,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
 
   /** Draws the line again if the suggestion has changed. */
   private void followSuggestion() {
-    String now = lab.sidePanel().suggests();
+    String now = lab.sidePanel().suggestion();
     if (!now.equals(suggested)) {
       suggested = now;
       type(REDRAW);

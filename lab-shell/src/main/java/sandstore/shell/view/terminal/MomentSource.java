@@ -41,7 +41,7 @@ public interface MomentSource {
 
       @Override
       public String ended() {
-        return lab.ended().orElse("");
+        return lab.endReason().orElse("");
       }
     };
   }

@@ -181,7 +181,7 @@ public final class Watch {
     if (!now.view().isEmpty() && !now.view().equals(panel.view()) && !panel.isEmpty()) {
       options = options.showing(now.view()).with(Flag.SWAPPED, options.has(Flag.SWAPPED));
     }
-    if (!now.where().equals(panel.where()) || now.pieces().size() != panel.pieces().size()) {
+    if (!now.position().equals(panel.position()) || now.pieces().size() != panel.pieces().size()) {
       options = options.paneUp(0);
     }
     panel = now;
@@ -223,7 +223,7 @@ public final class Watch {
   /** Only a filter takes pasted text. */
   private void paste(String text) {
     if (options.mode() == Mode.FILTERING) {
-      options = options.filtering(options.filter() + Style.harmless(text.strip()));
+      options = options.filtering(options.filter() + Style.sanitize(text.strip()));
     }
   }
 
@@ -264,7 +264,7 @@ public final class Watch {
   /** Whether the key is a choice of a question that the screen shows. */
   private boolean answersQuestion(KeyPress key) {
     boolean visible = options.mode() == Mode.LOOKING && (!either || options.has(Flag.SWAPPED));
-    return visible && panel.where().endsWith("?") && "abcdef".indexOf(key.character()) >= 0;
+    return visible && panel.position().endsWith("?") && "abcdef".indexOf(key.character()) >= 0;
   }
 
   /** JLine makes a signal of Ctrl-C even if the terminal does not. */

@@ -42,7 +42,7 @@ public final class EnoughReplicas extends Invariant {
       return;
     }
     List<ReplicaInspection.Chunk> chunks = ReplicaInspection.of(cluster);
-    int wanted = Math.min(cluster.clusterSpec().replicas(), cluster.view().running().size());
+    int wanted = Math.min(cluster.spec().replicas(), cluster.view().running().size());
     var few = chunks.stream().filter(c -> c.sound().size() < wanted).toList();
     if (!few.isEmpty()) {
       findings.broken(

@@ -12,8 +12,8 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.InvariantJudged;
-import sandstore.wire.DaemonThreads;
-import sandstore.wire.ErrorText;
+import sandstore.wire.error.ErrorText;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Checks all invariants of one cluster until it is closed, and publishes each violation as an
@@ -79,7 +79,7 @@ public final class InvariantMonitor implements AutoCloseable {
     }
 
     void publish(boolean broken, String sentence, long... events) {
-      cluster.judged(
+      cluster.reportVerdict(
           InvariantJudged.newBuilder()
               .setInvariant(invariant.name())
               .setBroken(broken)
@@ -105,7 +105,7 @@ public final class InvariantMonitor implements AutoCloseable {
     this.before = cluster.view();
     this.trackers =
         Invariant.CATALOG.all().stream()
-            .filter(i -> i.appliesTo(cluster.clusterSpec().topology()))
+            .filter(i -> i.appliesTo(cluster.spec().topology()))
             .map(Tracker::new)
             .toList();
     trackers.forEach(t -> t.publish(false, t.invariant.description()));

@@ -40,8 +40,8 @@ public final class LinearizableHistory extends Invariant {
       InvariantContext context, History history, InvariantFindings findings, boolean last)
       throws InterruptedException {
     CheckResult judged =
-        Checker.usual()
-            .judge(history, HistoryValue.NIL, context.cluster().fresh(), (done, of) -> {});
+        Checker.withDefaultMemory()
+            .check(history, HistoryValue.NIL, context.cluster().fresh(), (done, of) -> {});
     if (judged.verdict() == Verdict.NOT_LINEARIZABLE) {
       broken = true;
       findings.broken(

@@ -36,12 +36,12 @@ final class LostWriteSearch {
     Map<String, List<Operation>> writes = new HashMap<>();
     Map<String, Operation> lastReads = new HashMap<>();
     for (Operation o : operations) {
-      if (o.operationType() == OperationType.RENAME) {
+      if (o.type() == OperationType.RENAME) {
         renamed.add(o.key());
         renamed.add(o.argument().text());
       } else if (written(o) != null) {
         writes.computeIfAbsent(o.key(), k -> new ArrayList<>()).add(o);
-      } else if (o.operationType() == OperationType.READ && o.outcome() == Outcome.OK) {
+      } else if (o.type() == OperationType.READ && o.outcome() == Outcome.OK) {
         lastReads.merge(o.key(), o, (a, b) -> a.invoked() > b.invoked() ? a : b);
       }
     }
@@ -69,7 +69,7 @@ final class LostWriteSearch {
     if (o.outcome() == Outcome.MISMATCH || o.outcome() == Outcome.NOT) {
       return null;
     }
-    return switch (o.operationType()) {
+    return switch (o.type()) {
       case WRITE -> o.argument();
       case CAS -> o.arguments().get(1);
       default -> null;

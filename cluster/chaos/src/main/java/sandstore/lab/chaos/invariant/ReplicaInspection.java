@@ -46,7 +46,7 @@ final class ReplicaInspection {
   /** All chunks of all files. */
   static List<Chunk> of(Cluster cluster) throws InterruptedException {
     // These reads must not enter the history.
-    try (UnrecordedClient connection = cluster.visitor("copies")) {
+    try (UnrecordedClient connection = cluster.openClient("copies")) {
       List<Chunk> chunks = listed(connection.client());
       statReplicas(cluster, chunks);
       return chunks;

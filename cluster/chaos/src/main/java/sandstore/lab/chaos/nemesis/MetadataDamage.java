@@ -17,24 +17,24 @@ public final class MetadataDamage extends Nemesis {
    * Damage that a node must refuse. Two cases are harmless. A truncated file of term and vote still
    * has one complete copy. A deleted snapshot is not needed while the log is complete.
    */
-  public static final List<Harm> HARMS =
+  public static final List<FileDamage> DAMAGES =
       List.of(
-          new Harm("log", DiskDamage.log(), DiskDamage.How.FLIP),
-          new Harm("log", DiskDamage.log(), DiskDamage.How.TRUNCATE),
-          new Harm("log", DiskDamage.log(), DiskDamage.How.DELETE),
-          new Harm("meta", DiskDamage.meta(), DiskDamage.How.FLIP),
-          new Harm("meta", DiskDamage.meta(), DiskDamage.How.DELETE),
-          new Harm("snapshot", DiskDamage.snapshot(), DiskDamage.How.FLIP),
-          new Harm("snapshot", DiskDamage.snapshot(), DiskDamage.How.TRUNCATE));
+          new FileDamage("log", DiskDamage.log(), DiskDamage.Kind.FLIP),
+          new FileDamage("log", DiskDamage.log(), DiskDamage.Kind.TRUNCATE),
+          new FileDamage("log", DiskDamage.log(), DiskDamage.Kind.DELETE),
+          new FileDamage("meta", DiskDamage.meta(), DiskDamage.Kind.FLIP),
+          new FileDamage("meta", DiskDamage.meta(), DiskDamage.Kind.DELETE),
+          new FileDamage("snapshot", DiskDamage.snapshot(), DiskDamage.Kind.FLIP),
+          new FileDamage("snapshot", DiskDamage.snapshot(), DiskDamage.Kind.TRUNCATE));
 
   /**
    * Which file is damaged, and how.
    *
    * @param what its name in {@code corrupt} and in the node's refusal
    */
-  public record Harm(String what, DiskDamage of, DiskDamage.How how) {
+  public record FileDamage(String what, DiskDamage of, DiskDamage.Kind how) {
     public DiskDamage diskDamage() {
-      return of.by(how);
+      return of.withKind(how);
     }
 
     String verb() {
@@ -54,7 +54,7 @@ public final class MetadataDamage extends Nemesis {
   @Override
   ScheduleStep draw(FaultDraw draw) {
     String node = draw.anyNode();
-    Harm harm = HARMS.get(draw.random().nextInt(HARMS.size()));
+    FileDamage harm = DAMAGES.get(draw.random().nextInt(DAMAGES.size()));
     String damage = "corrupt " + node + " " + harm.what() + " --how " + harm.verb();
     String what = harm.verb() + " the " + harm.what() + " of " + node;
     List<String> begin =

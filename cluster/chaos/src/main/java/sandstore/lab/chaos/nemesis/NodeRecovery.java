@@ -23,7 +23,7 @@ public final class NodeRecovery {
    *
    * @return whether all nodes run, one leads, and the set of voters is full
    */
-  public static boolean mend(Lab lab, Cluster cluster, Duration within)
+  public static boolean recover(Lab lab, Cluster cluster, Duration within)
       throws InterruptedException {
     long until = System.nanoTime() + within.toNanos();
     while (!recovered(cluster.view()) && System.nanoTime() < until) {
@@ -49,7 +49,7 @@ public final class NodeRecovery {
   private static boolean allVote(ClusterView view) {
     return view.leader().isEmpty()
         || view.voters().isEmpty()
-        || view.voters().size() >= Math.min(ClusterSpec.mostVoters(), view.nodes().size());
+        || view.voters().size() >= Math.min(ClusterSpec.maxVoters(), view.nodes().size());
   }
 
   private static boolean recovered(ClusterView view) {

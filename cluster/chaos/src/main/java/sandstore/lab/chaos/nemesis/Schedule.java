@@ -136,7 +136,7 @@ public record Schedule(
 
   private static UsageException invalid(String problem) {
     return new UsageException(
-        "this is no schedule: " + Style.harmless(problem),
+        "this is no schedule: " + Style.sanitize(problem),
         "nemesis start .. --save FILE writes one");
   }
 }

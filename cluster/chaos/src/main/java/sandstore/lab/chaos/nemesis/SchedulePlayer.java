@@ -12,7 +12,7 @@ import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.proto.Event;
-import sandstore.wire.DaemonThreads;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Plays a schedule on its own thread. It heals the active faults when the schedule ends or is
@@ -128,7 +128,7 @@ public final class SchedulePlayer implements AutoCloseable {
   private void begin(ScheduleStep step, long started) throws InterruptedException {
     if (!step.begin().isEmpty() && step.target() == Nemesis.Target.NODES) {
       // This fault would have no effect on a node that is still down from an earlier one.
-      NodeRecovery.mend(lab, cluster, RECOVERY_TIMEOUT);
+      NodeRecovery.recover(lab, cluster, RECOVERY_TIMEOUT);
     }
     String problem = "";
     for (int attempt = 1; attempt <= TRIES; attempt++) {

@@ -74,7 +74,7 @@ record StepPlaceholders(Cluster cluster, Random random) {
   /** Chooses a file in a top-level folder, and a running node that has its first chunk. */
   private void chooseFile(Map<String, String> values)
       throws InterruptedException, NoValueException {
-    try (UnrecordedClient connection = cluster.visitor("nemesis")) {
+    try (UnrecordedClient connection = cluster.openClient("nemesis")) {
       StoreClient client = connection.client();
       List<FileInfo> folders = client.list("/", "", 0, CALL).getEntriesList();
       for (int tries = 0; tries < 10 && !folders.isEmpty(); tries++) {

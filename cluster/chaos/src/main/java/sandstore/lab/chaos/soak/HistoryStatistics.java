@@ -16,7 +16,7 @@ final class HistoryStatistics {
 
   /** Whether the operation is an acknowledged write. */
   static boolean acknowledged(Operation o) {
-    return o.outcome() == Outcome.OK && !o.operationType().reads();
+    return o.outcome() == Outcome.OK && !o.type().reads();
   }
 
   static long acknowledged(List<Operation> operations) {

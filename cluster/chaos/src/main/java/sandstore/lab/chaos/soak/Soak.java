@@ -30,7 +30,7 @@ final class Soak {
     results.put(result.name(), result);
     Style style = result.passed() ? Style.GOOD : result.violated() ? Style.BAD : Style.WARN;
     String origin = stored ? " (from an earlier run)" : "";
-    context.note(style.of(result.name()) + " " + Style.harmless(result.words()) + origin);
+    context.note(style.of(result.name()) + " " + Style.sanitize(result.describe()) + origin);
   }
 
   private TrialResult runAndStore(TrialPlan plan, Path file)

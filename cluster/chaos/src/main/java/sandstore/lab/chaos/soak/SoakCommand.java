@@ -135,7 +135,7 @@ public final class SoakCommand implements LabCommand {
     }
     if (!List.of("raft", "replicated").contains(topology)) {
       throw new UsageException(
-          "there is nothing to break in " + Style.harmless(topology), "raft or replicated");
+          "there is nothing to break in " + Style.sanitize(topology), "raft or replicated");
     }
     nemeses.forEach(Nemesis.CATALOG::named);
     if (nodes() < 3 || nodes() > 5) {
@@ -194,7 +194,7 @@ public final class SoakCommand implements LabCommand {
           "an invariant was broken in " + summary.violated().size() + " trials");
     }
     if (!summary.vacuous().isEmpty() || !summary.inconclusive().isEmpty()) {
-      context.passOn(
+      context.propagateFailure(
           new CommandResult(NOT_JUDGED, "some trials prove nothing", "report.md says why"));
     }
   }

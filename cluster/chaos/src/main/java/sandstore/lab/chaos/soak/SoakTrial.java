@@ -109,7 +109,7 @@ public final class SoakTrial {
     }
     scheduleStartNanos = System.nanoTime();
     SchedulePlayer player =
-        session.play(plan.schedule(), fault -> progress.accept(fault.scheduleStep().what()));
+        session.play(plan.schedule(), fault -> progress.accept(fault.step().what()));
     player.await();
     progress.accept("all is healed");
     awaitRecovery(cluster, session.loads());
@@ -143,7 +143,7 @@ public final class SoakTrial {
   /** Waits until all nodes run, one leads, and the store acknowledges writes again. */
   private void awaitRecovery(Cluster cluster, List<RunningWorkload> loads)
       throws InterruptedException {
-    if (!NodeRecovery.mend(lab, cluster, within(TIMEOUT_SECONDS))) {
+    if (!NodeRecovery.recover(lab, cluster, within(TIMEOUT_SECONDS))) {
       inconclusive.add("not all nodes run again: " + cluster.view().describe());
     }
     long target = acknowledged(loads) + 1;
@@ -173,7 +173,7 @@ public final class SoakTrial {
     }
     List<TrialResult.Fault> faults = new ArrayList<>();
     for (StepResult p : played) {
-      ScheduleStep step = p.scheduleStep();
+      ScheduleStep step = p.step();
       double from = (p.beganNanos() - scheduleStartNanos) / 1e9;
       double to = (p.endedNanos() - scheduleStartNanos) / 1e9;
       faults.add(

@@ -100,7 +100,7 @@ public record TrialResult(
 
   /** One line for people. */
   @JsonIgnore
-  public String words() {
+  public String describe() {
     String counts =
         "%s acknowledged (%s during faults), %s unknown, %s faults"
             .formatted(acknowledged, during, unknown, faults.size());

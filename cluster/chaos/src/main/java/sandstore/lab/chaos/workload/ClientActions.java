@@ -26,7 +26,11 @@ import sandstore.wire.StoreException;
  * @param number of the client in its workload, from 0
  */
 record ClientActions(
-    int number, StoreClient client, ClientLog.Lane lane, WorkloadFolder folder, Random random) {
+    int number,
+    StoreClient client,
+    ClientLog.ClientRecorder lane,
+    WorkloadFolder folder,
+    Random random) {
   /** Longer than an election, so that most operations outlive one. */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
@@ -92,7 +96,7 @@ record ClientActions(
   }
 
   private @Nullable Version read(String path, Read read) throws InterruptedException {
-    ClientLog.Note note = lane.asks(OperationType.READ, path);
+    ClientLog.RecordedCall note = lane.invoke(OperationType.READ, path);
     try {
       Version version = read.run();
       note.ok(version.value());
@@ -105,11 +109,11 @@ record ClientActions(
         return Version.ABSENT;
       }
       reportDataLoss(path, e);
-      note.not();
+      note.fail();
       folder.recordOutcome(Outcome.NOT);
       return null;
     } catch (InterruptedException e) {
-      note.not();
+      note.fail();
       throw e;
     }
   }
@@ -127,7 +131,7 @@ record ClientActions(
   /** Writes unconditionally. */
   Outcome put(String path, WorkloadContents.Content content) throws InterruptedException {
     return change(
-        lane.asks(OperationType.WRITE, path, content.value()),
+        lane.invoke(OperationType.WRITE, path, content.value()),
         path,
         () -> put(path, content, null));
   }
@@ -135,7 +139,8 @@ record ClientActions(
   /** Writes only if the path still has the expected version. */
   Outcome compareAndSet(String path, Version expected, WorkloadContents.Content content)
       throws InterruptedException {
-    ClientLog.Note note = lane.asks(OperationType.CAS, path, expected.value(), content.value());
+    ClientLog.RecordedCall note =
+        lane.invoke(OperationType.CAS, path, expected.value(), content.value());
     return change(note, path, () -> put(path, content, expected.etag()));
   }
 
@@ -146,17 +151,18 @@ record ClientActions(
   }
 
   Outcome remove(String path) throws InterruptedException {
-    ClientLog.Note note = lane.asks(OperationType.WRITE, path, HistoryValue.NIL);
+    ClientLog.RecordedCall note = lane.invoke(OperationType.WRITE, path, HistoryValue.NIL);
     return change(note, path, () -> client.remove(path, false, CALL));
   }
 
   Outcome rename(String from, String to, boolean replace) throws InterruptedException {
-    ClientLog.Note note = lane.asks(OperationType.RENAME, from, HistoryValue.text(to));
+    ClientLog.RecordedCall note = lane.invoke(OperationType.RENAME, from, HistoryValue.text(to));
     return change(note, from, () -> client.rename(from, to, replace, CALL));
   }
 
   /** Runs a write, and records its outcome. */
-  Outcome change(ClientLog.Note note, String path, Write write) throws InterruptedException {
+  Outcome change(ClientLog.RecordedCall note, String path, Write write)
+      throws InterruptedException {
     Outcome outcome;
     try {
       write.run();
@@ -178,19 +184,19 @@ record ClientActions(
   }
 
   /** Some refusals show what the path holds, so the checker can use them like reads. */
-  private static Outcome recordRefusal(ClientLog.Note note, DefiniteFailure e) {
+  private static Outcome recordRefusal(ClientLog.RecordedCall note, DefiniteFailure e) {
     boolean absent =
         e.code() == Failure.Code.NOT_FOUND
             || (e.code() == Failure.Code.ETAG_MISMATCH && e.failure().getEtag() == 0);
     if (absent) {
-      note.found(HistoryValue.NIL);
+      note.completeAsRead(HistoryValue.NIL);
       return Outcome.MISMATCH;
     }
     if (e.code() == Failure.Code.ETAG_MISMATCH) {
       note.mismatch();
       return Outcome.MISMATCH;
     }
-    note.not();
+    note.fail();
     return Outcome.NOT;
   }
 }

@@ -117,7 +117,7 @@ public final class DuplicateWorkload extends Workload {
             .setSequence(sequence)
             .setAcknowledgedBelow(sequence)
             .build();
-    ClientLog.Note note = actions.lane().asks(OperationType.WRITE, path, becomes);
+    ClientLog.RecordedCall note = actions.lane().invoke(OperationType.WRITE, path, becomes);
     Outcome outcome = actions.change(note, path, () -> sendRepeatedly(actions, path, operation));
     if (outcome == Outcome.UNKNOWN) {
       client.session = 0; // a later request of this session would acknowledge the open one

@@ -13,7 +13,7 @@ import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.UnrecordedClient;
 import sandstore.lab.history.Operation.Outcome;
-import sandstore.wire.DaemonThreads;
+import sandstore.wire.transport.DaemonThreads;
 
 /** A workload that runs. Each client has its own thread and connections. */
 public final class RunningWorkload implements AutoCloseable {
@@ -74,9 +74,9 @@ public final class RunningWorkload implements AutoCloseable {
     this.plan = plan;
     this.folder = new WorkloadFolder("/" + name, observer);
     for (int i = 0; i <= plan.clients(); i++) {
-      UnrecordedClient connection = cluster.visitor(name);
+      UnrecordedClient connection = cluster.openClient(name);
       connections.add(connection);
-      var lane = cluster.clientLog().lane(name + "-" + (i < plan.clients() ? i + 1 : "last"));
+      var lane = cluster.clientLog().recorder(name + "-" + (i < plan.clients() ? i + 1 : "last"));
       Random random = new Random(plan.seed() * 1000 + i);
       clients.add(new ClientActions(i, connection.client(), lane, folder, random));
     }

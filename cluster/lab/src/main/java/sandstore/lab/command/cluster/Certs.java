@@ -106,7 +106,7 @@ public final class Certs implements LabCommand {
       NodeId owner = new NodeId(client);
       if (!client.matches("[a-z][a-z0-9-]{0,39}") || owner.isNode()) {
         throw new UsageException(
-            "a client cannot be called " + Style.harmless(client),
+            "a client cannot be called " + Style.sanitize(client),
             "1 to 40 small letters, digits and -, and no node's name");
       }
       if (client.equals("authority")) {

@@ -81,7 +81,7 @@ public final class Member implements LabCommand {
       }
       case "add" -> {
         if (zone != null && !zone.matches("zone[1-9][0-9]{0,3}")) {
-          throw new UsageException("a zone has a name like zone1, not " + Style.harmless(zone));
+          throw new UsageException("a zone has a name like zone1, not " + Style.sanitize(zone));
         }
         NodeId named = node == null ? null : new NodeId(node);
         changed = changes.add(named, zone, learner, report::accept);
@@ -95,7 +95,7 @@ public final class Member implements LabCommand {
       }
       default ->
           throw new UsageException(
-              "member adds or removes, and cannot " + Style.harmless(verb),
+              "member adds or removes, and cannot " + Style.sanitize(verb),
               "member add, member remove node2");
     }
     ClusterView view = context.view();

@@ -125,7 +125,7 @@ public final class Up implements LabCommand {
     lifecycle.up(
         spec,
         new NodeEndpoints(bind, Optional.ofNullable(certificates).map(context::local)),
-        lasting ? CompilerFlags.BOTH : CompilerFlags.USUAL,
+        lasting ? CompilerFlags.BOTH : CompilerFlags.DEFAULT,
         (done, total, what) -> {
           if (!noted.getAndSet(true)) { // the lab accepts the cluster before the first call
             context.note(MemoryCheck.words(spec.nodes()));
@@ -134,10 +134,10 @@ public final class Up implements LabCommand {
         });
     double seconds = (System.nanoTime() - started) / 1e9;
     ClusterView view = context.view();
-    ClusterSpec running = context.cluster().clusterSpec();
+    ClusterSpec running = context.cluster().spec();
     List<String> text = new ArrayList<>();
     text.add(
-        String.format(Locale.ROOT, "%s is up in %.1f s: ", running.words(), seconds)
+        String.format(Locale.ROOT, "%s is up in %.1f s: ", running.describe(), seconds)
             + view.leader().map(l -> leader(l, view)).orElse(Style.WARN.of("no leader yet"))
             + problems(view));
     if (running.manual()) {
@@ -184,20 +184,20 @@ public final class Up implements LabCommand {
   private ClusterSpec spec() {
     if (!ClusterSpec.TOPOLOGIES.contains(topology)) {
       throw new UsageException(
-          "there is no topology " + Style.harmless(topology),
+          "there is no topology " + Style.sanitize(topology),
           "topologies are " + String.join(", ", ClusterSpec.TOPOLOGIES));
     }
     if (nodes != null && nodes < 1) {
       throw new UsageException(
           "a cluster has at least one node, not " + nodes, "up raft --nodes 3");
     }
-    ClusterSpec usual = ClusterSpec.usual(topology, nodes == null ? 0 : nodes);
+    ClusterSpec usual = ClusterSpec.withDefaults(topology, nodes == null ? 0 : nodes);
     return new ClusterSpec(
         topology,
         usual.nodes(),
         zones == null ? usual.zones() : zones,
         replicas == null ? usual.replicas() : replicas,
-        placement == null ? usual.placement() : Style.harmless(placement),
+        placement == null ? usual.placement() : Style.sanitize(placement),
         chunkSize == null ? usual.chunkSize() : (int) Math.min(chunkSize, Integer.MAX_VALUE),
         pace == null ? usual.pace() : pace);
   }

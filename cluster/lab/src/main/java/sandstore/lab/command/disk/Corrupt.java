@@ -52,7 +52,7 @@ public final class Corrupt implements LabCommand {
       names = "--how",
       paramLabel = "HOW",
       description = "flip some bytes, truncate the file by half, or delete it (flip)")
-  private DiskDamage.How how = DiskDamage.How.FLIP;
+  private DiskDamage.Kind how = DiskDamage.Kind.FLIP;
 
   @Mixin private ReadOptions options = new ReadOptions();
 
@@ -78,11 +78,11 @@ public final class Corrupt implements LabCommand {
         detected = "detected when a client or the scrubber reads the chunk there";
       }
     }
-    List<DiskDamage.Place> places = context.cluster().disks().corrupt(node, damage.by(how));
+    List<DiskDamage.Place> places = context.cluster().disks().corrupt(node, damage.withKind(how));
     if (places.isEmpty()) {
       throw new UsageException(node + " has no " + what + " on its disk", hint);
     }
-    String done = how == DiskDamage.How.FLIP ? "flipped" : "removed";
+    String done = how == DiskDamage.Kind.FLIP ? "flipped" : "removed";
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
     for (DiskDamage.Place place : places) {

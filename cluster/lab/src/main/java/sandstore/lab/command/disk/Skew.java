@@ -51,7 +51,7 @@ public final class Skew implements LabCommand {
 
   /** {@code -2m} is a duration, not an option. */
   @Override
-  public boolean dashWords() {
+  public boolean allowsDashArguments() {
     return true;
   }
 

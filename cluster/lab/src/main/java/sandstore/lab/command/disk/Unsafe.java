@@ -69,7 +69,7 @@ public final class Unsafe implements LabCommand {
       list(context, SafetySetting.off(view));
       return;
     }
-    String word = Style.harmless(what);
+    String word = Style.sanitize(what);
     SafetySetting setting =
         SafetySetting.named(what)
             .orElseThrow(

@@ -65,7 +65,7 @@ public final class Cat implements LabCommand {
           "get " + path + ", or a part: cat --range 0-999 " + path);
     }
     String text = bytes.toString(StandardCharsets.UTF_8);
-    List<String> lines = text.lines().map(Style::harmless).toList();
+    List<String> lines = text.lines().map(Style::sanitize).toList();
     context.result("cat", Map.of("path", path, "text", text), lines);
   }
 }

@@ -86,7 +86,7 @@ interface LocalSource extends AutoCloseable {
         }
       }
       case FOLDER -> {
-        String name = Style.harmless(String.valueOf(file.getFileName()));
+        String name = Style.sanitize(String.valueOf(file.getFileName()));
         throw new UsageException(
             file + " is a folder, not a file",
             "make a file of it, with tar cf " + name + ".tar " + name + ", and store that");

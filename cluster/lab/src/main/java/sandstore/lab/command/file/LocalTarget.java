@@ -15,7 +15,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.ErrorText;
+import sandstore.wire.error.ErrorText;
 
 /**
  * A local file that a command writes. It appears whole or not at all: the bytes go into a temporary

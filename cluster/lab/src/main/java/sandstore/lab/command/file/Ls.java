@@ -70,7 +70,7 @@ public final class Ls implements LabCommand {
       text.add(Style.DIM.of("empty"));
     }
     if (page.getMore()) {
-      text.add(Style.DIM.of("and more: ls " + Style.harmless(path + " --after '" + last + "'")));
+      text.add(Style.DIM.of("and more: ls " + Style.sanitize(path + " --after '" + last + "'")));
     }
     if (page.getStamp().getStale()) {
       text.add(RemoteFiles.staleness(page.getStamp()));
@@ -89,7 +89,7 @@ public final class Ls implements LabCommand {
   }
 
   private static String line(FileInfo info) {
-    String name = Style.harmless(name(info));
+    String name = Style.sanitize(name(info));
     return info.getFolder()
         ? String.format("%10s  %s", "", Style.NODE.of(name + "/"))
         : String.format("%10s  %s", Quantities.bytes(info.getLength()), name);

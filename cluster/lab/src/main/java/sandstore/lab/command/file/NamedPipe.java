@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.CommandContext;
-import sandstore.wire.ErrorText;
+import sandstore.wire.error.ErrorText;
 
 /**
  * Opens named pipes. The system blocks the call until another program opens the other end, and no

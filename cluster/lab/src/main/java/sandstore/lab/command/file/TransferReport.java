@@ -57,7 +57,7 @@ final class TransferReport implements Progress {
     List<String> text = new ArrayList<>();
     text.add(RemoteFiles.describe(info) + " (" + summary() + ")");
     fields.put("seconds", seconds());
-    int replicas = context.cluster().clusterSpec().replicas();
+    int replicas = context.cluster().spec().replicas();
     copies.ifPresent(c -> fields.put("copies", c));
     if (copies.orElse(replicas) < replicas) {
       String nodes = Quantities.count(copies.getAsInt(), "node", "nodes");
@@ -65,7 +65,7 @@ final class TransferReport implements Progress {
           Style.WARN.of("on " + nodes + " so far, of " + replicas + ": repair makes the others"));
     }
     if (!remark.isEmpty()) {
-      text.add(Style.WARN.of(Style.harmless(remark)));
+      text.add(Style.WARN.of(Style.sanitize(remark)));
       fields.put("remark", remark);
     }
     context.result(kind, fields, text);

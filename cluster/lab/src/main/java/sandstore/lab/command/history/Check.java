@@ -39,7 +39,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
-import sandstore.wire.ErrorText;
+import sandstore.wire.error.ErrorText;
 
 /** Judges a saved history. */
 @Command(
@@ -124,7 +124,7 @@ public final class Check implements LabCommand {
         throw new UsageException(
             "at the prompt, check reads regular files only", "in a shell: lab check " + file);
       }
-      context.passOn(judgeFile(file, caller));
+      context.propagateFailure(judgeFile(file, caller));
       return;
     }
     if (format != null || init != null || failedCas != null) {
@@ -132,7 +132,7 @@ public final class Check implements LabCommand {
           "--format, --init and --failed-cas need a FILE", "check FILE --format edn");
     }
     Cluster cluster = context.cluster();
-    context.passOn(
+    context.propagateFailure(
         judge(
             cluster.history(),
             HistoryValue.NIL,
@@ -162,10 +162,10 @@ public final class Check implements LabCommand {
     String name =
         LocalFiles.isStandardInput(path)
             ? "standard input"
-            : Style.harmless(path.replaceFirst("^.*/(?=.)", ""));
+            : Style.sanitize(path.replaceFirst("^.*/(?=.)", ""));
     try {
       SavedHistory saved = read(path, name, caller);
-      HistoryValue start = init == null ? saved.start() : HistoryValue.typed(init);
+      HistoryValue start = init == null ? saved.start() : HistoryValue.parse(init);
       String about = name + ", " + saved.format().word();
       if (hasValues(saved.history())) {
         about += ", from " + start.shown() + (init == null ? " (--init changes it)" : "");
@@ -195,7 +195,7 @@ public final class Check implements LabCommand {
   private static boolean hasValues(History history) {
     Set<OperationType> onValues =
         Set.of(OperationType.READ, OperationType.WRITE, OperationType.CAS);
-    return history.operations().stream().anyMatch(o -> onValues.contains(o.operationType()));
+    return history.operations().stream().anyMatch(o -> onValues.contains(o.type()));
   }
 
   /** The constant that an option names; empty if the option is not used. */
@@ -206,7 +206,7 @@ public final class Check implements LabCommand {
     }
     Optional<T> found = named.apply(word);
     if (found.isEmpty()) {
-      throw new UsageException("there is no " + Style.harmless(word), "one of " + names);
+      throw new UsageException("there is no " + Style.sanitize(word), "one of " + names);
     }
     return found;
   }
@@ -225,8 +225,8 @@ public final class Check implements LabCommand {
     String failure = save == null ? "" : save(save, history, start, caller);
     long begun = System.nanoTime();
     CheckResult result =
-        Checker.usual()
-            .judge(
+        Checker.withDefaultMemory()
+            .check(
                 history,
                 start,
                 known,
@@ -290,12 +290,12 @@ public final class Check implements LabCommand {
         Style.DIM.of(
             "%s: %s of %s%s, judged in %s s"
                 .formatted(
-                    Style.harmless(about),
+                    Style.sanitize(about),
                     Quantities.count(result.operations(), "operation", "operations"),
                     Quantities.count(history.clients(), "client", "clients"),
                     result.keys() > 1 ? " on " + result.keys() + " keys" : "",
                     Math.round(seconds * 10) / 10.0)));
-    history.remarks().forEach(r -> text.add(Style.DIM.of(Style.harmless(r))));
+    history.remarks().forEach(r -> text.add(Style.DIM.of(Style.sanitize(r))));
     result
         .counterexample()
         .ifPresent(
@@ -310,13 +310,13 @@ public final class Check implements LabCommand {
           "also not linearizable: %s: %s%s"
               .formatted(
                   Quantities.count(others.size(), "other key", "other keys"),
-                  Style.harmless(keys),
+                  Style.sanitize(keys),
                   others.size() > MAX_KEYS_SHOWN ? " .." : ""));
     }
     if (save != null) {
       text.add("the history is in " + save);
     }
-    result.unknown().forEach(u -> text.add(Style.WARN.of(Style.harmless(u))));
+    result.unknown().forEach(u -> text.add(Style.WARN.of(Style.sanitize(u))));
     if (html != null) {
       text.add("the page is in " + html);
     }

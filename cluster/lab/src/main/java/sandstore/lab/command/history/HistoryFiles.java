@@ -50,7 +50,7 @@ record HistoryFiles(HistoryValue start, HistoryFormat format) {
    * @throws UsageException if the history has renames, or if the format cannot express it
    */
   void writeEachKey(History history, Path folder) throws IOException {
-    if (history.operations().stream().anyMatch(o -> o.operationType() == OperationType.RENAME)) {
+    if (history.operations().stream().anyMatch(o -> o.type() == OperationType.RENAME)) {
       throw new UsageException(
           "the history has renames, which belong to two keys, so it needs one file for all keys",
           "name one file: --save history.edn");

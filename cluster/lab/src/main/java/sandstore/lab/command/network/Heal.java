@@ -75,7 +75,7 @@ public final class Heal implements LinkCommand {
     Predicate<HoldRule> holds = rule -> all || isOfLink(rule, links);
 
     ClusterView view = context.view();
-    List<HoldRule> allHolds = view.heldMessagesView().rules();
+    List<HoldRule> allHolds = view.heldMessages().rules();
     List<NodeRule> allNodes = view.nodeFaults().stream().filter(NodeFault::isFault).toList();
     long holdsHealed = allHolds.stream().filter(holds).count();
     long nodesHealed = allNodes.stream().filter(nodeRules).count();
@@ -111,20 +111,20 @@ public final class Heal implements LinkCommand {
   /** Removes hold rules, and waits until the messages that they held are released. */
   private static void removeHolds(CommandContext context, Predicate<HoldRule> removed)
       throws InterruptedException {
-    int before = context.view().heldMessagesView().held().size();
+    int before = context.view().heldMessages().held().size();
     Collection<NodeId> updated =
         context
             .cluster()
             .faults()
             .changeHolds(rules -> rules.stream().filter(removed.negate()).toList());
-    HoldRules left = HoldRules.of(context.view().heldMessagesView().rules());
+    HoldRules left = HoldRules.of(context.view().heldMessages().rules());
     Predicate<ClusterView> released =
         view ->
-            view.heldMessagesView().held().stream()
+            view.heldMessages().held().stream()
                 .filter(h -> updated.contains(h.holder()) || !h.holder().isNode())
                 .allMatch(h -> isHeldBy(left, h));
     var unused = context.cluster().await(released, RELEASE_TIMEOUT);
-    int count = before - context.view().heldMessagesView().held().size();
+    int count = before - context.view().heldMessages().held().size();
     if (count > 0) {
       context.note(Quantities.count(count, "held message is", "held messages are") + " sent");
     }
@@ -133,6 +133,6 @@ public final class Heal implements LinkCommand {
   private static boolean isHeldBy(HoldRules rules, Held held) {
     RpcHeld message = held.message();
     Link link = new Link(held.from(), held.to());
-    return rules.hold(link, message.getKind(), message.getReply(), message.getDetail());
+    return rules.matches(link, message.getKind(), message.getReply(), message.getDetail());
   }
 }

@@ -16,7 +16,7 @@ import sandstore.lab.text.TypographicCharacters;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.wire.Link;
-import sandstore.wire.RpcKinds;
+import sandstore.wire.rpc.RpcKinds;
 
 /** Selects held messages by id, {@code first}, {@code all}, kind or link, and describes them. */
 public final class HeldMessageNames {
@@ -33,7 +33,7 @@ public final class HeldMessageNames {
    */
   static List<Held> select(CommandContext context, List<String> typed) {
     List<String> words = TypographicCharacters.arrows(typed);
-    HeldMessagesView view = context.view().heldMessagesView();
+    HeldMessagesView view = context.view().heldMessages();
     if (view.held().isEmpty()) {
       throw new UsageException(
           "no message is held",
@@ -63,7 +63,7 @@ public final class HeldMessageNames {
             .toList();
     if (selected.isEmpty()) {
       throw new UsageException(
-          "no message is held on " + Style.harmless(String.join(" ", words)),
+          "no message is held on " + Style.sanitize(String.join(" ", words)),
           "held shows all messages and their links");
     }
     return selected;
@@ -84,7 +84,7 @@ public final class HeldMessageNames {
     if (selected.isEmpty()) {
       String ids = all.stream().map(Held::id).collect(Collectors.joining(", "));
       throw new UsageException(
-          "no held message is named " + Style.harmless(word),
+          "no held message is named " + Style.sanitize(word),
           "there are " + ids + "; also first and all");
     }
     return selected;
@@ -118,7 +118,7 @@ public final class HeldMessageNames {
     if (changed.isEmpty()) {
       text.add("the message is not held any more");
     }
-    int left = context.view().heldMessagesView().held().size();
+    int left = context.view().heldMessages().held().size();
     if (left > 0) {
       text.add(Style.DIM.of(Quantities.count(left, "message is", "messages are") + " held"));
     }

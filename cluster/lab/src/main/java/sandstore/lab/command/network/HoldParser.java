@@ -16,8 +16,8 @@ import sandstore.proto.HoldRule;
 import sandstore.proto.HoldTerm;
 import sandstore.wire.HoldRules;
 import sandstore.wire.Link;
-import sandstore.wire.MessageFields;
-import sandstore.wire.RpcKinds;
+import sandstore.wire.rpc.MessageFields;
+import sandstore.wire.rpc.RpcKinds;
 
 /** Reads {@code [reply] KIND[,KIND] [A -> B] [where index >= 7]}: a rule for each kind and link. */
 record HoldParser(boolean reply, List<String> kinds, List<String> link, List<HoldTerm> where) {
@@ -51,7 +51,7 @@ record HoldParser(boolean reply, List<String> kinds, List<String> link, List<Hol
     }
     if (!link.isEmpty() && !Links.hasArrow(link)) {
       throw new UsageException(
-          "\"" + Style.harmless(String.join(" ", link)) + "\" is not a link", USAGE);
+          "\"" + Style.sanitize(String.join(" ", link)) + "\" is not a link", USAGE);
     }
     return new HoldParser(reply, kinds, List.copyOf(link), terms);
   }
@@ -97,7 +97,7 @@ record HoldParser(boolean reply, List<String> kinds, List<String> link, List<Hol
   private static UsageException noSuchKind(String typed) {
     List<String> near = SpellingSuggestion.to(typed, RpcKinds.all());
     return new UsageException(
-        "there are no messages of kind " + Style.harmless(typed),
+        "there are no messages of kind " + Style.sanitize(typed),
         near.isEmpty()
             ? "kinds are raft, or one of " + String.join(", ", RpcKinds.all())
             : "did you mean " + String.join(", ", near) + "?");
@@ -109,7 +109,7 @@ record HoldParser(boolean reply, List<String> kinds, List<String> link, List<Hol
       Matcher m = TERM.matcher(part.strip());
       if (!m.matches()) {
         throw new UsageException(
-            "\"" + Style.harmless(typed) + "\" is not a condition on a message", USAGE);
+            "\"" + Style.sanitize(typed) + "\" is not a condition on a message", USAGE);
       }
       String comparison = m.group(2).equals("=") ? "==" : m.group(2);
       if (!MessageFields.ALL.contains(m.group(1))) {

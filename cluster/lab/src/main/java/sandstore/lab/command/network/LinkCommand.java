@@ -5,7 +5,7 @@ import sandstore.lab.LabCommand;
 /** A command that takes a link. Its arrow begins with a dash, and is no option. */
 interface LinkCommand extends LabCommand {
   @Override
-  default boolean dashWords() {
+  default boolean allowsDashArguments() {
     return true;
   }
 }

@@ -46,11 +46,11 @@ final class FaultToleranceText {
   }
 
   String words(FaultTolerance tolerance) {
-    return style(tolerance).of(tolerance.words(zonesMatter()));
+    return style(tolerance).of(tolerance.describe(zonesMatter()));
   }
 
   private static Style style(FaultTolerance tolerance) {
-    if (!tolerance.kept()) {
+    if (!tolerance.isAvailable()) {
       return Style.BAD;
     }
     return tolerance.nodes() == 0 ? Style.WARN : Style.GOOD;
@@ -60,7 +60,7 @@ final class FaultToleranceText {
   Map<String, Object> fields(FaultTolerance tolerance) {
     boolean empty = tolerance.equals(FaultTolerance.NOTHING_TO_LOSE);
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("promise", tolerance.words(zonesMatter()));
+    fields.put("promise", tolerance.describe(zonesMatter()));
     fields.put("survivesNodes", empty ? zones.size() : tolerance.nodes());
     fields.put("survivesZones", empty ? Set.copyOf(zones.values()).size() : tolerance.zones());
     return fields;
@@ -113,7 +113,7 @@ final class FaultToleranceText {
             .map(v -> zones.getOrDefault(v, v.name()))
             .toList();
     FaultTolerance tolerance = FaultTolerance.of(alive, voters.size() / 2 + 1);
-    String words = tolerance.kept() ? tolerance.survives(zonesMatter()) : "no majority";
+    String words = tolerance.isAvailable() ? tolerance.survives(zonesMatter()) : "no majority";
     return "metadata: %s of %s voters run, %s"
         .formatted(alive.size(), voters.size(), style(tolerance).of(words));
   }

@@ -30,7 +30,7 @@ import sandstore.lab.view.HeldMessagesView.Held;
 public final class HeldList implements LabCommand {
   @Override
   public void run(CommandContext context) {
-    HeldMessagesView view = context.cluster().view().heldMessagesView();
+    HeldMessagesView view = context.cluster().view().heldMessages();
     List<String> rules = HeldMessageSentences.rules(view.rules());
     List<String> text = new ArrayList<>();
     view.held().forEach(h -> text.add(HeldMessageNames.line(h) + age(context, h)));

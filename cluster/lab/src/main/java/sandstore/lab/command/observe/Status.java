@@ -55,11 +55,11 @@ public final class Status implements LabCommand {
                   Stream.of("files", "chunks", "underReplicated", "corrupt", "orphans")
                       .map(field -> Objects.requireNonNullElse(fields.get(field), "not known yet"))
                       .toArray()));
-      view.heldMessagesView()
+      view.heldMessages()
           .held()
           .forEach(h -> text.add(Style.WARN.of("held: ") + HeldMessageNames.line(h)));
       repair.underWay().forEach(w -> text.add(RepairText.describe(w)));
-      RepairText.obstacle(view, context.cluster().clusterSpec(), System.nanoTime())
+      RepairText.obstacle(view, context.cluster().spec(), System.nanoTime())
           .ifPresent(obstacle -> text.add(Style.WARN.of(obstacle)));
       repair.drained().forEach(n -> text.add(Style.GOOD.of(n + " is drained; you may remove it")));
     }
@@ -86,7 +86,7 @@ public final class Status implements LabCommand {
         .filter(NodeFault::doesSomething)
         .map(NodeFault::describe)
         .forEach(faults::add);
-    List<String> holds = HeldMessageSentences.rules(view.heldMessagesView().rules());
+    List<String> holds = HeldMessageSentences.rules(view.heldMessages().rules());
     if (!holds.isEmpty()) {
       faults.add("held: " + String.join("; ", holds));
     }

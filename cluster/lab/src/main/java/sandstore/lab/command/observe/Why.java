@@ -78,7 +78,7 @@ public final class Why implements LabCommand {
     long order = at.matches("e?[0-9]{1,15}") ? Long.parseLong(at.replace("e", "")) : 0;
     if (order < events.first() || order > events.last()) {
       throw new UsageException(
-          "there is no event " + Style.harmless(at),
+          "there is no event " + Style.sanitize(at),
           "there are e%s to e%s; events --all shows them".formatted(events.first(), events.last()));
     }
     return order;

@@ -34,7 +34,7 @@ public final class Start implements LabCommand {
 
   /** Whether a running node is no voter, although the Raft group has room for one more. */
   private static boolean lacksVote(ClusterView view, NodeId node) {
-    int maxVoters = Math.min(ClusterSpec.mostVoters(), view.nodes().size());
+    int maxVoters = Math.min(ClusterSpec.maxVoters(), view.nodes().size());
     return view.topology().equals("raft")
         && view.node(node).filter(NodeView::alive).isPresent()
         && !view.voters().isEmpty()

@@ -80,7 +80,7 @@ public final class Repair implements LabCommand {
             .formatted(Quantities.bytes(bytes), seconds(millis)));
     works.forEach(w -> text.add(RepairText.describe(w)));
     long nowNanos = System.nanoTime();
-    RepairText.obstacle(view, cluster.clusterSpec(), nowNanos).ifPresent(text::add);
+    RepairText.obstacle(view, cluster.spec(), nowNanos).ifPresent(text::add);
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("bytesPerSecond", bytes);
     fields.put("graceMillis", millis);
@@ -94,7 +94,7 @@ public final class Repair implements LabCommand {
     return millis % 1000 == 0 ? Long.toString(millis / 1000) : Double.toString(millis / 1000.0);
   }
 
-  private static Map<String, Object> fields(RepairState.Awaited awaited, long nowNanos) {
+  private static Map<String, Object> fields(RepairState.GracePeriod awaited, long nowNanos) {
     return Map.of(
         "nodes", NodeText.names(awaited.nodes()),
         "chunks", awaited.chunks(),

@@ -55,7 +55,7 @@ public final class Scrub implements LabCommand {
     long bytes = 0;
     for (NodeId node : nodes) {
       endedBefore.put(node, context.view().repairState().ended(work(node)));
-      BeginResponse begun = context.cluster().calls().begin(node, request);
+      BeginResponse begun = context.cluster().calls().startRepair(node, request);
       chunks += begun.getChunks();
       bytes += begun.getBytes();
     }

@@ -109,9 +109,9 @@ public final class Bench implements LabCommand {
             Locale.ROOT,
             "%s on %s, %d threads%s, %.1f s after a warm-up of %d s",
             work.word(),
-            cluster.clusterSpec().words(),
+            cluster.spec().describe(),
             threads,
-            work.moves() ? " with files of " + Quantities.bytes(size) : "",
+            work.movesBytes() ? " with files of " + Quantities.bytes(size) : "",
             result.seconds(),
             warmUp.toSeconds()));
     text.addAll(result.describe());
@@ -128,7 +128,7 @@ public final class Bench implements LabCommand {
 
   private record ProgressReport(CommandContext context) implements Measurement.Watcher {
     @Override
-    public void moved(String task, long seconds, long of, String rates) {
+    public void progress(String task, long seconds, long of, String rates) {
       context.progress(task, seconds, of, "s", rates);
     }
 

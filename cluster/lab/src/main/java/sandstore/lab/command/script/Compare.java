@@ -52,6 +52,6 @@ public final class Compare implements LabCommand {
                 Figures.settings(context, "compare"), context.local(hdfs), times, context::note)
             .run(words);
     context.result(
-        "compare", Map.of("promise", Comparison.PROMISE, "tasks", table.rows()), table.text());
+        "compare", Map.of("promise", Comparison.GUARANTEES, "tasks", table.rows()), table.text());
   }
 }

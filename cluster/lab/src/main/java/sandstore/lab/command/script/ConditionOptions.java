@@ -106,6 +106,6 @@ public record ConditionOptions(String condition, Duration timeout) {
 
   private static JobState state(Job job) {
     return new JobState(
-        job.bytes(), !job.running(), job.ending().map(CommandResult::status).orElse(-1));
+        job.bytes(), !job.running(), job.result().map(CommandResult::status).orElse(-1));
   }
 }

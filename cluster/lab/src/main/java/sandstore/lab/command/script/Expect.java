@@ -22,7 +22,7 @@ public final class Expect implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public boolean dashWords() {
+  public boolean allowsDashArguments() {
     return true;
   }
 

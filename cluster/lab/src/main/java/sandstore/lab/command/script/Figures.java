@@ -58,11 +58,11 @@ public final class Figures implements LabCommand {
   public void run(CommandContext context) throws InterruptedException, IOException {
     List<BenchmarkSuite> suites =
         BenchmarkSuite.all().stream()
-            .filter(s -> only == null ? s.usual() : s.name().equals(only))
+            .filter(s -> only == null ? s.runsByDefault() : s.name().equals(only))
             .toList();
     if (suites.isEmpty()) {
       throw new UsageException(
-          "there is no suite " + Style.harmless(String.valueOf(only)),
+          "there is no suite " + Style.sanitize(String.valueOf(only)),
           "one of " + String.join(", ", new SuiteNames()));
     }
     LabSettings settings = settings(context, "figures");

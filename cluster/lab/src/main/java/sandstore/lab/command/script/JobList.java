@@ -25,7 +25,7 @@ public final class JobList implements LabCommand {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
     for (Job job : context.jobs().list()) {
-      Optional<CommandResult> ending = job.ending();
+      Optional<CommandResult> ending = job.result();
       String state =
           ending
               .map(e -> e.status() == 0 ? "done" : "failed: " + e.message())

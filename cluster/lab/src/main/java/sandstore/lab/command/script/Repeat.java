@@ -35,7 +35,7 @@ public final class Repeat implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public boolean dashWords() {
+  public boolean allowsDashArguments() {
     return true;
   }
 
@@ -55,7 +55,8 @@ public final class Repeat implements LabCommand {
       }
       CommandResult result = context.run(line.replace("$i", Integer.toString(i)), replies);
       String time = " (time " + i + " of " + times + ")";
-      context.passOn(new CommandResult(result.status(), result.message() + time, result.hint()));
+      context.propagateFailure(
+          new CommandResult(result.status(), result.message() + time, result.hint()));
       context.progress("repeat", i, times, "times", "");
     }
     context.result("repeat", Map.of("times", times), "done " + times + " times");

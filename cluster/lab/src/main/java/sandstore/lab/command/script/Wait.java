@@ -32,7 +32,7 @@ public final class Wait implements LabCommand {
   private List<String> words = List.of();
 
   @Override
-  public boolean dashWords() {
+  public boolean allowsDashArguments() {
     return true;
   }
 
@@ -52,6 +52,6 @@ public final class Wait implements LabCommand {
       throw new ExpectationFailedException("job " + number + " is still running: " + job.source());
     }
     context.result("wait", Map.of("job", number), "job " + number + " has ended");
-    context.passOn(job.ending().orElseThrow());
+    context.propagateFailure(job.result().orElseThrow());
   }
 }

@@ -23,14 +23,14 @@ public final class LocalFiles {
    * @throws UsageException with the reason
    */
   public static void requireWritable(Path path) {
-    String shown = Style.harmless(path.toString());
+    String shown = Style.sanitize(path.toString());
     Path folder = path.getParent();
     if (Files.isDirectory(path) || folder == null) {
       throw new UsageException(shown + " is a folder", "name a file in it");
     }
     if (!Files.isDirectory(folder)) {
       throw new UsageException(
-          "there is no local folder " + Style.harmless(folder.toString()), "make it first");
+          "there is no local folder " + Style.sanitize(folder.toString()), "make it first");
     }
     if (!Files.isWritable(Files.exists(path) ? path : folder)) {
       throw new UsageException("not allowed to write " + shown, "name a file in another folder");

@@ -36,7 +36,7 @@ public final class OperationText {
               o.getSetDraining().getNode() + (o.getSetDraining().getOn() ? "" : " off");
           default -> "";
         };
-    return Style.harmless(subject);
+    return Style.sanitize(subject);
   }
 
   private static String peer(String node, long generation) {

@@ -29,7 +29,7 @@ public final class RemoteFiles {
   public static String target(String typed, String name) {
     if (typed.endsWith("/") && name.isEmpty()) {
       throw new UsageException(
-          Style.harmless(typed) + " is a folder", "name the file in it: " + typed + "NAME");
+          Style.sanitize(typed) + " is a folder", "name the file in it: " + typed + "NAME");
     }
     return path(typed.endsWith("/") ? typed + name : typed);
   }
@@ -68,7 +68,7 @@ public final class RemoteFiles {
 
   /** {@code /big: 286 MiB in 36 chunks, version 2}. */
   public static String describe(FileInfo info) {
-    String path = Style.STRONG.of(Style.harmless(info.getPath()));
+    String path = Style.STRONG.of(Style.sanitize(info.getPath()));
     if (!info.getFolder()) {
       String chunks = Quantities.count(info.getChunkCount(), "chunk", "chunks");
       String length = Quantities.bytes(info.getLength());

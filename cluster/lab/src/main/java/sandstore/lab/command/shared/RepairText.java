@@ -26,7 +26,7 @@ public final class RepairText {
             .view()
             .leader()
             .orElseThrow(() -> new UsageException("there is no leader now", "wait leader != ''"));
-    return context.cluster().calls().begin(leader.id(), request.build());
+    return context.cluster().calls().startRepair(leader.id(), request.build());
   }
 
   /** {@code repair: 40 of 64 chunks, 320 MiB of 512 MiB, 95 MiB/s, 2 s left}. */
@@ -45,7 +45,7 @@ public final class RepairText {
     }
     if (!work.problem().isEmpty()) {
       line.append("; ").append(work.problems()).append(" failed, the last on ");
-      line.append(Style.harmless(work.problem()));
+      line.append(Style.sanitize(work.problem()));
     }
     return line.toString();
   }
@@ -73,7 +73,7 @@ public final class RepairText {
   }
 
   /** {@code repair waits for node3 for 8 s more; without it 12 chunks are copied}. */
-  private static String gracePeriod(RepairState.Awaited awaited, long nowNanos) {
+  private static String gracePeriod(RepairState.GracePeriod awaited, long nowNanos) {
     return "repair waits for %s for %s s more; without %s %s copied"
         .formatted(
             NodeText.joined(awaited.nodes()),

@@ -1,0 +1,79 @@
+package sandstore.lab.record;
+
+import com.google.auto.service.AutoService;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.event.EventLog;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.syntax.UsageException;
+
+@AutoService(LabCommand.class)
+@Command(
+    name = "record",
+    headerHeading = "Looking",
+    description = "Writes what has happened to a file, which lab replay plays.",
+    footer = {
+      "Without --follow it holds what is kept up to now; with it, it goes on until Ctrl-C.",
+      "",
+      "  record /tmp/election.rec",
+      "  record --follow /tmp/session.rec &"
+    })
+public final class RecordCommand implements LabCommand {
+  private static final int PAGE = 1000;
+
+  @Parameters(paramLabel = "FILE", description = "a local file")
+  private String file = "";
+
+  @Option(names = "--follow", description = "go on as things happen; Ctrl-C ends it")
+  private boolean follow;
+
+  @Option(names = "--force", description = "replace the file if it exists")
+  private boolean force;
+
+  @Override
+  public void run(CommandContext context) throws IOException {
+    EventLog log = context.cluster().events();
+    Path path = context.local(file);
+    if (Files.exists(path) && !force) {
+      throw new UsageException(path + " exists", "another name, or --force replaces it");
+    }
+    long events;
+    try {
+      events = follow ? follow(path, log) : RecordingWriter.save(path, log);
+    } catch (NoSuchFileException | FileAlreadyExistsException e) {
+      throw new UsageException("cannot write " + path + ": there is no such folder", "");
+    }
+    long bytes = Files.size(path);
+    context.result(
+        "recording",
+        Map.of("file", path.toString(), "events", events, "bytes", bytes),
+        events + " events in " + path + " (" + (bytes + 1023) / 1024 + " KiB)");
+  }
+
+  /** Records until Ctrl-C, which is the normal end. */
+  private static long follow(Path path, EventLog log) throws IOException {
+    long upTo = log.last();
+    try (RecordingWriter writer =
+        new RecordingWriter(path, log.viewAt(upTo), upTo, System.nanoTime())) {
+      try {
+        while (true) {
+          for (LabEvent event : log.awaitAfter(upTo, PAGE)) {
+            writer.add(event);
+            upTo = event.order();
+          }
+        }
+      } catch (InterruptedException enough) {
+        return writer.events();
+      }
+    }
+  }
+}

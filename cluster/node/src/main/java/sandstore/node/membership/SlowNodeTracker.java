@@ -1,0 +1,69 @@
+package sandstore.node.membership;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import sandstore.node.observe.EventReporter;
+import sandstore.proto.Event;
+import sandstore.proto.LatencyReport;
+import sandstore.proto.LatencyVerdict;
+import sandstore.proto.NodeJudged;
+import sandstore.proto.Waited;
+import sandstore.wire.NodeId;
+
+/**
+ * Tracks the nodes that are too slow for new chunks. Clients report latencies to the node that they
+ * ask for plans, and each node decides from the reports that it gets. Thread-safe.
+ */
+public final class SlowNodeTracker {
+  /** Older samples are ignored. */
+  private static final long OLDEST_MILLIS = 10_000;
+
+  private final EventReporter events;
+  private final SlowNodeDetector detector = new SlowNodeDetector();
+  private volatile List<NodeId> known = List.of();
+
+  public SlowNodeTracker(EventReporter events) {
+    this.events = events;
+  }
+
+  /** Records the report, and returns the nodes that are slow now. */
+  public synchronized LatencyVerdict reported(LatencyReport report) {
+    long now = now();
+    for (Waited w : report.getWaitedList()) {
+      NodeId node = new NodeId(w.getNode());
+      if (node.isNode()
+          && w.getMillisAgo() <= OLDEST_MILLIS
+          && w.getWhat() != Waited.For.UNRECOGNIZED) {
+        detector.waited(node, w.getWhat(), w.getMicros(), now - w.getMillisAgo());
+      }
+    }
+    return LatencyVerdict.newBuilder()
+        .addAllSlow(slow().stream().map(NodeId::name).toList())
+        .build();
+  }
+
+  /** Evaluates the samples, and returns the slow nodes, sorted. */
+  public synchronized List<NodeId> slow() {
+    List<SlowNodeDetector.Change> changes = detector.judge(now());
+    known = detector.slow();
+    changes.forEach(this::reportChange);
+    return known;
+  }
+
+  /**
+   * The last result of {@link #slow}. It takes no lock, so it is safe while an event is reported.
+   */
+  public List<NodeId> known() {
+    return known;
+  }
+
+  private void reportChange(SlowNodeDetector.Change change) {
+    var judged = NodeJudged.newBuilder().setPeer(change.node().name()).setSlow(change.slow());
+    judged.setP99Micros(change.p99Micros()).setLimitMicros(change.limitMicros());
+    events.report(Event.newBuilder().setNodeJudged(judged));
+  }
+
+  private static long now() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+}

@@ -1,0 +1,61 @@
+package sandstore.wire.server;
+
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import sandstore.wire.NodeId;
+import sandstore.wire.transport.Headers;
+
+/**
+ * Under TLS, rejects a caller that uses the name of a node or of the lab without the certificate
+ * for that name. The name decides what a reply means and which link rules apply. A client may use
+ * any name, since that is only a label in a history.
+ */
+final class CertificateNameCheck implements ServerInterceptor {
+  /** The type of a subject alternative name (RFC 5280, 4.2.1.6). */
+  private static final Integer DNS_NAME = 2;
+
+  @Override
+  public <A, B> ServerCall.Listener<A> interceptCall(
+      ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
+    SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+    String name = headers.get(Headers.FROM);
+    if (session == null
+        || name == null
+        || !needsCertificate(name)
+        || hasCertificate(session, name)) {
+      return next.startCall(call, headers);
+    }
+    call.close(
+        Status.UNAUTHENTICATED.withDescription("the certificate does not name the caller"),
+        new Metadata());
+    return new ServerCall.Listener<A>() {};
+  }
+
+  private static boolean needsCertificate(String name) {
+    return name.equals(NodeId.LAB.name()) || new NodeId(name).isNode();
+  }
+
+  private static boolean hasCertificate(SSLSession session, String name) {
+    try {
+      // The first certificate is the caller's. The others are those of its issuers.
+      if (!(session.getPeerCertificates()[0] instanceof X509Certificate own)) {
+        return false;
+      }
+      Collection<List<?>> names = own.getSubjectAlternativeNames();
+      return names != null
+          && names.stream().anyMatch(n -> DNS_NAME.equals(n.get(0)) && name.equals(n.get(1)));
+    } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
+      return false;
+    }
+  }
+}

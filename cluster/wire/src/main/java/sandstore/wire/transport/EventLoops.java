@@ -1,0 +1,23 @@
+package sandstore.wire.transport;
+
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+
+/**
+ * The two threads that read and write all sockets of this process. By default gRPC starts one
+ * thread to accept and two per core. With five nodes on a laptop, that costs memory and start time.
+ *
+ * <p>They use the JDK's selectors. Netty's native selectors unpack a library into the temporary
+ * folder at each start, and a kill can leave it there.
+ */
+public final class EventLoops {
+  private static final int THREADS = 2;
+  private static final boolean DAEMON = true;
+
+  /** Lives as long as the process. */
+  public static final EventLoopGroup SHARED =
+      new NioEventLoopGroup(THREADS, new DefaultThreadFactory("sockets", DAEMON));
+
+  private EventLoops() {}
+}
