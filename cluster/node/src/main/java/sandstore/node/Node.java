@@ -128,7 +128,7 @@ public final class Node implements AutoCloseable {
     scheduler =
         new RepairScheduler(
             settings,
-            metadata.journal(),
+            metadata.journal().safe(),
             metadata.membership(),
             placement,
             chunks,

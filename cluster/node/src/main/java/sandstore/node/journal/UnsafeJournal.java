@@ -28,6 +28,11 @@ public final class UnsafeJournal implements Journal {
     this.journal = journal;
   }
 
+  /** Returns the journal with all checks on. Repair must not delete replicas after a stale read. */
+  public Journal safe() {
+    return journal;
+  }
+
   /** Sets which checks are off for later calls. */
   public void disableChecks(boolean unsafeReads, boolean unsafeDedup) {
     readsLocally = unsafeReads;

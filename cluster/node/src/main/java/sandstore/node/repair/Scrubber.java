@@ -66,10 +66,10 @@ final class Scrubber {
    * @throws DefiniteFailure if a scrub is running
    */
   BeginResponse begin(boolean gentle) {
+    Namespace namespace = journal.readLocal().namespace(); // throws in quarantine
     if (!running.compareAndSet(false, true)) {
       throw new DefiniteFailure(Failure.Code.ALREADY_EXISTS, self + " is being scrubbed already");
     }
-    Namespace namespace = journal.readLocal().namespace();
     BeginResponse all =
         BeginResponse.newBuilder()
             .setChunks(namespace.replicaCounts().chunksOn(self))
