@@ -89,6 +89,7 @@ public final class Cluster implements AutoCloseable {
   private final HiddenFaults hiddenFaults;
   private final HistoryRecorder recorder = new HistoryRecorder();
   private final ClusterResources resources = new ClusterResources();
+  private final AddressPublisher addresses;
   private final boolean fresh;
 
   private Cluster(Config config, ViewListeners listeners, AtomicLong unknownOutcomes)
@@ -99,6 +100,7 @@ public final class Cluster implements AutoCloseable {
     fresh = config.fresh();
     Token token = home.token();
     NodeEndpoints endpoints = config.endpoints();
+    addresses = new AddressPublisher(home.root(), endpoints.certificates());
     stateFile = new ClusterStateFile(home.clusterFile(), config.stored());
     timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("lab-timer"));
     feed = new EventFeed(ClusterView.EMPTY, this::fold, listeners);
@@ -178,6 +180,7 @@ public final class Cluster implements AutoCloseable {
   private void applyFaults(Orders config) {
     channels.follow(AddressBook.of(config.getAddressesList()));
     clients.apply(config);
+    addresses.publish(config.getAddressesList());
   }
 
   public ClusterSpec spec() {
@@ -223,7 +226,7 @@ public final class Cluster implements AutoCloseable {
     return faults;
   }
 
-  /** Makes nodes campaign. */
+  /** Makes nodes start an election. */
   public ForcedElection elections() {
     return new ForcedElection(stateFile.spec(), control, feed, calls());
   }
@@ -318,6 +321,7 @@ public final class Cluster implements AutoCloseable {
   public void close() {
     resources.close();
     clients.close();
+    addresses.close();
     processes.stopAll(STOP_TIMEOUT.toMillis());
     try {
       watchdog.close();

@@ -4,8 +4,6 @@ import java.nio.file.Path;
 
 /** Another lab holds this home. */
 public final class HomeInUseException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final String holder;
 
   HomeInUseException(Path home, String holder) {

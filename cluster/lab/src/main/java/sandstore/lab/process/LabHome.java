@@ -39,6 +39,7 @@ import sandstore.wire.settings.NodeSettings;
  * token               the secret of this home, readable by its owner only
  * door                the port for lab attach, readable by its owner only
  * cluster.properties  what cluster the folders below belong to
+ * addresses           where the running nodes listen, for client programs
  * pids                processes that were started and have not been seen to end
  * lab.log             the lab's own log
  * attached/lab.log    the log of the terminal that attached last

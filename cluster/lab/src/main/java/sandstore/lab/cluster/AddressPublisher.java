@@ -1,0 +1,44 @@
+package sandstore.lab.cluster;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+import sandstore.lab.process.LabHome;
+import sandstore.proto.Address;
+import sandstore.wire.settings.AddressFile;
+
+/** Keeps the {@link AddressFile} of a home up to date. */
+final class AddressPublisher {
+  private final Path file;
+  private final Optional<Path> certificates;
+  private List<Address> written = List.of();
+  private boolean closed;
+
+  AddressPublisher(Path home, Optional<Path> certificates) {
+    this.file = home.resolve(AddressFile.NAME);
+    this.certificates = certificates;
+  }
+
+  /** Only logs a failure: the lab must still stop and start nodes when its disk is full. */
+  synchronized void publish(List<Address> nodes) {
+    if (closed || nodes.equals(written)) {
+      return;
+    }
+    try {
+      String text = new AddressFile(ProcessHandle.current().pid(), nodes, certificates).format();
+      LabHome.replace(file, text.getBytes(StandardCharsets.UTF_8));
+      written = nodes;
+    } catch (IOException e) {
+      LoggerFactory.getLogger(AddressPublisher.class).warn("failed to write {}", file, e);
+    }
+  }
+
+  /** Publishes that no node runs. */
+  synchronized void close() {
+    publish(List.of());
+    closed = true;
+  }
+}
