@@ -28,7 +28,7 @@ class WordingTest {
     for (Path file : files(".*\\.(java|proto|md|xml)")) {
       if (!WORD_LISTS.contains(file.getFileName().toString())) {
         for (String line : Files.readAllLines(file)) {
-          if (refused.matcher(line).find() && !line.endsWith("// released name")) {
+          if (refused.matcher(line).find() && !line.startsWith("```")) { // ids of released lessons
             found.add(file + ": " + line.strip());
           }
         }

@@ -35,6 +35,11 @@ public final class TestNodes {
           "-XX:TieredStopAtLevel=1",
           "-XX:CompileThresholdScaling=0.1", // a tenth less of processor time in the first minute
           "-XX:+UseSerialGC",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:ArchiveRelocationMode=0", // relocating the archive costs 0.2 s of each start
+          "-XX:-UsePerfData",
+          "-Dio.grpc.netty.shaded.io.netty.transport.noNative=true",
+          "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false",
           "-Xmx128m",
           "-Xss512k",
           "-XX:MaxDirectMemorySize=64m",
@@ -130,9 +135,9 @@ public final class TestNodes {
     for (Path entry : path) {
       try (Stream<Path> all = Files.walk(entry)) {
         for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-          String told =
+          String entryText =
               file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file).toMillis();
-          sum.update(told.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+          sum.update(entryText.getBytes(java.nio.charset.StandardCharsets.UTF_8));
         }
       }
     }

@@ -44,11 +44,6 @@ public final class ReplaySuite implements BenchmarkSuite {
   }
 
   @Override
-  public String about() {
-    return "a recording of a million events, played to its end";
-  }
-
-  @Override
   public int order() {
     return 70;
   }

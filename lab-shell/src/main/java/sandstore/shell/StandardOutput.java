@@ -29,9 +29,7 @@ final class StandardOutput {
   private static final int SOCKET = 0140000;
 
   /** Results are lost, so no more commands run. */
-  static final class OutputLostException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
+  static final class OutputLostException extends RuntimeException {}
 
   private final PrintStream stream;
   private final BooleanSupplier isPipe;

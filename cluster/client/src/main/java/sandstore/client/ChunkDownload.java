@@ -24,6 +24,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.data.DataConnection;
+import sandstore.wire.error.ErrorText;
 import sandstore.wire.error.Failures;
 
 /** Downloads one piece of a chunk from one node into a buffer, and verifies each frame. */
@@ -271,7 +272,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
         return failure;
       }
     }
-    String message = "the connection for the data broke: " + broken;
+    String message = "the data connection broke: " + ErrorText.of(broken);
     return new DefiniteFailure(Failure.Code.UNREACHABLE, message, broken);
   }
 

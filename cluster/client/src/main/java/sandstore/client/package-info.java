@@ -3,6 +3,8 @@
  * an operation takes effect once. Each failure says whether the operation did not happen or may
  * have happened. It depends on neither the lab nor Raft, so other programs can embed it.
  *
+ * <p>A program starts with {@link sandstore.client.Sandstore}.
+ *
  * <p><b>Finding the leader.</b> A request goes to the node that replied last, or else to the nodes
  * in turn. The client learns the leader from the replies ({@link LeaderFinder}, {@link RetryLoop}).
  * The retry decisions are pure, and tested with traces ({@link AttemptHistory}).

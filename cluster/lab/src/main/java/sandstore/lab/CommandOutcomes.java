@@ -116,7 +116,7 @@ final class CommandOutcomes {
 
   /** A path that does not fit the stored files is a usage error, although a node reports it. */
   private static CommandResult ofFailure(DefiniteFailure e) {
-    String message = String.valueOf(e.getMessage());
+    String message = plainRefusal(String.valueOf(e.getMessage()));
     return switch (e.code()) {
       case BAD_PATH -> new CommandResult(2, message, "a remote path looks like /folder/file");
       case NOT_FOUND, NOT_A_FOLDER ->
@@ -132,6 +132,15 @@ final class CommandOutcomes {
                   : "free some space on the nodes' disk, then try again");
       default -> new CommandResult(1, message, "");
     };
+  }
+
+  /** The state machine stores and hashes its refusals, so only the lab can reword them. */
+  private static String plainRefusal(String message) {
+    return message
+        .replaceFirst("^the root folder stays$", "the root folder cannot be removed")
+        .replaceFirst("^the root folder keeps its name$", "the root folder cannot be renamed")
+        .replaceFirst("^there is no (/.*) any more$", "$1 does not exist")
+        .replaceFirst("^(the copies of .*) are gone with their nodes", "$1 were on removed nodes");
   }
 
   /** A missing or unusable local file is a usage error. A full disk is a failure. */

@@ -4,8 +4,6 @@ import sandstore.lab.reply.CommandResult;
 
 /** Ends a command with the result of another command that it ran or waited for. */
 final class DelegatedOutcomeException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   private final transient CommandResult result;
 
   DelegatedOutcomeException(CommandResult result) {

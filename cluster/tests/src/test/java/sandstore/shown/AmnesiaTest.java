@@ -41,7 +41,7 @@ final class AmnesiaTest {
       lab.ok("put --text today /today; stop node3");
       deleteAll(live);
       copyAll(copy, live);
-      lab.ok("start node3");
+      lab.run("start node3"); // fails if the node refuses its folder before start returns
       assertThat(lab.cluster().await(v -> refused(v.nodes().get(VICTIM).process()), BOUND))
           .isTrue();
       assertThat(lab.view().nodes().get(VICTIM).quarantined().toString())

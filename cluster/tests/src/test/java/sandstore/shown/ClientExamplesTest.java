@@ -138,6 +138,9 @@ final class ClientExamplesTest {
     assertThat(lab.run("put --text hello /once --if-etag none").message()).contains("etag");
     assertThat(lab.run("put --text hello /once --if-etag soon").status()).isEqualTo(2);
 
+    assertThat(lab.run("put --text a /never --if-etag 7").message())
+        .isEqualTo("/never does not exist");
+
     lab.ok("cat /once --range 1-3");
     assertThat(field(lab, "cat", "text")).isEqualTo("ell");
     lab.ok("cat /once --range -2");

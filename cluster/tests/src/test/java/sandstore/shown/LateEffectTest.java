@@ -27,9 +27,9 @@ final class LateEffectTest {
       ScheduleStep full =
           step(0.5, 0.3, "full-disks", "disk node3 full 0B", "disk node3 ok", "start node3");
       ScheduleStep next = step(1, 0.3, "kills", "kill node2", "start node2");
-      ScheduleStep mends =
+      ScheduleStep heal =
           new ScheduleStep(1.5, 0.1, "kills", "all come back", List.of(), List.of("start all"));
-      List<ScheduleStep> steps = List.of(alone, full, next, mends);
+      List<ScheduleStep> steps = List.of(alone, full, next, heal);
       Schedule schedule = new Schedule(2, "raft", 3, 4, List.of("full-disks", "kills"), steps);
       SchedulePlayer schedulePlayer =
           ChaosSession.of(lab.lab(), lab.cluster()).play(schedule, stepResult -> {});

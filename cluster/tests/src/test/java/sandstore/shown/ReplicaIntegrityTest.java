@@ -43,7 +43,7 @@ final class ReplicaIntegrityTest {
       flipABit(chunkFiles(lab).get(1));
       lab.ok("scrub now");
       assertThat(lab.result("scrub").fields().get("damaged")).isEqualTo(1L);
-      mended(lab);
+      awaitRepair(lab);
       lab.ok("get /f COPY --from node2");
       assertThat(lab.path("COPY")).hasSameBinaryContentAs(file);
 
@@ -51,7 +51,7 @@ final class ReplicaIntegrityTest {
       Files.delete(chunkFiles(lab).get(0));
       lab.ok("start node2");
       await("the missing copy is back").atMost(BOUND).until(() -> node2(lab).chunks() == 5);
-      mended(lab);
+      awaitRepair(lab);
 
       collectsAnOrphan(lab);
       assertThat(Copies.of(lab, List.of("/f")))
@@ -61,7 +61,7 @@ final class ReplicaIntegrityTest {
     }
   }
 
-  private static void mended(TestLab lab) {
+  private static void awaitRepair(TestLab lab) {
     lab.ok("wait corrupt == 0 && underReplicated == 0 within 60s");
     assertThat(node2(lab).corruptChunks()).isZero();
   }

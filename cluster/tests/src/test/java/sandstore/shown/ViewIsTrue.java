@@ -37,7 +37,7 @@ final class ViewIsTrue {
   private static final Duration BOUND = Duration.ofSeconds(60);
 
   /** How long an event may take to reach the view. */
-  private static final Duration TOLD = Duration.ofSeconds(10);
+  private static final Duration EVENT_TIMEOUT = Duration.ofSeconds(10);
 
   private final Cluster cluster;
   private final Path home;
@@ -78,7 +78,8 @@ final class ViewIsTrue {
     if (first == null) {
       return List.of(id + " does not answer");
     }
-    boolean reached = cluster.await(v -> node(v, id).sequence() >= first.getUptoSequence(), TOLD);
+    boolean reached =
+        cluster.await(v -> node(v, id).sequence() >= first.getUptoSequence(), EVENT_TIMEOUT);
     if (!reached) {
       return List.of(id + ": the view does not reach event " + first.getUptoSequence());
     }

@@ -59,11 +59,6 @@ public final class LessonSuite implements BenchmarkSuite {
   }
 
   @Override
-  public String about() {
-    return "lessons: the next screen, from an event to its tick, a reset";
-  }
-
-  @Override
   public int order() {
     return 65;
   }

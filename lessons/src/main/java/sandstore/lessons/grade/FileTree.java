@@ -104,8 +104,6 @@ final class FileTree implements Closeable {
 
   /** There are more than {@value #MOST_FILES} files. */
   static final class TooManyFilesException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     TooManyFilesException() {
       super("holds more than " + MOST_FILES + " files");
     }

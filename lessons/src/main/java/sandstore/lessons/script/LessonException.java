@@ -4,8 +4,6 @@ import java.util.List;
 
 /** The file is not a valid lesson. Nothing of it was run. */
 public final class LessonException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final transient List<LintError> mistakes;
 
   LessonException(List<LintError> mistakes) {

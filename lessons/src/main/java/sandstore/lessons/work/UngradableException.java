@@ -2,8 +2,6 @@ package sandstore.lessons.work;
 
 /** A learner's work cannot be graded: it is damaged, of a newer lab, or of another lesson. */
 public final class UngradableException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   /**
    * @param reason continues a sentence that begins with "it": "is damaged"
    */

@@ -4,8 +4,6 @@ package sandstore.lab.history;
  * A file is not a valid history. The message begins with the file and the line: {@code h.edn:12:}.
  */
 public final class HistoryException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   HistoryException(String file, long line, String problem) {
     super(file + ":" + line + ": " + problem);
   }

@@ -13,9 +13,6 @@ public interface BenchmarkSuite {
   /** One lower-case word. */
   String name();
 
-  /** What it measures, in a few words. */
-  String about();
-
   /** Suites run in this order. */
   int order();
 

@@ -22,11 +22,6 @@ public final class FailoverSuite implements BenchmarkSuite {
   }
 
   @Override
-  public String about() {
-    return "from killing the leader to the next acknowledged write";
-  }
-
-  @Override
   public int order() {
     return 30;
   }

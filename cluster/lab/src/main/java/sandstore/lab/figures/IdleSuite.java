@@ -21,11 +21,6 @@ public final class IdleSuite implements BenchmarkSuite {
   }
 
   @Override
-  public String about() {
-    return "the memory of idle nodes, and the delay until the view has their events";
-  }
-
-  @Override
   public int order() {
     return 20;
   }

@@ -39,11 +39,6 @@ public final class MemorySuite implements BenchmarkSuite {
   }
 
   @Override
-  public String about() {
-    return "the peak memory of nodes and client while a file of 4 GiB is written and read";
-  }
-
-  @Override
   public int order() {
     return 60;
   }

@@ -37,11 +37,6 @@ public final class RepairSuite implements BenchmarkSuite {
   }
 
   @Override
-  public String about() {
-    return "a node with 1 GiB lost, until all chunks have three copies again";
-  }
-
-  @Override
   public int order() {
     return 50;
   }

@@ -18,11 +18,6 @@ public final class StartSuite implements BenchmarkSuite {
   }
 
   @Override
-  public String about() {
-    return "the prompt, and clusters of 3 and 5 nodes";
-  }
-
-  @Override
   public int order() {
     return 10;
   }

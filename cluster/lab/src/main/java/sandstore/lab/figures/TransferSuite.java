@@ -24,11 +24,6 @@ public final class TransferSuite implements BenchmarkSuite {
   }
 
   @Override
-  public String about() {
-    return "storing and fetching 256 MiB with three copies";
-  }
-
-  @Override
   public int order() {
     return 40;
   }

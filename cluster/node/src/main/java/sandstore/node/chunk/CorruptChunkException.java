@@ -2,8 +2,6 @@ package sandstore.node.chunk;
 
 /** The file of a chunk does not hold that chunk. */
 final class CorruptChunkException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   CorruptChunkException(String reason) {
     super(reason);
   }

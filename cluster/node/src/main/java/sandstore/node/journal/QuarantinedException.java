@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** This node must not join the cluster: its state is damaged, or lacks acknowledged data. */
 public final class QuarantinedException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   private final String what;
 
   /**

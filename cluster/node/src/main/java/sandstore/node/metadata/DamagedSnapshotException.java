@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** The bytes are not a valid snapshot of the namespace. */
 public final class DamagedSnapshotException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   public DamagedSnapshotException(String message) {
     super(message);
   }

@@ -85,7 +85,7 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
       return null;
     }
     if (claim.getGeneration() < known.getGeneration()) {
-      return "%s lives in its generation %s now, and this is what is left of generation %s"
+      return "%s is in generation %s now, but this folder is from generation %s"
           .formatted(node, known.getGeneration(), claim.getGeneration());
     }
     if (known.getState() == MemberEntry.State.REMOVED) {
@@ -100,7 +100,7 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
           .formatted(claim.getIncarnation(), known.getIncarnation());
     }
     if (claim.getLastIndex() < known.getDurableIndex()) {
-      return "it has kept entries up to %s, and now has them up to %s only"
+      return "it had entries up to %s, and now has them up to %s only"
           .formatted(known.getDurableIndex(), claim.getLastIndex());
     }
     if (claim.getMetaVersion() < known.getMetaVersion()) {

@@ -67,8 +67,6 @@ final class SnapshotCopy extends SnapshotCopier {
 
   /** The copy failed, but not because of the local disk. */
   private static final class CopyFailedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     CopyFailedException(String message) {
       super(message);
     }

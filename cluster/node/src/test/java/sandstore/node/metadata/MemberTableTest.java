@@ -31,7 +31,7 @@ class MemberTableTest {
         .isEqualTo(
             "an older folder was put back: this is its start 1, and start 1 was seen already");
     assertThat(objection(claim(1, 2, 11, 119, 7)))
-        .isEqualTo("it has kept entries up to 120, and now has them up to 119 only");
+        .isEqualTo("it had entries up to 120, and now has them up to 119 only");
     assertThat(objection(claim(1, 2, 11, 120, 6)))
         .isEqualTo("its term and vote were seen in version 7, and now they are in version 6");
   }
@@ -55,7 +55,7 @@ class MemberTableTest {
     assertThat(admit(2)).as("asked again").isEmpty();
 
     assertThat(objection(claim(1, 2, 11, 120, 7)))
-        .isEqualTo("node2 lives in its generation 2 now, and this is what is left of generation 1");
+        .isEqualTo("node2 is in generation 2 now, but this folder is from generation 1");
     assertThat(objection(claim(2, 1, 12, 0, 1))).isNull();
     register(claim(2, 1, 12, 0, 1), 130, 2);
 

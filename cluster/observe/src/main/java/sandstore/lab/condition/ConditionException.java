@@ -2,8 +2,6 @@ package sandstore.lab.condition;
 
 /** The text of a condition does not compile. */
 public final class ConditionException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   private final int position;
   private final String hint;
 

@@ -75,8 +75,6 @@ final class GuardedValue extends AbstractMap<String, Object> {
   }
 
   private static final class UnknownValueException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     UnknownValueException(String message) {
       super(message);
     }

@@ -2,8 +2,6 @@ package sandstore.lab.syntax;
 
 /** The input is invalid, or the command is not possible now. Nothing was changed. */
 public final class UsageException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   private final String hint;
   private final int line;
   private final String typed;

@@ -5,8 +5,6 @@ package sandstore.lab.text;
  * column where there is one: {@code notes.lab:3:7: ..}. Nothing was changed.
  */
 public final class BadTextException extends RuntimeException {
-  private static final long serialVersionUID = 1L;
-
   private final String file;
   private final int line;
   private final int column;

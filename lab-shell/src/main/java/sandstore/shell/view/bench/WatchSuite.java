@@ -38,11 +38,6 @@ public final class WatchSuite implements BenchmarkSuite {
   }
 
   @Override
-  public String about() {
-    return "views: their processor time, freshness, and cost for a load";
-  }
-
-  @Override
   public int order() {
     return 60;
   }

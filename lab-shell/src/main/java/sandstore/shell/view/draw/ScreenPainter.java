@@ -87,8 +87,6 @@ public final class ScreenPainter {
    * Lanterna computes wrong widths: it takes every character with a combining mark for a wide one.
    */
   private static final class Cell extends TextCharacter {
-    private static final long serialVersionUID = 1;
-
     private final String text;
     private final boolean wide;
 

@@ -22,8 +22,6 @@ public final class EqualStates extends Invariant {
 
   private final Map<Long, StateHash> byIndex =
       new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<Long, StateHash> eldest) {
           return size() > MAX_HASHES;

@@ -25,8 +25,6 @@ record StepPlaceholders(Cluster cluster, Random random) {
 
   /** A placeholder has no value now. */
   static final class NoValueException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     NoValueException(String message) {
       super(message);
     }

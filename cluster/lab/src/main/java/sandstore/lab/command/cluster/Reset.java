@@ -11,7 +11,7 @@ import sandstore.lab.LabCommand;
 @Command(
     name = "reset",
     headerHeading = "Cluster",
-    description = "Ends all nodes, and deletes their data in the lab's home. Other files stay.",
+    description = "Deletes the data of a cluster that is down. Other files in the home stay.",
     footer = {"  reset", "  up replicated"})
 public final class Reset implements LabCommand {
   @Override
