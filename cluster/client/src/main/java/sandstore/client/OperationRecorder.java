@@ -20,7 +20,7 @@ final class OperationRecorder {
     private long index;
 
     /** Sets the content to report after a failure. Call it before the operation can take effect. */
-    void intend(Content intended) {
+    void setIntendedContent(Content intended) {
       content = intended;
     }
 

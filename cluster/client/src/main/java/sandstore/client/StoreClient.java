@@ -158,7 +158,7 @@ public final class StoreClient implements AutoCloseable {
         path,
         call,
         (context, entry) -> {
-          entry.intend(noContent(call));
+          entry.setIntendedContent(noContent(call));
           ContentPreview preview = new ContentPreview();
           var download = new FileDownload(resources, Range.WHOLE, preview.wrap(to), context);
           FileDownload.Read read = download.get(path, from, progress);
@@ -185,7 +185,7 @@ public final class StoreClient implements AutoCloseable {
         path,
         call,
         (context, entry) -> {
-          entry.intend(noContent(call));
+          entry.setIntendedContent(noContent(call));
           var read = new FileDownload(resources, range, to, context).get(path, from, progress);
           entry.complete(read.appliedIndex(), noContent(call));
           return read.info();
@@ -253,7 +253,7 @@ public final class StoreClient implements AutoCloseable {
         path,
         call,
         (context, entry) -> {
-          entry.intend(noContent(call));
+          entry.setIntendedContent(noContent(call));
           StatResponse response = reads.stat(path, context);
           entry.complete(response.getStamp().getAppliedIndex(), content(response.getInfo(), call));
           return response;
@@ -286,7 +286,7 @@ public final class StoreClient implements AutoCloseable {
         path,
         call,
         (context, entry) -> {
-          entry.intend(noContent(call));
+          entry.setIntendedContent(noContent(call));
           ManifestResponse response = reads.manifest(path, context);
           FileInfo info = response.getManifest().getInfo();
           entry.complete(response.getStamp().getAppliedIndex(), content(info, call));
@@ -344,7 +344,7 @@ public final class StoreClient implements AutoCloseable {
         path,
         call,
         (context, entry) -> {
-          entry.intend(content);
+          entry.setIntendedContent(content);
           var response = updates.propose(operation.build(), context);
           entry.complete(response.getIndex(), content);
           return response.getResult().getFile();
@@ -365,7 +365,8 @@ public final class StoreClient implements AutoCloseable {
         call,
         (context, entry) -> {
           Consumer<ByteString> beforeCommit =
-              sha256 -> entry.intend(Content.of(uncommitted, sha256, preview.text(), false));
+              sha256 ->
+                  entry.setIntendedContent(Content.of(uncommitted, sha256, preview.text(), false));
           var file = new FileUpload(resources, updates, path, context, progress, beforeCommit);
           FileUpload.Written written = upload.run(file, preview);
           Content content = Content.of(written.info(), written.sha256(), preview.text(), false);

@@ -99,7 +99,7 @@ final class ReplicaRegistration implements AutoCloseable {
       HeartbeatRequest heartbeat = node.equals(self) ? ownHeartbeat.get() : membership.lastOf(node);
       if (heartbeat == null
           || !heartbeat.hasClaim()
-          || members.objection(node, heartbeat.getClaim()) != null
+          || members.rejectionReason(node, heartbeat.getClaim()) != null
           || heartbeat.getClaim().getGeneration() < members.generation(node)) {
         continue;
       }

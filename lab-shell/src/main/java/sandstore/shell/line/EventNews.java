@@ -44,7 +44,7 @@ final class EventNews implements AutoCloseable {
   private void print(EventNotifier.Line line) {
     Style style = line.importance() == EventImportance.LOUD ? Style.BAD : Style.DIM;
     if (!output.viewOpen()) { // else the view shows it
-      output.say(style.of(line.text()));
+      output.printAbove(style.of(line.text()));
     }
   }
 

@@ -34,10 +34,10 @@ final class ProgressBar {
     if (!progress.detail().isEmpty()) {
       after.add(progress.detail());
     }
-    int room = room(progress.task(), after, columns);
+    int room = freeColumns(progress.task(), after, columns);
     while (room < SHORTEST && after.size() > 2) {
       after.remove(after.size() - 1);
-      room = room(progress.task(), after, columns);
+      room = freeColumns(progress.task(), after, columns);
     }
     String tail = String.join("  ", after);
     if (progress.total() <= 0 || room < SHORTEST) {
@@ -54,7 +54,7 @@ final class ProgressBar {
   }
 
   /** Columns that are left for the bar. */
-  private static int room(String task, List<String> after, int columns) {
+  private static int freeColumns(String task, List<String> after, int columns) {
     String rest = task + "  [" + "]  " + String.join("  ", after);
     return columns - 1 - Style.strip(rest).length();
   }

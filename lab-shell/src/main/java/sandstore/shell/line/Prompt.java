@@ -236,7 +236,7 @@ public final class Prompt {
     return () -> {
       failures.attempt("the progress bar", promptPrinter::tick);
       failures.attempt("the news of the cluster", () -> news.ifPresent(EventNews::tick));
-      failures.next().ifPresent(line -> output.say(Style.WARN.of(line)));
+      failures.next().ifPresent(line -> output.printAbove(Style.WARN.of(line)));
       lab.endReason().ifPresent(why -> stopReading(reading));
     };
   }
@@ -247,7 +247,8 @@ public final class Prompt {
       return text.run(entered);
     } catch (RuntimeException e) {
       LOG.error("running {}", entered, e);
-      output.say(Style.BAD.of("the answer could not be shown (lab.log in the home says why)"));
+      output.printAbove(
+          Style.BAD.of("the answer could not be shown (lab.log in the home says why)"));
       return true;
     }
   }
@@ -270,7 +271,7 @@ public final class Prompt {
   }
 
   private void show(Reply.Result result) {
-    FullScreen.Host host = new FullScreen.Host(terminal, this::readerOn, output::say);
+    FullScreen.Host host = new FullScreen.Host(terminal, this::readerOn, output::printAbove);
     output.showView(() -> views.show(result, host));
   }
 
@@ -281,7 +282,8 @@ public final class Prompt {
       reader.getHistory().load(); // with the lines that were typed in the view
     } catch (IOException | RuntimeException e) {
       LOG.error("{}", result.kind(), e);
-      output.say(Style.BAD.of("the view failed and was closed (lab.log in the home says why)"));
+      output.printAbove(
+          Style.BAD.of("the view failed and was closed (lab.log in the home says why)"));
     }
     refresher.forget();
   }
@@ -327,11 +329,11 @@ public final class Prompt {
   private void welcome() {
     Optional<String> host = lab.host();
     if (host.isPresent()) {
-      output.say(Welcome.attached(host.get()));
+      output.printAbove(Welcome.attached(host.get()));
     } else if (isNew()) {
-      Welcome.lines(stored).forEach(output::say);
+      Welcome.lines(stored).forEach(output::printAbove);
     } else {
-      reminder.ifPresent(output::say);
+      reminder.ifPresent(output::printAbove);
     }
   }
 
@@ -339,7 +341,7 @@ public final class Prompt {
     ClusterView view = lab.view();
     Optional<String> why = lab.endReason().map(Style.WARN::of);
     Optional<String> attached = lab.host().map(host -> Farewell.attached(host, view));
-    why.or(() -> attached).or(() -> Farewell.of(view)).ifPresent(output::say);
+    why.or(() -> attached).or(() -> Farewell.of(view)).ifPresent(output::printAbove);
     output.close();
     lab.close();
   }

@@ -63,10 +63,10 @@ final class PromptPrinter implements ReplyPrinter {
       } else if (result.json()) {
         output.printUnwrapped(JsonLines.line(result));
       } else {
-        output.say(views.lines(result, output.columns()));
+        output.printAbove(views.lines(result, output.columns()));
       }
     } else if (reply instanceof Reply.Note note) {
-      output.say(Style.DIM.of(note.text()));
+      output.printAbove(Style.DIM.of(note.text()));
     } else if (reply instanceof Reply.Progress progress) {
       progress(progress, nanos.getAsLong());
     }
@@ -132,6 +132,6 @@ final class PromptPrinter implements ReplyPrinter {
   public synchronized void ended(CommandResult outcome) {
     endSilence();
     endTask();
-    output.say(ReplyPrinter.failure(outcome));
+    output.printAbove(ReplyPrinter.failure(outcome));
   }
 }

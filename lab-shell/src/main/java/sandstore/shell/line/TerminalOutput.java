@@ -52,7 +52,7 @@ final class TerminalOutput {
   private boolean viewOpen;
 
   /** The terminal shows typed keys itself, because the line editor has failed. */
-  private boolean echoes;
+  private boolean setEcho;
 
   private final Queue<String> waitingLines = EvictingQueue.create(KEPT);
 
@@ -79,11 +79,11 @@ final class TerminalOutput {
   }
 
   /** Prints a line above the input or the bar. */
-  void say(String text) {
-    say(List.of(text));
+  void printAbove(String text) {
+    printAbove(List.of(text));
   }
 
-  void say(List<String> texts) {
+  void printAbove(List<String> texts) {
     reader.locked(
         () ->
             print(texts.stream().flatMap(t -> WrappedLines.lines(t, columns()).stream()).toList()));
@@ -120,7 +120,7 @@ final class TerminalOutput {
 
   private void draw() {
     AttributedString below = status();
-    if (!viewOpen && !echoes && !reader.typing() && (!bar.isEmpty() || below.length() > 0)) {
+    if (!viewOpen && !setEcho && !reader.typing() && (!bar.isEmpty() || below.length() > 0)) {
       terminal.writer().print(row(bar));
       if (below.length() > 0) {
         terminal.writer().print("\r\n" + row(below.toAnsi()) + UP);
@@ -196,11 +196,11 @@ final class TerminalOutput {
   }
 
   /** While the terminal shows typed keys itself, nothing is redrawn. */
-  void echoes(boolean now) {
+  void setEcho(boolean now) {
     reader.locked(
         () -> {
           begin();
-          echoes = now;
+          setEcho = now;
           terminal.flush();
         });
   }
@@ -235,7 +235,8 @@ final class TerminalOutput {
           size = now;
           if (redraws && !reportedTooSmall && !fits(now)) {
             reportedTooSmall = true;
-            say(TOO_SMALL.formatted(now.getColumns(), now.getRows(), LEAST_COLUMNS, LEAST_ROWS));
+            printAbove(
+                TOO_SMALL.formatted(now.getColumns(), now.getRows(), LEAST_COLUMNS, LEAST_ROWS));
           }
         });
     return true;

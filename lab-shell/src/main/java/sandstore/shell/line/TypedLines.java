@@ -69,7 +69,7 @@ final class TypedLines {
   private boolean reported() {
     try {
       restore.run();
-      output.say(
+      output.printAbove(
           Style.WARN.of(
               failures < MOST_FAILURES
                   ? "the line editor failed; the line was not run (lab.log in the home says why)"
@@ -104,7 +104,7 @@ final class TypedLines {
     echoing.setLocalFlag(Attributes.LocalFlag.ICANON, true);
     terminal.setAttributes(echoing);
     try {
-      output.echoes(true);
+      output.setEcho(true);
       terminal.writer().print(prompt);
       terminal.flush();
       StringBuilder line = new StringBuilder();
@@ -117,7 +117,7 @@ final class TypedLines {
     } catch (IOException gone) {
       return Optional.empty();
     } finally {
-      output.echoes(false);
+      output.setEcho(false);
       terminal.setAttributes(before);
     }
   }

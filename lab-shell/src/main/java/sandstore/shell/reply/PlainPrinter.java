@@ -46,26 +46,26 @@ public final class PlainPrinter implements ReplyPrinter {
       }
       out.flush();
     } else if (reply instanceof Reply.Note note) {
-      say(sentences ? PlainSentences.withoutDrawings(note.text()) : note.text());
+      printLine(sentences ? PlainSentences.withoutDrawings(note.text()) : note.text());
     } else if (reply instanceof Reply.Progress progress) {
-      quarters.at(nanos.getAsLong(), progress).ifPresent(this::say);
+      quarters.at(nanos.getAsLong(), progress).ifPresent(this::printLine);
     }
   }
 
   @Override
   public synchronized void ended(CommandResult outcome) {
-    ReplyPrinter.failure(outcome).forEach(this::say);
+    ReplyPrinter.failure(outcome).forEach(this::printLine);
   }
 
   @Override
   public synchronized void ended(CommandResult outcome, ScriptPosition position) {
     ended(outcome);
     if (outcome.status() != 0) {
-      say("  " + position.words());
+      printLine("  " + position.words());
     }
   }
 
-  private void say(String text) {
+  private void printLine(String text) {
     err.println(Style.strip(text));
     err.flush();
   }

@@ -28,8 +28,8 @@ public final class WrappedLines {
     }
     String indent = " ".repeat(indent(Style.strip(text), columns));
     List<String> lines = new ArrayList<>();
-    while (rest.columnLength() > room(lines, indent, columns)) {
-      AttributedString fitting = rest.columnSubSequence(0, room(lines, indent, columns));
+    while (rest.columnLength() > freeColumns(lines, indent, columns)) {
+      AttributedString fitting = rest.columnSubSequence(0, freeColumns(lines, indent, columns));
       int end = breakAt(rest.toString(), fitting.length(), lines.isEmpty() ? indent.length() : 0);
       lines.add((lines.isEmpty() ? "" : indent) + rest.subSequence(0, end).toAnsi());
       int next = end;
@@ -44,7 +44,7 @@ public final class WrappedLines {
     return lines;
   }
 
-  private static int room(List<String> lines, String indent, int columns) {
+  private static int freeColumns(List<String> lines, String indent, int columns) {
     return lines.isEmpty() ? columns : columns - indent.length();
   }
 

@@ -59,7 +59,7 @@ public final class PartitionSides {
   }
 
   /** Number of running voters on the largest side. */
-  public static long together(ClusterView view) {
+  public static long votersOnLargestSide(ClusterView view) {
     return of(view).stream().mapToLong(side -> runningVoters(view, side)).max().orElse(0);
   }
 }

@@ -68,7 +68,7 @@ public record ViewOptions(
   }
 
   /** Changes to another view, at its newest row and its first pane. */
-  public ViewOptions showing(String view) {
+  public ViewOptions withView(String view) {
     Set<Flag> kept = has(Flag.ROUTINE) ? Set.of(Flag.ROUTINE) : Set.of();
     return new ViewOptions(view, mode, frozenAt, 0, 0, filter, kept, paneUp, as, theme);
   }

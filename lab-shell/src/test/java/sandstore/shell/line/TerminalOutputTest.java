@@ -111,14 +111,14 @@ class TerminalOutputTest {
   @Test
   void whatIsDrawnAgainIsClearedWhateverAResizeDidToIt() throws IOException {
     TerminalOutput output = screen(new TerminalAbilities(true, true, false));
-    output.say("a line that stays");
+    output.printAbove("a line that stays");
     output.state("lab > ", STATUS);
     output.bar("put /big  52 %");
     for (int columns : new int[] {45, 60, 20, 60}) {
       virtual.screen().setSize(Size.of(columns, 10));
       terminal.setSize(Size.of(columns, 10));
       output.bar("put /big  53 %");
-      output.say("more");
+      output.printAbove("more");
     }
     output.close();
 

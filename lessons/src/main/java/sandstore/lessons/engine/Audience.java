@@ -48,7 +48,7 @@ final class Audience {
     if (votesNow.all() > 1) {
       votes.put(question.id(), votesNow);
     }
-    return votesNow.most();
+    return votesNow.mostVoted();
   }
 
   /** The votes for this question; empty if only a letter was typed. */

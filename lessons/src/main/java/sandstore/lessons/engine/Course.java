@@ -66,7 +66,7 @@ public final class Course {
     boolean open = done || missing.isEmpty();
     String name = String.format("%-" + widest + "s", id);
     String unbegun = id.equals(next) ? Style.NODE.of("→") : open ? "·" : Style.DIM.of("∙");
-    String mark = done ? Style.GOOD.of("✓") : progress.begun(id) ? Style.WARN.of("▸") : unbegun;
+    String mark = done ? Style.GOOD.of("✓") : progress.hasBegun(id) ? Style.WARN.of("▸") : unbegun;
     String state = state(lesson, progress) + (id.equals(next) ? ", next" : "");
     String after = open ? "" : ", after " + String.join(", ", missing);
     String head = mark + " " + (open ? Style.STRONG.of(name) : name);
@@ -83,7 +83,7 @@ public final class Course {
     if (progress.done(id)) {
       return "done" + (progress.hints(id) > 0 ? ", hints " + progress.hints(id) : "");
     }
-    return progress.begun(id) ? position(lesson, progress) : lesson.minutes() + " min";
+    return progress.hasBegun(id) ? position(lesson, progress) : lesson.minutes() + " min";
   }
 
   /** {@code at 2 of 4}: the screen at which the lesson goes on. */
@@ -102,7 +102,7 @@ public final class Course {
                     "title", l.title(),
                     "minutes", l.minutes(),
                     "done", progress.done(l.id()),
-                    "begun", progress.begun(l.id()),
+                    "begun", progress.hasBegun(l.id()),
                     "next", l.id().equals(next),
                     "opens", unlocks(l, all, progress),
                     "prerequisites", l.prerequisites()))

@@ -42,7 +42,7 @@ public final class CourseTranscript {
     String state =
         progress.done(id)
             ? ("done " + progress.day(id)).strip()
-            : progress.begun(id) ? Course.position(lesson, progress) : "";
+            : progress.hasBegun(id) ? Course.position(lesson, progress) : "";
     String hints = progress.hints(id) < 0 ? "" : String.valueOf(progress.hints(id));
     String score = predictions.isEmpty() ? "" : right + " of " + predictions.size();
     return "| %s | %s | %s | %s |\n".formatted(cell(lesson.title()), state, hints, score);

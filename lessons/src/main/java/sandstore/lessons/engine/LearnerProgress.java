@@ -92,7 +92,7 @@ public final class LearnerProgress {
     return presented ? 0 : Math.max(0, lastNumber("at " + lesson) - 1);
   }
 
-  public synchronized boolean begun(String lesson) {
+  public synchronized boolean hasBegun(String lesson) {
     return lines.containsKey("at " + lesson);
   }
 

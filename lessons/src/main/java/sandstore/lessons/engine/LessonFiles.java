@@ -44,11 +44,11 @@ final class LessonFiles {
     if (mark == null) {
       throw new IOException("no lessons on the class path");
     }
-    return beside(mark);
+    return inFolderOf(mark);
   }
 
   /** The lessons in the folder of this file, which may be in a jar. */
-  static Map<String, String> beside(URL mark) throws IOException {
+  static Map<String, String> inFolderOf(URL mark) throws IOException {
     try {
       if (!(mark.openConnection() instanceof JarURLConnection inJar)) {
         return folder(Path.of(mark.toURI()).resolveSibling("."));

@@ -31,11 +31,11 @@ record LessonPlayer(
     values.begin(screen);
     checks.begin(screen);
     texts.print(context, texts.heading(position.lesson(), screen));
-    go(context);
+    playToNextInput(context);
   }
 
   /** Shows parts up to the next one that the learner must answer or do. */
-  void go(CommandContext context) throws InterruptedException {
+  void playToNextInput(CommandContext context) throws InterruptedException {
     while (!position.atTheEndOfTheScreen()) {
       if (show(context, position.now().parts().get(position.part()))) {
         return;

@@ -148,7 +148,7 @@ public final class LessonSession implements SessionExtension {
       return;
     }
     if (position.current(ScreenPart.Typing.class).isPresent()) {
-      player.go(context); // from the line that failed
+      player.playToNextInput(context); // from the line that failed
       return;
     }
     refuseIfAsked();
@@ -161,14 +161,14 @@ public final class LessonSession implements SessionExtension {
           "this task is not done yet; still open: " + missing(task.get()),
           "task shows it again; hint helps");
     } else {
-      player.go(context); // checks again
+      player.playToNextInput(context); // checks again
     }
   }
 
   private void forward(CommandContext context) {
     position.turnPages(-1);
     if (position.back() > 0) {
-      again(context);
+      repeatTask(context);
     } else {
       task(context);
     }
@@ -188,7 +188,7 @@ public final class LessonSession implements SessionExtension {
       progress.at(lesson.id(), position.screen() + 1);
       player.begin(context, position.screen() + 1);
     } else {
-      player.go(context);
+      player.playToNextInput(context);
     }
   }
 
@@ -213,10 +213,10 @@ public final class LessonSession implements SessionExtension {
       throw new UsageException("this is the first screen", "next goes on");
     }
     position.turnPages(1);
-    again(context);
+    repeatTask(context);
   }
 
-  private void again(CommandContext context) {
+  private void repeatTask(CommandContext context) {
     int screen = position.screen() - position.back();
     texts.print(context, texts.again(lesson, screen, values.shown(screen)));
   }
@@ -326,7 +326,7 @@ public final class LessonSession implements SessionExtension {
     }
     position.returnToPresent();
     position.nextPart();
-    player.go(context);
+    player.playToNextInput(context);
   }
 
   /** Starts this screen again, on a new cluster in the state in which the screen begins. */

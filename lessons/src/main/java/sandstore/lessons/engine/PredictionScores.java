@@ -50,7 +50,7 @@ record PredictionScores(Map<String, Score> byConcept) {
   }
 
   /** Concepts with at least one wrong prediction: {@code split vote 0/1}. */
-  List<String> weak() {
+  List<String> weakConcepts() {
     return byConcept.entrySet().stream()
         .filter(e -> e.getValue().right() < e.getValue().made())
         .map(e -> e.getKey() + " " + e.getValue().right() + "/" + e.getValue().made())
@@ -61,7 +61,7 @@ record PredictionScores(Map<String, Score> byConcept) {
     List<String> lines = new ArrayList<>();
     int right = byConcept.values().stream().mapToInt(Score::right).sum();
     lines.add("predictions: " + right + " of " + made() + " came true");
-    List<String> weak = weak();
+    List<String> weak = weakConcepts();
     if (!weak.isEmpty()) {
       lines.add(Style.DIM.of("look again at: ") + String.join(", ", weak));
     }

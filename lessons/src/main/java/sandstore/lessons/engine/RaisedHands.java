@@ -50,7 +50,7 @@ record RaisedHands(Map<String, Integer> byChoice) {
   }
 
   /** The choice with most votes; the first of them if several have as many. */
-  String most() {
+  String mostVoted() {
     return Collections.max(byChoice.entrySet(), Map.Entry.comparingByValue()).getKey();
   }
 

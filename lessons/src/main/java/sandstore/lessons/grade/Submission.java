@@ -68,7 +68,7 @@ public final class Submission {
       Path file, StoredPasses passes, List<String> lessons, ToIntFunction<String> hints)
       throws IOException {
     Map<String, Integer> screens = new LinkedHashMap<>();
-    lessons.forEach(lesson -> screens.put(lesson, passes.kept(lesson).size()));
+    lessons.forEach(lesson -> screens.put(lesson, passes.passFile(lesson).size()));
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     List<String> text = new ArrayList<>(List.of(TITLE, "java " + Runtime.version(), "made " + now));
     screens.keySet().stream()
@@ -79,7 +79,7 @@ public final class Submission {
       out.putNextEntry(new ZipEntry(NAME));
       out.write((String.join("\n", text) + "\n").getBytes(UTF_8));
       for (String lesson : screens.keySet()) {
-        for (Path pass : passes.kept(lesson)) {
+        for (Path pass : passes.passFile(lesson)) {
           pack(out, lesson + "/" + pass.getFileName(), pass);
         }
       }

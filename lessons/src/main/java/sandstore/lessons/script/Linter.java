@@ -58,7 +58,7 @@ public final class Linter {
     lesson.tasks().filter(ScreenPart.Task::byLearner).forEach(task -> task(task, solved));
     conditions();
     commands();
-    looks();
+    checkLookSteps();
     concepts();
     if (lesson.takesValues()) {
       mistakes.addAll(RunNames.mistakes(lesson));
@@ -141,7 +141,7 @@ public final class Linter {
             q -> wrong(q.line(), q.id() + " is about " + q.about() + ", not a concept it lists"));
   }
 
-  private void looks() {
+  private void checkLookSteps() {
     String known = String.join(", ", VIEWS.stream().sorted().toList());
     lesson
         .parts(ScreenPart.Look.class)

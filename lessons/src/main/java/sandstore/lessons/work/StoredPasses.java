@@ -58,7 +58,7 @@ public record StoredPasses(Path folder) {
    */
   public void end(Lesson lesson, int screen, PassRecorder recorder, int completed) {
     Path open = open(lesson, screen);
-    Path kept = kept(lesson, screen);
+    Path kept = passFile(lesson, screen);
     try {
       if (recorder.close(completed) && isBetter(kept, lesson, completed)) {
         remove(kept);
@@ -81,7 +81,7 @@ public record StoredPasses(Path folder) {
     return folder.resolve(lesson.id()).resolve(number(screen) + OPEN);
   }
 
-  private Path kept(Lesson lesson, int screen) {
+  private Path passFile(Lesson lesson, int screen) {
     return folder.resolve(lesson.id()).resolve(number(screen));
   }
 
@@ -93,12 +93,12 @@ public record StoredPasses(Path folder) {
   public List<String> lessons() {
     return list(folder).stream()
         .map(p -> String.valueOf(p.getFileName()))
-        .filter(l -> !kept(l).isEmpty())
+        .filter(l -> !passFile(l).isEmpty())
         .toList();
   }
 
   /** The folders of a lesson's saved passes, in order. */
-  public List<Path> kept(String lesson) {
+  public List<Path> passFile(String lesson) {
     return list(folder.resolve(lesson)).stream()
         .filter(p -> !p.toString().endsWith(OPEN) && Files.exists(p.resolve(ScreenPass.MARKS)))
         .toList();

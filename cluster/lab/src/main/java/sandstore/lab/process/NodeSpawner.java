@@ -74,6 +74,6 @@ public record NodeSpawner(
   /** Forgets a process that has ended. */
   public void ended(NodeProcess process) throws IOException {
     reaper.ended(process.pid());
-    watchdog.gone(process.pid());
+    watchdog.forget(process.pid());
   }
 }

@@ -43,7 +43,7 @@ public final class Watchdog implements AutoCloseable {
   }
 
   /** Forgets an exited process, because the system may reuse its id. */
-  public void gone(long pid) throws IOException {
+  public void forget(long pid) throws IOException {
     send("gone " + pid);
   }
 

@@ -150,7 +150,7 @@ class NodeSpawnerTest {
       watchdog.add(mine.pid());
       watchdog.add(stopped.pid());
       watchdog.add(forgotten.pid());
-      watchdog.gone(forgotten.pid());
+      watchdog.forget(forgotten.pid());
       send("TERM", watchdog.handle().pid());
 
       watchdog.close();

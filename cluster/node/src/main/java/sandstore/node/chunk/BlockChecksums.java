@@ -9,7 +9,7 @@ import sandstore.wire.checksum.Crc32c;
  */
 final class BlockChecksums {
   private final int[] blocks;
-  private int whole;
+  private int chunkChecksum;
   private int block;
   private long length;
 
@@ -39,7 +39,7 @@ final class BlockChecksums {
       length += n;
       at += n;
     }
-    whole = Crc32c.join(whole, all, bytes.remaining());
+    chunkChecksum = Crc32c.join(chunkChecksum, all, bytes.remaining());
     return all == expected;
   }
 
@@ -47,8 +47,8 @@ final class BlockChecksums {
     return length;
   }
 
-  int whole() {
-    return whole;
+  int chunkChecksum() {
+    return chunkChecksum;
   }
 
   /** One checksum for each block. The last one covers the bytes that have arrived. */

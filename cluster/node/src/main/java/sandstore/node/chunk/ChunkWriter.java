@@ -51,7 +51,7 @@ public final class ChunkWriter implements Closeable {
 
   /** The checksum of the bytes accepted so far. */
   public int crc32c() {
-    return checksums.whole();
+    return checksums.chunkChecksum();
   }
 
   /**
@@ -161,7 +161,7 @@ public final class ChunkWriter implements Closeable {
       store.failures.refuseAfterFailedForce();
       check(position() == length, "only " + position() + " of " + length + " bytes came");
       if (target == null) {
-        store.compare(key, length, checksums.whole());
+        store.compare(key, length, checksums.chunkChecksum());
       } else {
         place(target);
       }
@@ -172,11 +172,12 @@ public final class ChunkWriter implements Closeable {
     closed = true;
     releaseSpace();
     store.finished(key);
-    return new Stored(key, length, checksums.whole());
+    return new Stored(key, length, checksums.chunkChecksum());
   }
 
   private void place(OpenFile to) {
-    ChunkHeader header = new ChunkHeader(key, length, checksums.whole(), checksums.blocks());
+    ChunkHeader header =
+        new ChunkHeader(key, length, checksums.chunkChecksum(), checksums.blocks());
     try (DirectBuffers.Loan loan = store.directBuffers.borrow()) {
       header.encode(loan.buffer());
       to.file().writeFully(loan.buffer(), 0);
@@ -193,7 +194,7 @@ public final class ChunkWriter implements Closeable {
     } catch (IOException e) {
       throw store.failures.failed(to.path(), "close", e);
     }
-    store.place(to.path(), new StoredChunk(key, length).learnCrc(checksums.whole()));
+    store.place(to.path(), new StoredChunk(key, length).learnCrc(checksums.chunkChecksum()));
   }
 
   /** Ends the reservation of the header, and of bytes that were not written. */

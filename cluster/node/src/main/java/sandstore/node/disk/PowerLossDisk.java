@@ -243,8 +243,8 @@ public final class PowerLossDisk extends ForwardingDisk {
     } else if (kept == 0) {
       file.moved(change, null);
     } else {
-      open.put(UnsyncedWrites.kept(kept), file);
-      file.moved(change, UnsyncedWrites.kept(kept));
+      open.put(UnsyncedWrites.keptFilePath(kept), file);
+      file.moved(change, UnsyncedWrites.keptFilePath(kept));
     }
   }
 
@@ -254,7 +254,7 @@ public final class PowerLossDisk extends ForwardingDisk {
 
   private void keep(long number, Path file) throws IOException {
     if (number > 0 && disk.exists(file)) {
-      Path kept = root.resolve(UnsyncedWrites.kept(number));
+      Path kept = root.resolve(UnsyncedWrites.keptFilePath(number));
       if (hasLinks) {
         linking.link(kept, file);
       } else {
@@ -264,7 +264,8 @@ public final class PowerLossDisk extends ForwardingDisk {
   }
 
   private void forgetOpenFile(UnsyncedWrites.Name name) {
-    OpenFileBytes file = name.kept() > 0 ? open.remove(UnsyncedWrites.kept(name.kept())) : null;
+    OpenFileBytes file =
+        name.kept() > 0 ? open.remove(UnsyncedWrites.keptFilePath(name.kept())) : null;
     if (file != null) {
       file.deleted();
     }
@@ -272,7 +273,7 @@ public final class PowerLossDisk extends ForwardingDisk {
 
   private void deleteKept(UnsyncedWrites.Name name) throws IOException {
     if (name.kept() > 0) {
-      disk.delete(root.resolve(UnsyncedWrites.kept(name.kept())));
+      disk.delete(root.resolve(UnsyncedWrites.keptFilePath(name.kept())));
     }
   }
 
@@ -294,7 +295,7 @@ public final class PowerLossDisk extends ForwardingDisk {
           kept);
       if (kept > 0) {
         keptBytes += disk.size(file);
-        disk.rename(file, root.resolve(UnsyncedWrites.kept(kept)));
+        disk.rename(file, root.resolve(UnsyncedWrites.keptFilePath(kept)));
       } else {
         disk.delete(file);
       }

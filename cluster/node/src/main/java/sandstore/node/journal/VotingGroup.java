@@ -42,7 +42,7 @@ public interface VotingGroup {
    *
    * @return why that node must not rejoin; null if it may
    */
-  @Nullable String objection(NodeId node, Claim claim);
+  @Nullable String rejectionReason(NodeId node, Claim claim);
 
   /** Reports that the peers have found this node's state out of date, and halts the node. */
   void halt(String reason);

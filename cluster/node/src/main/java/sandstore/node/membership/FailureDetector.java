@@ -55,7 +55,7 @@ final class FailureDetector {
     }
   }
 
-  List<Change> heard(NodeId from, long nowMillis) {
+  List<Change> recordContact(NodeId from, long nowMillis) {
     Peer peer = peers.get(from);
     if (peer == null) {
       return List.of();

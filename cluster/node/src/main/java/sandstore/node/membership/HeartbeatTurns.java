@@ -19,14 +19,14 @@ final class HeartbeatTurns {
   private final Set<NodeId> answering = ConcurrentHashMap.newKeySet();
 
   /** The time of the last heartbeat from each peer that receives this node's replies. */
-  private final Map<NodeId, Long> asked = new ConcurrentHashMap<>();
+  private final Map<NodeId, Long> recordHeartbeat = new ConcurrentHashMap<>();
 
   HeartbeatTurns(long intervalMillis) {
     this.halfMillis = intervalMillis / 2;
   }
 
   boolean shouldSend(NodeId peer, long nowMillis) {
-    Long at = asked.get(peer);
+    Long at = recordHeartbeat.get(peer);
     return at == null || nowMillis - at > halfMillis;
   }
 
@@ -44,9 +44,9 @@ final class HeartbeatTurns {
   }
 
   /** Records a heartbeat. {@code reached} says whether the peer receives this node's replies. */
-  void asked(NodeId peer, boolean reached, long nowMillis) {
+  void recordHeartbeat(NodeId peer, boolean reached, long nowMillis) {
     if (reached) {
-      asked.put(peer, nowMillis);
+      recordHeartbeat.put(peer, nowMillis);
     }
   }
 }

@@ -71,7 +71,7 @@ public final class Membership implements AutoCloseable {
     this.mutual = schedule.mutual();
     this.knownNodes = KnownNodes.of(settings, MemberTable.EMPTY);
     this.detector = new FailureDetector(settings.others(), timeout, 3 * timeout);
-    activity.listen(this::heard);
+    activity.listen(this::recordContact);
   }
 
   /** Takes the members from this table from now on. Each round of heartbeats reads it. */
@@ -116,7 +116,7 @@ public final class Membership implements AutoCloseable {
       return true;
     }
     HeartbeatRequest state = last.get(peer);
-    boolean rejected = state != null && !objection(peer, state).isEmpty();
+    boolean rejected = state != null && !rejectionReason(peer, state).isEmpty();
     return !rejected && turns.shouldSend(peer, now());
   }
 
@@ -162,24 +162,25 @@ public final class Membership implements AutoCloseable {
   public HeartbeatResponse received(HeartbeatRequest request) {
     NodeId peer = new NodeId(request.getNode());
     last.put(peer, request);
-    turns.asked(peer, request.getAnswered(), now());
+    turns.recordHeartbeat(peer, request.getAnswered(), now());
     HeartbeatRequest mine = self.get();
     return HeartbeatResponse.newBuilder()
         .setNode(mine.getNode())
         .setIncarnation(mine.getIncarnation())
         .setView(mine.getView())
         .setSaid(mine)
-        .setObjection(objection(peer, request))
+        .setObjection(rejectionReason(peer, request))
         .build();
   }
 
-  private String objection(NodeId peer, HeartbeatRequest request) {
-    String objection = request.hasClaim() ? table.get().objection(peer, request.getClaim()) : null;
+  private String rejectionReason(NodeId peer, HeartbeatRequest request) {
+    String objection =
+        request.hasClaim() ? table.get().rejectionReason(peer, request.getClaim()) : null;
     return objection == null ? "" : objection;
   }
 
-  private void heard(NodeId peer) {
-    reportChanges(detector -> detector.heard(peer, now()));
+  private void recordContact(NodeId peer) {
+    reportChanges(detector -> detector.recordContact(peer, now()));
   }
 
   /**

@@ -21,7 +21,8 @@ public final class Quorum {
    * @param alive nodes that are believed alive
    * @return null when the rest can go on
    */
-  public static @Nullable String objection(Set<NodeId> voters, NodeId leaving, Set<NodeId> alive) {
+  public static @Nullable String rejectionReason(
+      Set<NodeId> voters, NodeId leaving, Set<NodeId> alive) {
     if (!voters.contains(leaving)) {
       return null;
     }

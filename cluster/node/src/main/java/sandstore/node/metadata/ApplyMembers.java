@@ -35,7 +35,7 @@ final class ApplyMembers {
     long generation = draft.members.generation(node);
     boolean founder = generation == 0 && claim.getGeneration() == 1;
     if ((!founder && claim.getGeneration() != generation)
-        || draft.members.objection(node, claim) != null) {
+        || draft.members.rejectionReason(node, claim) != null) {
       return;
     }
     MemberEntry before = entry(draft, node);

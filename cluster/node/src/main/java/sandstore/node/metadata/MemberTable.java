@@ -79,7 +79,7 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
    *
    * @return null when there is no objection
    */
-  public @Nullable String objection(NodeId node, Claim claim) {
+  public @Nullable String rejectionReason(NodeId node, Claim claim) {
     MemberEntry known = entries.get(node);
     if (known == null || claim.getGeneration() > known.getGeneration()) {
       return null;

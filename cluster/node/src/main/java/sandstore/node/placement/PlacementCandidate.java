@@ -14,7 +14,7 @@ public record PlacementCandidate(NodeId node, String zone, boolean alive, long f
   static final long LOW_SPACE_BYTES = 256L << 20;
 
   /** Marks the node as not alive if {@code unfit} is true, so that it is not chosen. */
-  public PlacementCandidate unless(boolean unfit) {
+  public PlacementCandidate excludedIf(boolean unfit) {
     return unfit ? new PlacementCandidate(node, zone, false, freeBytes) : this;
   }
 

@@ -126,9 +126,9 @@ record RaftGroup(
   }
 
   @Override
-  public @Nullable String objection(NodeId node, Claim claim) {
+  public @Nullable String rejectionReason(NodeId node, Claim claim) {
     RaftMember m = member.get();
-    String inLog = m.membersInLog().objection(node, claim);
+    String inLog = m.membersInLog().rejectionReason(node, claim);
     if (inLog != null) {
       return inLog;
     }

@@ -27,12 +27,12 @@ final class ExcessReplicas {
   private static final long ANSWER_MILLIS = 3_000;
   private static final int MAX_AT_ONCE = 500;
 
-  private final NodeCalls calls;
+  private final RepairCalls calls;
   private final Journal journal;
   private final Executor thread;
   private boolean running;
 
-  ExcessReplicas(NodeCalls calls, Journal journal, Executor thread) {
+  ExcessReplicas(RepairCalls calls, Journal journal, Executor thread) {
     this.calls = calls;
     this.journal = journal;
     this.thread = thread;

@@ -19,7 +19,7 @@ import sandstore.wire.NodeId;
  * commit that names a marked chunk fails; after an earlier commit the chunk is not marked. Each
  * node moves marked chunks to its trash when it applies the entry.
  */
-record GarbageCollector(NodeCalls calls, Journal journal) {
+record GarbageCollector(RepairCalls calls, Journal journal) {
   private static final long ANSWER_MILLIS = 5_000;
   private static final int IDS_PER_ENTRY = 1_000;
 

@@ -87,7 +87,7 @@ public final class RepairScheduler implements AutoCloseable {
     this.membership = membership;
     this.placement = placement;
     this.repairSettings = repairSettings;
-    NodeCalls calls = new NodeCalls(channels);
+    RepairCalls calls = new RepairCalls(channels);
     replicaReporter =
         new ReplicaReporter(settings.node(), journal, store, calls, differences, reporter);
     scrubber = new Scrubber(settings.node(), store, journal, differences, reporter);

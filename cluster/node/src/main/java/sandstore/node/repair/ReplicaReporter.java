@@ -33,7 +33,7 @@ final class ReplicaReporter {
   private final NodeId self;
   private final Journal journal;
   private final ChunkStore store;
-  private final NodeCalls calls;
+  private final RepairCalls calls;
   private final ReplicaDifferences differences;
   private final EventReporter reporter;
   private ReportRequest sent = ReportRequest.getDefaultInstance();
@@ -47,7 +47,7 @@ final class ReplicaReporter {
       NodeId self,
       Journal journal,
       ChunkStore store,
-      NodeCalls calls,
+      RepairCalls calls,
       ReplicaDifferences differences,
       EventReporter reporter) {
     this.self = self;

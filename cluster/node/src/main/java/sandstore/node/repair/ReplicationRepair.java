@@ -75,7 +75,7 @@ final class ReplicationRepair {
    * @param copyEnded called when a copy has ended, so that another can start
    */
   ReplicationRepair(
-      NodeCalls calls,
+      RepairCalls calls,
       Journal journal,
       Executor thread,
       EventReporter reporter,

@@ -25,14 +25,14 @@ final class RunningCopies {
   /** Added to the deadlines of the sources. */
   private static final long LIMIT_MILLIS = 5000;
 
-  private final NodeCalls calls;
+  private final RepairCalls calls;
   private final Journal journal;
   private final Executor thread;
   private final EventReporter reporter;
   private final Map<ChunkKey, PlacedChunk> running = new HashMap<>();
   private final Map<NodeId, Integer> load = new HashMap<>();
 
-  RunningCopies(NodeCalls calls, Journal journal, Executor thread, EventReporter reporter) {
+  RunningCopies(RepairCalls calls, Journal journal, Executor thread, EventReporter reporter) {
     this.calls = calls;
     this.journal = journal;
     this.thread = thread;

@@ -189,7 +189,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       }
       return size;
     } finally {
-      buffers.give(buffer);
+      buffers.release(buffer);
     }
   }
 

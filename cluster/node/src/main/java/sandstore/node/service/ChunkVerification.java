@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.node.metadata.Namespace;
-import sandstore.node.repair.NodeCalls;
+import sandstore.node.repair.RepairCalls;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
@@ -36,7 +36,7 @@ record ChunkVerification(Channels channels, int minReplicas) {
    * if a chunk has too few.
    */
   CompletableFuture<CommitFile> verify(CommitFile commit) {
-    NodeCalls calls = new NodeCalls(channels);
+    RepairCalls calls = new RepairCalls(channels);
     List<ChunkRef> chunks = chunks(commit);
     Map<String, List<ChunkRef>> byNode = new TreeMap<>();
     for (ChunkRef chunk : chunks) {

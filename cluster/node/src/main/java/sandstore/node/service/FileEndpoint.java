@@ -77,7 +77,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     int minReplicas = minReplicas(alive(candidates));
     Set<NodeId> avoid = new HashSet<>(slowWriters.slow());
     List<PlacementCandidate> fast =
-        candidates.stream().map(c -> c.unless(avoid.contains(c.node()))).toList();
+        candidates.stream().map(c -> c.excludedIf(avoid.contains(c.node()))).toList();
     if (alive(fast) >= minReplicas) {
       candidates = fast; // one replica less is better than a slow write
     }
@@ -130,7 +130,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
 
   @Override
   public void commitFile(ProposeRequest request, StreamObserver<ProposeResponse> to) {
-    UnaryReply.later(to, () -> commit(request.getOperation()));
+    UnaryReply.replyAsync(to, () -> commit(request.getOperation()));
   }
 
   private CompletableFuture<ProposeResponse> commit(Operation operation) {
@@ -161,7 +161,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
   /** Counts on another thread, because this takes time in proportion to the number of chunks. */
   @Override
   public void promises(PromisesRequest request, StreamObserver<PromisesResponse> to) {
-    UnaryReply.later(
+    UnaryReply.replyAsync(
         to,
         () ->
             access

@@ -143,7 +143,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
       data.read(buffer.limit(frame.getLength()), () -> !caller.isCancelled());
       store(frame, buffer.flip());
     } finally {
-      data.buffers().give(buffer);
+      data.buffers().release(buffer);
     }
   }
 

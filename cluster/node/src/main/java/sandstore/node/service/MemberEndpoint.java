@@ -51,12 +51,12 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
   public void decide(ProposeRequest request, StreamObserver<ProposeResponse> to) {
     Operation operation = request.getOperation();
     boolean accepted = operation.hasAdmitNode() || operation.hasRetireNode();
-    UnaryReply.later(to, () -> access.propose(operation, accepted, "MemberService"));
+    UnaryReply.replyAsync(to, () -> access.propose(operation, accepted, "MemberService"));
   }
 
   @Override
   public void configure(ConfigureRequest request, StreamObserver<ConfigureResponse> to) {
-    UnaryReply.later(to, () -> configure(request));
+    UnaryReply.replyAsync(to, () -> configure(request));
   }
 
   private static NodeId node(String name) {
@@ -94,7 +94,7 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
         voters.stream()
             .map(voter -> new NodeId(voter.substring(0, voter.indexOf(':'))))
             .collect(Collectors.toSet());
-    String objection = Quorum.objection(nodes, leaving, Set.copyOf(membership.alive()));
+    String objection = Quorum.rejectionReason(nodes, leaving, Set.copyOf(membership.alive()));
     if (objection != null) {
       throw new DefiniteFailure(Failure.Code.BAD_REQUEST, objection);
     }
@@ -129,7 +129,7 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> to) {
     var reply = SnapshotResponse.newBuilder();
-    UnaryReply.later(
+    UnaryReply.replyAsync(
         to, () -> group().snapshot().thenApply(index -> reply.setIndex(index).build()));
   }
 
@@ -138,7 +138,7 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
     UnaryReply.with(
         to,
         () -> {
-          String objection = group().objection(node(request.getNode()), request.getClaim());
+          String objection = group().rejectionReason(node(request.getNode()), request.getClaim());
           return VouchResponse.newBuilder().setObjection(Strings.nullToEmpty(objection)).build();
         });
   }

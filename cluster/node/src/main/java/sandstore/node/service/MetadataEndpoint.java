@@ -29,7 +29,8 @@ public final class MetadataEndpoint extends MetadataServiceGrpc.MetadataServiceI
           case OPEN_SESSION, CLOSE_SESSION, MAKE_FOLDER, REMOVE, RENAME, SET_QUOTA -> true;
           default -> false;
         };
-    UnaryReply.later(to, () -> access.propose(request.getOperation(), accepted, "MetadataService"));
+    UnaryReply.replyAsync(
+        to, () -> access.propose(request.getOperation(), accepted, "MetadataService"));
   }
 
   @Override

@@ -54,7 +54,7 @@ public record NamespaceAccess(NodeId self, Journal journal, LongSupplier clock) 
   /** Reads the namespace, and replies with the answer or the error. */
   <T> void reply(
       StreamObserver<T> to, Consistency consistency, BiFunction<Namespace, ReadStamp, T> answer) {
-    UnaryReply.later(
+    UnaryReply.replyAsync(
         to, () -> read(consistency).thenApply(now -> answer.apply(now.namespace(), stamp(now))));
   }
 

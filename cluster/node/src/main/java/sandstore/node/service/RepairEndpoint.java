@@ -33,7 +33,7 @@ public final class RepairEndpoint extends RepairServiceGrpc.RepairServiceImplBas
 
   @Override
   public void report(ReportRequest request, StreamObserver<ReportResponse> to) {
-    UnaryReply.later(to, () -> scheduler.report(request));
+    UnaryReply.replyAsync(to, () -> scheduler.report(request));
   }
 
   @Override
@@ -55,6 +55,6 @@ public final class RepairEndpoint extends RepairServiceGrpc.RepairServiceImplBas
 
   @Override
   public void begin(BeginRequest request, StreamObserver<BeginResponse> to) {
-    UnaryReply.later(to, () -> scheduler.begin(request));
+    UnaryReply.replyAsync(to, () -> scheduler.begin(request));
   }
 }

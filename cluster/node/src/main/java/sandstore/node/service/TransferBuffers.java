@@ -31,7 +31,7 @@ final class TransferBuffers {
   }
 
   /** Takes a buffer back. The caller must not use it any more. */
-  void give(ByteBuffer buffer) {
+  void release(ByteBuffer buffer) {
     if (buffer.isDirect()) {
       synchronized (idle) {
         idle.push(buffer);

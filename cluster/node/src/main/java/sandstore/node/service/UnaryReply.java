@@ -13,10 +13,10 @@ final class UnaryReply {
   private UnaryReply() {}
 
   static <T> void with(StreamObserver<T> to, Supplier<T> value) {
-    later(to, () -> CompletableFuture.completedFuture(value.get()));
+    replyAsync(to, () -> CompletableFuture.completedFuture(value.get()));
   }
 
-  static <T> void later(StreamObserver<T> to, Supplier<CompletableFuture<T>> value) {
+  static <T> void replyAsync(StreamObserver<T> to, Supplier<CompletableFuture<T>> value) {
     CompletableFuture<T> future;
     try {
       future = value.get();

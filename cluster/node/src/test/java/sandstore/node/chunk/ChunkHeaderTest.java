@@ -61,7 +61,7 @@ class ChunkHeaderTest {
         int n = Math.min(step, bytes.length - at);
         assertThat(sums.add(ByteBuffer.wrap(bytes, at, n), Crc32c.of(bytes, at, n))).isTrue();
       }
-      assertThat(sums.whole()).isEqualTo(Crc32c.of(bytes));
+      assertThat(sums.chunkChecksum()).isEqualTo(Crc32c.of(bytes));
       assertThat(sums.blocks()).hasSize(5);
       for (int b = 0; b < 5; b++) {
         int start = b * ChunkHeader.BLOCK_BYTES;

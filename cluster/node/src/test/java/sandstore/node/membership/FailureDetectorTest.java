@@ -62,7 +62,7 @@ class FailureDetectorTest {
   }
 
   private void heard(NodeId from, long millis) {
-    note(millis, detector.heard(from, millis));
+    note(millis, detector.recordContact(from, millis));
   }
 
   private void tick(long millis) {

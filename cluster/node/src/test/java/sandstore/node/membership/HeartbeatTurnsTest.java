@@ -39,7 +39,7 @@ class HeartbeatTurnsTest {
         sent++;
         if (passes[me]) {
           heard.get(me).add(now);
-          turns.get(other).asked(IDS.get(me), turns.get(me).answers(IDS.get(other)), now);
+          turns.get(other).recordHeartbeat(IDS.get(me), turns.get(me).answers(IDS.get(other)), now);
         }
         if (passes[me] && passes[other]) {
           heard.get(other).add(now);

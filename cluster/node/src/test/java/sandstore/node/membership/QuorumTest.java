@@ -24,7 +24,7 @@ class QuorumTest {
   }
 
   private static String objection(int voters, int leaving, int... alive) {
-    return Quorum.objection(
+    return Quorum.rejectionReason(
         nodes(IntStream.rangeClosed(1, voters)), NodeId.of(leaving), nodes(IntStream.of(alive)));
   }
 

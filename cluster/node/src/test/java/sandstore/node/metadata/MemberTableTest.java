@@ -133,6 +133,6 @@ class MemberTableTest {
   }
 
   private @org.jspecify.annotations.Nullable String objection(Claim claim) {
-    return namespace.members().objection(NODE, claim);
+    return namespace.members().rejectionReason(NODE, claim);
   }
 }

@@ -83,7 +83,7 @@ public final class Condition {
 
   ConditionResult evaluate(ClusterView view, JobStates jobs, Past past) {
     Map<String, Object> values = CompiledExpression.values(view, past);
-    String saw = UsedName.saw(compiled.uses(), view, jobs, values);
+    String saw = UsedName.describeValue(compiled.uses(), view, jobs, values);
     try {
       return new ConditionResult(
           judge(values, CompiledExpression.functions(view, jobs, past)), saw);

@@ -68,7 +68,7 @@ record UsedName(String of, String argument, String field) {
   }
 
   /** {@code leader='node2', term=3}. */
-  static String saw(
+  static String describeValue(
       List<UsedName> uses, ClusterView view, JobStates jobs, Map<String, Object> values) {
     return uses.stream()
         .filter(use -> !use.written().equals(ConditionNames.START.name()))

@@ -39,7 +39,7 @@ public final class LeaderQuestion implements Question {
     }
     return raft
         ? RaftLeaderAnswer.won(story, node, began.get())
-        : PrimaryAnswer.began(story, node, began.get());
+        : PrimaryAnswer.explainStart(story, node, began.get());
   }
 
   private static NodeId node(List<String> words, EventStory story) {

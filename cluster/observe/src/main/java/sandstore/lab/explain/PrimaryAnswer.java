@@ -9,7 +9,7 @@ import sandstore.wire.NodeId;
 final class PrimaryAnswer {
   private PrimaryAnswer() {}
 
-  static Explanation began(EventStory story, NodeId node, LabEvent began) {
+  static Explanation explainStart(EventStory story, NodeId node, LabEvent began) {
     RoleChanged change = began.event().getRoleChanged();
     if (change.getRole() == Role.SINGLE) {
       return LeadershipPeriod.answer(story, node, began, "term", "because it is the only node");

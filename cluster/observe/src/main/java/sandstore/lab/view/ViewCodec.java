@@ -67,9 +67,9 @@ public final class ViewCodec {
         picture.getElectionsList().stream().map(ViewCodec::election).toList(),
         new ClusterView.Operations(
             counts.getInvoked(), counts.getOk(), counts.getFailed(), counts.getUnknown()),
-        maybe(picture.hasFiles(), picture.getFiles()),
-        maybe(picture.hasChunks(), picture.getChunks()),
-        maybe(picture.hasUnderReplicated(), picture.getUnderReplicated()),
+        optionalLong(picture.hasFiles(), picture.getFiles()),
+        optionalLong(picture.hasChunks(), picture.getChunks()),
+        optionalLong(picture.hasUnderReplicated(), picture.getUnderReplicated()),
         picture.getNamespaceIndex(),
         RepairStateCodec.decode(picture.getUpkeep()),
         HeldMessagesCodec.decode(picture.getGate()),
@@ -92,7 +92,7 @@ public final class ViewCodec {
     return Collections.unmodifiableSortedMap(all);
   }
 
-  private static OptionalLong maybe(boolean there, long value) {
+  private static OptionalLong optionalLong(boolean there, long value) {
     return there ? OptionalLong.of(value) : OptionalLong.empty();
   }
 

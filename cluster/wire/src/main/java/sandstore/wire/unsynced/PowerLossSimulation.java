@@ -120,8 +120,8 @@ public final class PowerLossSimulation {
       if (sizes.containsKey(name.path())) {
         steps.add(new Delete(name.path()));
       }
-    } else if (sizes.containsKey(UnsyncedWrites.kept(name.kept()))) {
-      steps.add(new Restore(UnsyncedWrites.kept(name.kept()), name.path()));
+    } else if (sizes.containsKey(UnsyncedWrites.keptFilePath(name.kept()))) {
+      steps.add(new Restore(UnsyncedWrites.keptFilePath(name.kept()), name.path()));
     }
   }
 }

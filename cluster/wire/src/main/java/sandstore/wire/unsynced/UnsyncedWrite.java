@@ -27,7 +27,7 @@ public sealed interface UnsyncedWrite {
     public void applyTo(UnsyncedWrites state) {
       if (kept > 0) {
         state.name(path, kept, sequence, true);
-        state.move(path, UnsyncedWrites.kept(kept));
+        state.move(path, UnsyncedWrites.keptFilePath(kept));
       } else {
         state.forgetIfNew(path);
         state.unlink(path);
@@ -47,14 +47,14 @@ public sealed interface UnsyncedWrite {
     public void applyTo(UnsyncedWrites state) {
       if (keptTo > 0) {
         state.name(to, keptTo, sequence, true);
-        state.move(to, UnsyncedWrites.kept(keptTo));
+        state.move(to, UnsyncedWrites.keptFilePath(keptTo));
       } else {
         state.name(to, 0, sequence, false);
         state.unlink(to);
       }
       if (keptFrom > 0) {
         state.name(from, keptFrom, sequence, true);
-        state.link(from, UnsyncedWrites.kept(keptFrom));
+        state.link(from, UnsyncedWrites.keptFilePath(keptFrom));
       }
     }
   }

@@ -71,7 +71,7 @@ public final class UnsyncedWrites {
   private final Map<Integer, DirtyFile> dirtyFiles = new TreeMap<>();
 
   /** Where a kept file is, relative to the node's folder. */
-  public static String kept(long number) {
+  public static String keptFilePath(long number) {
     return KEPT + "/" + number;
   }
 
@@ -98,7 +98,7 @@ public final class UnsyncedWrites {
   /** The name for which this file is kept. */
   Optional<Name> keptFor(String path) {
     return names.values().stream()
-        .filter(n -> n.kept() > 0 && kept(n.kept()).equals(path))
+        .filter(n -> n.kept() > 0 && keptFilePath(n.kept()).equals(path))
         .findFirst();
   }
 
@@ -152,7 +152,7 @@ public final class UnsyncedWrites {
   void markDurable(String path) {
     Name name = names.remove(path);
     if (name != null && name.kept() > 0) {
-      unlink(kept(name.kept()));
+      unlink(keptFilePath(name.kept()));
     }
   }
 

@@ -55,7 +55,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
   void write(Path file, long at) throws IOException {
     String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
     if (name.endsWith(".cast")) {
-      film(file);
+      writeCast(file);
     } else if (name.endsWith(".png")) {
       png(file, frame(at));
     } else if (name.endsWith(".svg")) {
@@ -86,7 +86,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
   /**
    * Asciicast, version 2: a header, then one line for each frame that differs from the one before.
    */
-  private void film(Path file) throws IOException {
+  private void writeCast(Path file) throws IOException {
     try (BufferedWriter out = Files.newBufferedWriter(file, UTF_8)) {
       out.write(
           "{\"version\": 2, \"width\": %s, \"height\": %s, \"title\": \"Sandstore Lab: %s\"}\n"
@@ -168,7 +168,9 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
     int w = 8;
     int h = 17;
     StringBuilder out = new StringBuilder();
-    out.append(SVG.formatted(canvas.width() * w, canvas.height() * h, hex(Palette.paper(theme))));
+    out.append(
+        SVG.formatted(
+            canvas.width() * w, canvas.height() * h, hex(Palette.defaultBackground(theme))));
     for (int y = 0; y < canvas.height(); y++) {
       int x = 0;
       while (x < canvas.width()) {
@@ -188,7 +190,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
       StringBuilder out, Theme theme, Ink ink, String text, int x, int y, int w, int h) {
     Theme.Look look = theme.look(ink);
     int back = Palette.background(look, theme);
-    if (back != Palette.paper(theme)) {
+    if (back != Palette.defaultBackground(theme)) {
       out.append(SVG_RECTANGLE.formatted(x, y, w, h, hex(back)));
     }
     if (!text.isBlank()) {

@@ -8,7 +8,7 @@ public final class Palette {
 
   private Palette() {}
 
-  public static int paper(Theme theme) {
+  public static int defaultBackground(Theme theme) {
     return theme == Theme.LIGHT ? 0xffffff : 0x16181d;
   }
 
@@ -17,19 +17,19 @@ public final class Palette {
   }
 
   public static int foreground(Look look, Theme theme) {
-    return look.reverse() ? back(look, theme) : front(look, theme);
+    return look.reverse() ? back(look, theme) : foregroundColour(look, theme);
   }
 
   public static int background(Look look, Theme theme) {
-    return look.reverse() ? front(look, theme) : back(look, theme);
+    return look.reverse() ? foregroundColour(look, theme) : back(look, theme);
   }
 
-  private static int front(Look look, Theme theme) {
+  private static int foregroundColour(Look look, Theme theme) {
     return look.foreground() < 0 ? text(theme) : rgb(look.foreground());
   }
 
   private static int back(Look look, Theme theme) {
-    return look.background() < 0 ? paper(theme) : rgb(look.background());
+    return look.background() < 0 ? defaultBackground(theme) : rgb(look.background());
   }
 
   /** For the colours 16 to 255; themes use no others. */

@@ -57,16 +57,16 @@ final class HeldMarks {
   /** Draws a mark near the sender, at the first free place. */
   private static void mark(Canvas canvas, List<Place> written, Place from, Place to, String words) {
     double way = FIRST;
-    Place room = room(from, to, words, way);
+    Place room = labelPlace(from, to, words, way);
     while (way < LAST && written.stream().anyMatch(room::touches)) {
       way += STEP;
-      room = room(from, to, words, way);
+      room = labelPlace(from, to, words, way);
     }
     written.add(room);
     canvas.text(room.x(), room.y(), words, Ink.WARN);
   }
 
-  private static Place room(Place from, Place to, String words, double way) {
+  private static Place labelPlace(Place from, Place to, String words, double way) {
     return new Place(
         from.xToward(to, way) - words.length() / 2, from.yToward(to, way), words.length(), 1);
   }

@@ -51,14 +51,14 @@ public final class Frame {
     View view = ViewCatalog.named(options.view());
     Canvas whole = canvas.part(0, 1, width, height - 1 - Math.max(1, below));
     Canvas body = whole;
-    boolean either = !lesson.isEmpty() && SplitScreen.either(width, height);
+    boolean either = !lesson.isEmpty() && SplitScreen.fitsOnePaneOnly(width, height);
     if (!lesson.isEmpty()) {
       SplitScreen parts = SplitScreen.of(whole, either, options.has(Flag.SWAPPED));
       LessonPane.draw(parts.lesson(), lesson, options.paneUp());
       body = parts.picture();
     }
     if (moment.view().topology().isEmpty()) {
-      nothing(body, moment.live() || options.frozen());
+      drawEmpty(body, moment.live() || options.frozen());
     } else if (body.width() > 0) {
       // If z swaps view and lesson, it does not swap the panes of the view.
       view.draw(body, moment, either ? options.with(Flag.SWAPPED, false) : options);
@@ -82,7 +82,7 @@ public final class Frame {
     }
   }
 
-  private static void nothing(Canvas body, boolean here) {
+  private static void drawEmpty(Canvas body, boolean here) {
     String says = here ? "No cluster is up." : "There are no events of nodes yet.";
     String hint = here ? ":up raft   starts three nodes" : "the recording begins here";
     int y = body.height() / 2;
@@ -142,7 +142,7 @@ public final class Frame {
       return from;
     }
     int needed = PartitionSides.majority(view.voters());
-    long there = PartitionSides.together(view);
+    long there = PartitionSides.votersOnLargestSide(view);
     String of = bar.width() < ROOMY - 20 ? "/" : " of ";
     String words = "quorum " + needed + ": " + there + of + view.voters().size();
     return there >= needed

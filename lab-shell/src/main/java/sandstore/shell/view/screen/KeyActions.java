@@ -23,8 +23,8 @@ public final class KeyActions {
     }
     ViewOptions after =
         switch (key.key()) {
-          case TAB -> options.showing(ViewCatalog.after(options.view(), 1).name());
-          case BACK_TAB -> options.showing(ViewCatalog.after(options.view(), -1).name());
+          case TAB -> options.withView(ViewCatalog.after(options.view(), 1).name());
+          case BACK_TAB -> options.withView(ViewCatalog.after(options.view(), -1).name());
           case ESCAPE -> back(options);
           case INTERRUPT -> options.with(Mode.LEAVING);
           case END -> options.frozenAt(0).at(0, 0);
@@ -43,7 +43,7 @@ public final class KeyActions {
 
   private static ViewOptions character(ViewOptions options, char c, Moment moment) {
     if (c >= '1' && c < '1' + ViewCatalog.ALL.size()) {
-      return options.showing(ViewCatalog.ALL.get(c - '1').name());
+      return options.withView(ViewCatalog.ALL.get(c - '1').name());
     }
     return switch (c) {
       case 'q' -> options.with(Mode.LEAVING);
@@ -58,7 +58,7 @@ public final class KeyActions {
       case '.' -> step(options, moment, 1);
       case '<' -> step(options, moment, -50);
       case '>' -> step(options, moment, 50);
-      case '/' -> options.showing("events").with(Mode.FILTERING);
+      case '/' -> options.withView("events").with(Mode.FILTERING);
       case ':' -> options.with(Mode.COMMANDING);
       default -> inView(options, KeyPress.of(c), moment);
     };

@@ -80,7 +80,7 @@ final class LessonPane {
     List<Row> rows = new ArrayList<>();
     Kind before = null;
     for (SidePanel.Piece piece : panel.pieces()) {
-      if (before != null && apart(before, piece.kind())) {
+      if (before != null && needsBlankLine(before, piece.kind())) {
         rows.add(Row.EMPTY);
       }
       wrap(marked(piece), width, rows);
@@ -90,7 +90,7 @@ final class LessonPane {
   }
 
   /** Whether there is an empty line between two pieces. Checks stay with their task. */
-  private static boolean apart(Kind above, Kind below) {
+  private static boolean needsBlankLine(Kind above, Kind below) {
     return CHECKS.contains(below)
         ? above != Kind.TASK && !CHECKS.contains(above)
         : above != below || PARAGRAPHS.contains(below);

@@ -21,7 +21,7 @@ public record SplitScreen(Canvas picture, Canvas lesson) {
   private static final int LEAST_VIEW = 18;
 
   /** Whether only one of both fits on a screen of this size. */
-  public static boolean either(int width, int height) {
+  public static boolean fitsOnePaneOnly(int width, int height) {
     return width < BESIDE && height < ABOVE;
   }
 

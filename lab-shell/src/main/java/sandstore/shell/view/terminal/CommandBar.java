@@ -222,7 +222,8 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
         failures++;
         if (!closing) {
           LOG.error("the command line of a view", e);
-          say("the command line failed; the line was not run (lab.log in the home says why)");
+          addReplyLine(
+              "the command line failed; the line was not run (lab.log in the home says why)");
         }
       }
     }
@@ -279,7 +280,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
 
   @Override
   public void ended(CommandResult outcome) {
-    ReplyPrinter.failure(outcome).forEach(this::say);
+    ReplyPrinter.failure(outcome).forEach(this::addReplyLine);
     if (outcome.status() == 0 && answer.isEmpty() && !shownInLesson) {
       answer.add("done: " + ran);
     }
@@ -297,17 +298,17 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
       } else if (result.kind().equals("as")) {
         requestedNode.set(String.valueOf(result.fields().get("node")));
       } else {
-        result.text().forEach(this::say);
+        result.text().forEach(this::addReplyLine);
       }
     } else if (reply instanceof Reply.Note note) {
-      say(note.text());
+      addReplyLine(note.text());
     } else if (reply instanceof Reply.Progress p) {
       progress = p.task() + " " + Amounts.of(p.done(), p.total(), p.unit()) + " " + p.detail();
     }
   }
 
   /** Adds a line to the reply. */
-  private void say(String text) {
+  private void addReplyLine(String text) {
     answer.add(Style.strip(text));
     keep(text);
   }

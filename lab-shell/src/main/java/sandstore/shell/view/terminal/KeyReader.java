@@ -88,7 +88,7 @@ final class KeyReader {
   }
 
   /** Whether this was the Escape key, and not the beginning of another key's code. */
-  boolean alone(int character) {
+  boolean isEscapeKey(int character) {
     return character == ESCAPE
         && reader.peekCharacter(ESCAPE_MILLIS) == NonBlockingReader.READ_EXPIRED;
   }

@@ -135,7 +135,7 @@ public final class Watch {
   }
 
   private void draw(TerminalSize size, ScreenPainter painter, Moment moment) throws IOException {
-    either = SplitScreen.either(size.getColumns(), size.getRows());
+    either = SplitScreen.fitsOnePaneOnly(size.getColumns(), size.getRows());
     Canvas below = null;
     TerminalPosition cursor = null;
     if (options.mode() == Mode.COMMANDING && commands.isPresent()) {
@@ -179,7 +179,7 @@ public final class Watch {
   /** Follows a lesson: to the view that it names, and to the end of its text. */
   private void follow(SidePanel now) {
     if (!now.view().isEmpty() && !now.view().equals(panel.view()) && !panel.isEmpty()) {
-      options = options.showing(now.view()).with(Flag.SWAPPED, options.has(Flag.SWAPPED));
+      options = options.withView(now.view()).with(Flag.SWAPPED, options.has(Flag.SWAPPED));
     }
     if (!now.position().equals(panel.position()) || now.pieces().size() != panel.pieces().size()) {
       options = options.paneUp(0);
@@ -211,7 +211,7 @@ public final class Watch {
   private void type(CommandBar bar) {
     do {
       int c = keys.character();
-      if (keys.alone(c)) {
+      if (keys.isEscapeKey(c)) {
         bar.abandon();
         options = options.with(Mode.LOOKING);
         return;
@@ -277,7 +277,7 @@ public final class Watch {
   }
 
   private void handleReplies(CommandBar bar) {
-    bar.requestedView().ifPresent(view -> options = options.showing(view));
+    bar.requestedView().ifPresent(view -> options = options.withView(view));
     bar.requestedNode().ifPresent(node -> options = options.as(node));
     if (bar.shownInLesson() && either) {
       options = options.with(Flag.SWAPPED, true);

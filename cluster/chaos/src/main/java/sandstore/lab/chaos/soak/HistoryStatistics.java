@@ -24,7 +24,7 @@ final class HistoryStatistics {
   }
 
   /** The number of writes that were acknowledged while a fault was active. */
-  static long during(List<Operation> operations, List<StepResult> faults) {
+  static long writesDuringFaults(List<Operation> operations, List<StepResult> faults) {
     return operations.stream()
         .filter(HistoryStatistics::acknowledged)
         .mapToLong(Operation::returned)

@@ -183,7 +183,7 @@ public final class SoakTrial {
         vacuous.add(step.nemesis() + ": " + step.what() + ": no effect was seen" + problem);
       }
     }
-    long during = HistoryStatistics.during(operations, played);
+    long during = HistoryStatistics.writesDuringFaults(operations, played);
     if (during == 0) {
       vacuous.add("no write was acknowledged while something was wrong");
     }

@@ -21,8 +21,8 @@ import sandstore.lab.command.shared.Quantities;
  */
 final class StableFileSource implements LocalSource {
   /** The file is not the same any more. */
-  static final class Changed extends IOException {
-    Changed(String message) {
+  static final class FileChangedException extends IOException {
+    FileChangedException(String message) {
       super(message);
     }
   }
@@ -94,10 +94,10 @@ final class StableFileSource implements LocalSource {
     long size = channel.size();
     if (size < length) {
       String sizes = Quantities.bytes(length) + " to " + Quantities.bytes(size);
-      throw new Changed(file + " shrank from " + sizes + " while it was read");
+      throw new FileChangedException(file + " shrank from " + sizes + " while it was read");
     }
     if (channel.position() < length) {
-      throw new Changed(file + " has fewer bytes than its size says");
+      throw new FileChangedException(file + " has fewer bytes than its size says");
     }
     grew |= size > length;
     BasicFileAttributes now;
@@ -108,7 +108,7 @@ final class StableFileSource implements LocalSource {
     }
     boolean same = Objects.equals(now.fileKey(), attributes.fileKey()) && now.size() == length;
     if (same && !now.lastModifiedTime().equals(attributes.lastModifiedTime())) {
-      throw new Changed(file + " changed while it was read");
+      throw new FileChangedException(file + " changed while it was read");
     }
   }
 }

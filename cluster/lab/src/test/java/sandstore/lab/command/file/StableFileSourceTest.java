@@ -59,7 +59,7 @@ class StableFileSourceTest {
     assertThat(in.readNBytes(HALF)).hasSize(HALF);
     Files.write(file, new byte[10]);
     assertThatThrownBy(in::readAllBytes)
-        .isInstanceOf(StableFileSource.Changed.class)
+        .isInstanceOf(StableFileSource.FileChangedException.class)
         .hasMessage(file + " shrank from 9.8 KiB to 10 B while it was read");
   }
 

@@ -30,7 +30,7 @@ import sandstore.wire.StoreException;
 import sandstore.wire.error.Failures;
 
 /** Asynchronous calls to other nodes, or to this one. They fail with a {@link StoreException}. */
-public record NodeCalls(Channels channels) {
+public record RepairCalls(Channels channels) {
   /**
    * @param limitMillis deadline of the call
    * @param service creates the stub, for example {@code RepairServiceGrpc::newFutureStub}
