@@ -1,6 +1,5 @@
 package sandstore.shell.view.draw;
 
-
 /** An ASCII character for each character of the views, for locales without UTF-8. */
 final class AsciiCharacters {
   /** Pairs of a character and its replacement. */
