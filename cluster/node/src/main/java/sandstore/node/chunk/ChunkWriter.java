@@ -212,16 +212,19 @@ public final class ChunkWriter implements Closeable {
     }
     closed = true;
     releaseSpace();
-    if (target != null) {
-      try {
-        target.file().close();
-        store.files.disk.delete(target.path());
-      } catch (IOException e) {
-        // The next start deletes the file.
-        var unused = store.failures.report(target.path(), "delete", e);
-      }
+    if (target == null) {
+      store.finished(key);
+      return;
     }
-    store.finished(key);
+    try {
+      target.file().close();
+      store.files.disk.delete(target.path());
+    } catch (IOException e) {
+      // The next start deletes the file.
+      var unused = store.failures.report(target.path(), "delete", e);
+    } finally {
+      store.finished(key);
+    }
   }
 
   private static void check(boolean ok, String otherwise) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
@@ -39,7 +40,7 @@ public final class ReplicaDifferences {
   /** When the newest chunk of each upload was stored. */
   private final Map<String, Long> uploadNanos = new HashMap<>();
 
-  private boolean allUnknown = true;
+  private final AtomicBoolean allUnknown = new AtomicBoolean(true);
 
   public ReplicaDifferences(NodeId self) {
     this.self = self;
@@ -53,23 +54,25 @@ public final class ReplicaDifferences {
     };
   }
 
-  private synchronized void record(Event.Builder event) {
+  /** Raft's events pass here, too. They take no lock, because a sweep can hold it for long. */
+  private void record(Event.Builder event) {
     switch (event.getKindCase()) {
-      case CHUNK_STORED -> {
-        ChunkKey chunk = ChunkKey.of(event.getChunkStored().getId());
-        compareAgain(chunk);
-        uploadNanos.put(chunk.upload(), System.nanoTime());
-      }
+      case CHUNK_STORED -> stored(ChunkKey.of(event.getChunkStored().getId()));
       case REPLICA_REPAIRED -> compareAgain(ChunkKey.of(event.getReplicaRepaired().getId()));
       case CHUNK_TRASHED -> removed(ChunkKey.of(event.getChunkTrashed().getId()));
       case REPLICA_CORRUPT -> damaged(ChunkKey.of(event.getReplicaCorrupt().getId()));
-      case SNAPSHOT_INSTALLED -> allUnknown = true;
+      case SNAPSHOT_INSTALLED -> allUnknown.set(true);
       default -> {}
     }
   }
 
-  /** The node has a sound replica. The next sweep looks for it in the namespace. */
-  private void compareAgain(ChunkKey chunk) {
+  private synchronized void stored(ChunkKey chunk) {
+    compareAgain(chunk);
+    uploadNanos.put(chunk.upload(), System.nanoTime());
+  }
+
+  /** The node has an intact replica. The next sweep looks for it in the namespace. */
+  private synchronized void compareAgain(ChunkKey chunk) {
     faulty.remove(chunk);
     unclaimed.add(chunk);
   }
@@ -78,10 +81,8 @@ public final class ReplicaDifferences {
    * Returns whether all chunks must be compared, because the node has just started or has installed
    * a snapshot. The next call returns false.
    */
-  synchronized boolean takeAllUnknown() {
-    boolean was = allUnknown;
-    allUnknown = false;
-    return was;
+  boolean takeAllUnknown() {
+    return allUnknown.getAndSet(false);
   }
 
   /** The replica is damaged or missing. The next sweep finds out whether the namespace lists it. */

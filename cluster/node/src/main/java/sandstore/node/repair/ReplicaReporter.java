@@ -68,12 +68,12 @@ final class ReplicaReporter {
     if (!canCompare(leader)) {
       return;
     }
-    Namespace namespace = journal.readLocal().namespace();
+    // Each step reads the namespace again: it must be as new as the differences that it judges.
     if (differences.takeAllUnknown()) {
-      compareAll(namespace, nowNanos);
+      compareAll(journal.readLocal().namespace(), nowNanos);
     }
     if (!differences.isEmpty() || orphans != 0) {
-      differences.sweep(namespace, nowNanos);
+      differences.sweep(journal.readLocal().namespace(), nowNanos);
       countOrphans();
     }
     ReportRequest.Builder builder = ReportRequest.newBuilder().setNode(self.name());

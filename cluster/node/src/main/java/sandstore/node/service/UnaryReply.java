@@ -13,7 +13,15 @@ final class UnaryReply {
   private UnaryReply() {}
 
   static <T> void with(StreamObserver<T> to, Supplier<T> value) {
-    replyAsync(to, () -> CompletableFuture.completedFuture(value.get()));
+    T reply;
+    try {
+      reply = value.get();
+    } catch (RuntimeException e) {
+      to.onError(Failures.toStatus(e));
+      return;
+    }
+    to.onNext(reply);
+    to.onCompleted();
   }
 
   static <T> void replyAsync(StreamObserver<T> to, Supplier<CompletableFuture<T>> value) {

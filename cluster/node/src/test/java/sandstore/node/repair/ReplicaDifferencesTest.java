@@ -2,9 +2,13 @@ package sandstore.node.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import sandstore.node.metadata.Namespace;
+import sandstore.proto.Event;
+import sandstore.proto.VoteCast;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -30,5 +34,17 @@ final class ReplicaDifferencesTest {
 
     assertThat(orphans()).isEmpty();
     assertThat(replicaDifferences.isEmpty()).isTrue();
+  }
+
+  @Test
+  void aRaftEventDoesNotWaitForASweep() throws Exception {
+    var locked = new ReplicaDifferences(NodeId.of(1));
+    var vote = Event.newBuilder().setVoteCast(VoteCast.getDefaultInstance());
+    var reporter = locked.observing(event -> {});
+
+    synchronized (locked) { // as a sweep does
+      assertThat(CompletableFuture.runAsync(() -> reporter.report(vote)))
+          .succeedsWithin(Duration.ofMinutes(1));
+    }
   }
 }
