@@ -60,7 +60,7 @@ final class Pipeline<R> implements AutoCloseable {
   /**
    * Waits for the oldest transfer.
    *
-   * @throws StoreException as the transfer did
+   * @throws StoreException if the transfer failed
    */
   Taken<R> take() throws InterruptedException {
     Running<R> oldest = running.remove();

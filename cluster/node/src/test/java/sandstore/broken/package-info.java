@@ -4,9 +4,8 @@
  *
  * <p>A proof that cannot fail proves nothing. {@link sandstore.broken.Mutant} is a part of the node
  * with one passage of its source replaced, compiled for the test and put before the node's own
- * classes; the product knows nothing of it. {@link sandstore.broken.Detectors} are looked through
- * twice: with the mutant, where the one that is meant for it must cry out, and without, where all
- * must be silent.
+ * classes; the product knows nothing of it. {@link sandstore.broken.Detectors} run twice. With the
+ * mutant, its detector must fail. Without it, all must pass.
  */
 @NullMarked
 package sandstore.broken;

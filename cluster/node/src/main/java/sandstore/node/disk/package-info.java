@@ -36,7 +36,7 @@
  * </table>
  *
  * <p>Names and lengths are different. They are in the journal of the file system, which writes them
- * with the next force, or fails for good and makes the disk read-only.
+ * with the next force, or fails permanently and makes the disk read-only.
  */
 @NullMarked
 package sandstore.node.disk;

@@ -14,8 +14,8 @@ import sandstore.proto.TermRun;
  * The in-memory index of a {@link RecordLog}: its entries, their terms and their segments.
  *
  * <p>This class does the locking for readers, and {@link RecordLog} orders the disk writes. Any
- * thread may read, and one at a time may make changes. An append shows here after it is durable,
- * and a truncation before the files change. So a read never waits for the force of an append, and
+ * thread may read, and one at a time may make changes. An append shows here after it is durable. A
+ * truncation shows before the files change. So a read never waits for the force of an append, and
  * never returns an entry that a crash could lose.
  */
 final class LogEntries {

@@ -8,7 +8,8 @@ import sandstore.wire.chunk.PlacementName;
 
 /**
  * Chooses the nodes for the copies of a chunk. It is a pure function, so uploads and repair decide
- * alike on every node. {@link ServiceLoader} finds the policies: add a class to add one.
+ * alike on every node. {@link ServiceLoader} finds the policies: a new one is a class that is
+ * registered for this interface and for {@link PlacementName}.
  */
 public interface PlacementPolicy extends PlacementName {
   /**

@@ -12,7 +12,7 @@ import sandstore.proto.NodeDrained;
 import sandstore.proto.Work;
 import sandstore.wire.NodeId;
 
-/** Reports how far the draining of nodes is, and when a node is empty. Not thread-safe. */
+/** Reports the progress of draining, and when a node is empty. Not thread-safe. */
 final class DrainProgress {
   private final EventReporter reporter;
   private final Map<NodeId, Long> chunksAtStart = new HashMap<>();

@@ -8,9 +8,8 @@ import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 
 /**
- * Reports which nodes repair waits for: those that are away within the grace period, if chunks must
- * be copied when they do not come back. Reports each change, and repeats it every few seconds. Not
- * thread-safe.
+ * Reports the absent nodes whose chunks will be copied after the grace period. Reports each change,
+ * and repeats it every few seconds. Not thread-safe.
  */
 final class GraceTime {
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(5);

@@ -1,6 +1,6 @@
 /**
- * Repair: keeps the wanted number of sound replicas of every chunk, whatever happens to nodes and
- * disks.
+ * Repair: keeps the wanted number of intact replicas of every chunk, while an intact replica
+ * exists. Start with {@link sandstore.node.repair.RepairScheduler} to nodes and disks.
  *
  * <p><b>Finding differences.</b> The namespace lists the nodes of each chunk. Only a log entry
  * ({@code ReplaceReplicas}) changes that list, after a copy was made and verified. Each node
@@ -32,10 +32,10 @@
  * <ul>
  *   <li>A chunk that no file has is deleted only after the log entry {@code MarkGarbage}.
  *   <li>A surplus replica is deleted only if the wanted number of other nodes have confirmed a
- *       sound replica, and the node's own namespace does not list it.
+ *       intact replica, and the node's own namespace does not list it.
  *   <li>A node refuses commands that are older than the newest one it has accepted ({@link
  *       sandstore.node.repair.FencingIndex}).
- *   <li>A damaged replica is deleted only after a sound one was verified.
+ *   <li>A damaged replica is deleted only after an intact one was verified.
  * </ul>
  *
  * <p>All three topologies use this code. In {@code replicated} the primary runs it, and during a

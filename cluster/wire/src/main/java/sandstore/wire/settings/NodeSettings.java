@@ -26,8 +26,8 @@ import sandstore.wire.TlsCredentials;
  * @param minReplicas the number of copies that a commit requires
  * @param placement the name of the policy that chooses nodes for chunks
  * @param chunkSize in bytes
- * @param electionTimeout a follower campaigns after one to two times this without a leader. In
- *     {@code replicated}, a backup takes over after it
+ * @param electionTimeout a follower starts an election after one to two times this without a
+ *     leader. In {@code replicated}, a backup takes over after it
  * @param heartbeat the interval between heartbeats of the leader and of each member
  * @param folder contains all data of the node
  * @param tokenFile contains the lab's token

@@ -13,10 +13,10 @@
  * <tr><td>I2</td><td>no acknowledged write is lost</td></tr>
  * <tr><td>I3</td><td>a read returns only bytes that a client wrote</td></tr>
  * <tr><td>I4</td><td>a request takes effect at most once</td></tr>
- * <tr><td>I5</td><td>nodes that have applied as much have the same state</td></tr>
+ * <tr><td>I5</td><td>nodes with the same applied index have the same state</td></tr>
  * <tr><td>I6</td><td>every chunk has its copies a minute after all was healed</td></tr>
- * <tr><td>I7</td><td>nothing that is needed is deleted, nothing that is not stays</td></tr>
- * <tr><td>I8</td><td>it can be written 10 s after all was healed, 5 s after a leader died</td></tr>
+ * <tr><td>I7</td><td>only garbage is deleted, and all garbage is deleted</td></tr>
+ * <tr><td>I8</td><td>writes succeed 10 s after all was healed, 5 s after a leader died</td></tr>
  * <tr><td>I9</td><td>one leader a term; terms and commits do not fall</td></tr>
  * </table>
  *
