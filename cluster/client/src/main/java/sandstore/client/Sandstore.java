@@ -48,13 +48,16 @@ import sandstore.wire.settings.AddressFile;
 public final class Sandstore implements AutoCloseable {
   private final Channels channels;
   private final StoreClient client;
-  private final Call call;
+  private final Duration timeout;
+  private final boolean staleReads;
   private final Progress progress;
+  private volatile boolean closed;
 
   private Sandstore(Builder options, Channels channels, Supplier<List<NodeId>> nodes) {
     this.channels = channels;
     client = new StoreClient("program", channels, nodes, Listener.NONE);
-    call = new Call(Optional.empty(), options.timeout, options.staleReads);
+    timeout = options.timeout;
+    staleReads = options.staleReads;
     progress = options.progress;
   }
 
@@ -72,18 +75,19 @@ public final class Sandstore implements AutoCloseable {
   public FileInfo put(Path file, String path) throws IOException, InterruptedException {
     try (InputStream from = Files.newInputStream(file)) {
       long size = Files.size(file); // 0 for a pipe and for files in /proc, whatever they hold
-      return client.put(from, size == 0 ? -1 : size, path, null, call, progress);
+      return client.put(from, size == 0 ? -1 : size, path, null, call(false), progress);
     }
   }
 
   /** Stores the bytes as a file. */
   public FileInfo put(byte[] bytes, String path) throws InterruptedException {
-    return client.put(new ByteArrayInputStream(bytes), bytes.length, path, null, call, progress);
+    return client.put(
+        new ByteArrayInputStream(bytes), bytes.length, path, null, call(false), progress);
   }
 
   /** Stores a stream of any length with bounded memory. The caller closes the stream. */
   public FileInfo put(InputStream from, String path) throws InterruptedException {
-    return client.put(from, -1, path, null, call, progress);
+    return client.put(from, -1, path, null, call(false), progress);
   }
 
   /** Reads a whole file into memory. */
@@ -95,14 +99,15 @@ public final class Sandstore implements AutoCloseable {
 
   /** Reads a file into a stream, which the caller closes. A failure may leave a part there. */
   public FileInfo get(String path, OutputStream to) throws InterruptedException {
-    return client.get(path, to, Optional.empty(), call, progress);
+    return client.get(path, to, Optional.empty(), call(staleReads), progress);
   }
 
   /**
    * Reads a file into a local file. An existing file keeps its permissions, and after a failure
    * also its content.
    *
-   * @throws IOException if the local file cannot be written, or is a folder, pipe or device
+   * @throws IOException if the local file cannot be created, or is a folder, pipe or device. A
+   *     write that fails later, as on a full disk, is a {@code DefiniteFailure}
    */
   public FileInfo get(String path, Path file) throws IOException, InterruptedException {
     boolean exists = Files.exists(file);
@@ -128,16 +133,16 @@ public final class Sandstore implements AutoCloseable {
 
   /** Returns the length, version and etag of a file or folder. */
   public FileInfo stat(String path) throws InterruptedException {
-    return client.stat(path, call).getInfo();
+    return client.stat(path, call(staleReads)).getInfo();
   }
 
   /** Lists a folder in order of name. Above 1,000 entries this takes several reads. */
   public List<FileInfo> list(String folder) throws InterruptedException {
-    ListResponse page = client.list(folder, "", 0, call);
+    ListResponse page = client.list(folder, "", 0, call(staleReads));
     List<FileInfo> entries = new ArrayList<>(page.getEntriesList());
     while (page.getMore()) {
       String last = entries.get(entries.size() - 1).getPath();
-      page = client.list(folder, last.substring(last.lastIndexOf('/') + 1), 0, call);
+      page = client.list(folder, last.substring(last.lastIndexOf('/') + 1), 0, call(staleReads));
       entries.addAll(page.getEntriesList());
     }
     return entries;
@@ -145,17 +150,17 @@ public final class Sandstore implements AutoCloseable {
 
   /** Makes a folder and its missing parents. The folder may exist already. */
   public FileInfo makeFolder(String path) throws InterruptedException {
-    return client.makeFolder(path, true, call);
+    return client.makeFolder(path, true, call(false));
   }
 
   /** Moves a file or folder. It fails if {@code to} exists. */
   public void rename(String from, String to) throws InterruptedException {
-    client.rename(from, to, false, call);
+    client.rename(from, to, false, call(false));
   }
 
   /** Removes a file or an empty folder. */
   public void remove(String path) throws InterruptedException {
-    client.remove(path, false, call);
+    client.remove(path, false, call(false));
   }
 
   /** Returns the client of this connection, for ranges, appends, compare-and-set and quotas. */
@@ -163,9 +168,17 @@ public final class Sandstore implements AutoCloseable {
     return client;
   }
 
-  /** Cancels running transfers and closes the sockets. */
+  private Call call(boolean stale) {
+    Preconditions.checkState(!closed, "the connection is closed; the operation did not happen");
+    return new Call(Optional.empty(), timeout, stale);
+  }
+
+  /**
+   * Closes the sockets. Running operations fail; later ones throw {@link IllegalStateException}.
+   */
   @Override
   public void close() {
+    closed = true;
     client.close();
     channels.close();
   }

@@ -152,6 +152,15 @@ final class SandstoreTest {
   }
 
   @Test
+  void aClosedConnectionSendsNothing() throws Exception {
+    Sandstore store = Sandstore.builder().connect(Token.random().hex(), "node1=127.0.0.1:1");
+    store.close();
+
+    assertThatThrownBy(() -> store.put(HELLO, "/file"))
+        .hasMessage("the connection is closed; the operation did not happen");
+  }
+
+  @Test
   void aTimeoutMustBePositive() {
     assertThatThrownBy(() -> Sandstore.builder().timeout(Duration.ZERO))
         .hasMessage("the timeout must be positive");

@@ -53,6 +53,7 @@ public final class Channels implements AutoCloseable {
   private final Map<NodeId, Connection> connections = new ConcurrentHashMap<>();
   private final ScheduledExecutorService timer;
   private volatile AddressBook book = AddressBook.EMPTY;
+  private volatile boolean closed;
 
   /** Creates channels without TLS, for loopback. */
   public Channels(NodeId self, Token token, LinkGate gate, RpcTap tap) {
@@ -190,7 +191,7 @@ public final class Channels implements AutoCloseable {
   }
 
   private @Nullable Connection connection(NodeId peer) {
-    Address address = book.of(peer);
+    Address address = closed ? null : book.of(peer);
     return address == null
         ? null
         : connections.compute(
@@ -228,6 +229,7 @@ public final class Channels implements AutoCloseable {
 
   @Override
   public void close() {
+    closed = true;
     timer.shutdownNow();
     connections.values().forEach(Connection::close);
     connections.clear();
