@@ -113,6 +113,7 @@ public final class RunningWorkload implements AutoCloseable {
   }
 
   private void work(ClientActions actions, @Nullable RateLimiter limiter) {
+    var unused = actions.random().nextDouble(); // a seed keeps the operations of the first release
     try {
       while (awaitTurn(limiter)) {
         workload.runOperation(actions);
