@@ -2,11 +2,16 @@ package sandstore.shell;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jline.terminal.Size;
 import sandstore.lab.LabSession;
+import sandstore.lab.SidePanel;
 import sandstore.lab.reply.Reply;
+import sandstore.lessons.engine.FaultCommands;
 import sandstore.shell.line.FullScreen;
 import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.command.WatchCommand;
+import sandstore.shell.view.screen.Frame;
 import sandstore.shell.view.terminal.CommandBar;
 import sandstore.shell.view.terminal.MomentSource;
 import sandstore.shell.view.terminal.Watch;
@@ -40,5 +45,20 @@ record LabViews(LabSession lab) implements FullScreen {
         new CommandBar(lab, host.terminal().getType(), host.readers(), host.scrollback());
     ViewSettings.themeError(System.getenv()).ifPresent(host.scrollback());
     new Watch(host.terminal(), MomentSource.of(lab), Optional.of(bar), options, ascii).run();
+  }
+
+  @Override
+  public Optional<String> requiredView(Size terminal) {
+    SidePanel panel = lab.sidePanel();
+    boolean fits =
+        terminal.getColumns() >= Frame.LEAST_WIDTH && terminal.getRows() >= Frame.LEAST_HEIGHT;
+    return Optional.of("watch " + panel.view()).filter(line -> fits && Watch.mustBeWatched(panel));
+  }
+
+  @Override
+  public boolean changesCluster(String line) {
+    return Stream.of(line.split("[;&]"))
+        .flatMap(command -> lab.spec(command.strip().split("\\s", 2)[0]).stream())
+        .anyMatch(FaultCommands::changes);
   }
 }

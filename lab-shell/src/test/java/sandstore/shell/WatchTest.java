@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -206,5 +207,33 @@ class WatchTest {
     sees("> next");
     types("next.\r");
     sees("Do something.");
+  }
+
+  @Test
+  void aStepAfterALookIsDoneInTheView() throws IOException {
+    Sums.in(home);
+    Path file = home.resolve("sums.md");
+    Files.writeString(
+        file,
+        Files.readString(file).replace("```try", "```observe view=log\nLook.\n```\n\n```try"));
+    types("lesson start sums.md; a; next\r");
+    sees("> watch log");
+    types("kill leader\r");
+    sees("do this step in the view");
+    types("\t\r");
+    sees("z shows the lesson");
+    types(":");
+    sees(": up raft");
+    types("kill leader\r");
+    sees("refused: no cluster is up");
+  }
+
+  @Test
+  void aVerdictComesToTheFrontOfASmallScreen() throws IOException {
+    Sums.in(home);
+    types("lesson start sums.md; watch\r");
+    sees("z shows the lesson");
+    lab.run("a", reply -> {});
+    sees("You said a");
   }
 }

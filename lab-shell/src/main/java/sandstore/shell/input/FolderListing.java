@@ -22,11 +22,6 @@ public interface FolderListing {
       names = List.copyOf(names);
     }
 
-    /** A complete list. */
-    public static Names all(List<String> names) {
-      return new Names(names, false);
-    }
-
     /** The longest common beginning of all names. */
     String common() {
       return names.stream().reduce(Strings::commonPrefix).orElse("");
@@ -40,7 +35,4 @@ public interface FolderListing {
    * @param begin the typed part of the name
    */
   Names names(String path, String begin);
-
-  /** All folders are empty. */
-  FolderListing NONE = (path, begin) -> Names.NONE;
 }

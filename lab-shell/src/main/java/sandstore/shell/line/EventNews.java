@@ -19,10 +19,8 @@ final class EventNews implements AutoCloseable {
     this.lab = lab;
     this.output = output;
     this.notifier = new EventNotifier(lab.view());
-    this.subscription =
-        lab.listen(
-            (event, after) ->
-                failures.attempt("the news of the cluster", () -> onEvent(event, after)));
+    String task = "the news of the cluster";
+    this.subscription = lab.listen((e, after) -> failures.attempt(task, () -> onEvent(e, after)));
   }
 
   private synchronized void onEvent(LabEvent event, ClusterView after) {

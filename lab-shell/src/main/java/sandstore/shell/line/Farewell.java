@@ -12,11 +12,7 @@ final class Farewell {
 
   /** {@code taking node1..node5 down}; empty if no node runs. */
   static Optional<String> of(ClusterView view) {
-    List<NodeId> running =
-        view.nodes().values().stream()
-            .filter(n -> n.process() != NodeView.Process.EXITED)
-            .map(NodeView::id)
-            .toList();
+    List<NodeId> running = view.nodeIds(n -> n.process() != NodeView.Process.EXITED);
     return running.isEmpty() ? Optional.empty() : Optional.of("taking " + names(running) + " down");
   }
 

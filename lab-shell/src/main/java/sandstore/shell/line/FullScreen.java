@@ -1,9 +1,11 @@
 package sandstore.shell.line;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jline.reader.LineReader;
+import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import sandstore.lab.reply.Reply;
 
@@ -32,6 +34,16 @@ public interface FullScreen {
 
   /** Whether this result needs the whole terminal. */
   default boolean wants(Reply.Result result) {
+    return false;
+  }
+
+  /** The command that opens a view, if the lesson's next step must be done there. */
+  default Optional<String> requiredView(Size terminal) {
+    return Optional.empty();
+  }
+
+  /** Whether the line changes the cluster. */
+  default boolean changesCluster(String line) {
     return false;
   }
 

@@ -79,7 +79,7 @@ public final class Prompt {
       reader.setHighlighter(GuardedEditor.highlighter(new SyntaxColours(commands), failures));
     }
     if (abilities.redraws()) {
-      reader.suggests(GuardedEditor.suggestion(() -> lab.sidePanel().suggestion(), failures));
+      reader.suggests(GuardedEditor.suggestion(() -> suggestion(own), failures));
     }
     reader.bindArrowKeys();
     reader.setHistory(new LineHistory(failures));
@@ -91,6 +91,11 @@ public final class Prompt {
     reader.option(LineReader.Option.DISABLE_EVENT_EXPANSION, true);
     reader.option(LineReader.Option.AUTO_MENU, abilities.redraws());
     return reader;
+  }
+
+  private String suggestion(boolean atPrompt) {
+    Optional<String> watch = atPrompt ? views.requiredView(terminal.getSize()) : Optional.empty();
+    return watch.orElseGet(() -> lab.sidePanel().suggestion());
   }
 
   /** Asks a new user this question after the welcome. */
@@ -179,7 +184,8 @@ public final class Prompt {
     TypedLines lines = typedLines(running);
     welcome();
     lab.columns(output::columns);
-    AutoCloseable replySubscription = lab.addReplyListener(printer);
+    AutoCloseable replySubscription =
+        lab.addReplyListener(plainPrinter.isEmpty() ? promptPrinter::defer : printer);
     Optional<EventNews> news =
         withNews ? Optional.of(new EventNews(lab, output, failures)) : Optional.empty();
     try (PromptRefresher refresher =
@@ -194,6 +200,10 @@ public final class Prompt {
       EnteredText.Runner runner =
           line -> {
             if (plainPrinter.isEmpty()) {
+              Optional<String> watch = views.requiredView(terminal.getSize());
+              if (watch.isPresent() && views.changesCluster(line)) {
+                return new CommandResult(2, "do this step in the view", watch.get() + " opens it");
+              }
               promptPrinter.started(line);
             }
             CommandResult outcome = running.run(line, printer, resumed);

@@ -1,5 +1,7 @@
 package sandstore.shell.line;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,8 @@ final class PromptPrinter implements ReplyPrinter {
   private String silentCommand = "";
 
   private long silentSinceNanos;
+  private final List<Reply> deferred = new ArrayList<>();
+  private long deferredAtNanos;
 
   private static final class Task {
     final TransferRate rate;
@@ -54,9 +58,30 @@ final class PromptPrinter implements ReplyPrinter {
     silentSinceNanos = nanos.getAsLong();
   }
 
+  /**
+   * Takes a reply that belongs to no command, such as the tick of a check. A lesson sees an event
+   * before the command or job that caused it replies. So the tick waits for that reply.
+   */
+  synchronized void defer(Reply reply) {
+    deferred.add(reply);
+    deferredAtNanos = nanos.getAsLong();
+  }
+
+  private void printDeferred() {
+    deferred.forEach(this::print);
+    deferred.clear();
+  }
+
   @Override
   public synchronized void accept(Reply reply) {
     endSilence();
+    if (reply instanceof Reply.Result result && result.kind().equals("lesson")) {
+      printDeferred(); // they belong to the text above
+    }
+    print(reply);
+  }
+
+  private void print(Reply reply) {
     if (reply instanceof Reply.Result result) {
       if (!result.json() && views.wants(result)) {
         fullScreenResult = result;
@@ -105,6 +130,8 @@ final class PromptPrinter implements ReplyPrinter {
     } else if (!silentCommand.isEmpty()) {
       double seconds = (now - silentSinceNanos) / 1e9;
       output.bar(ProgressBar.waiting(silentCommand, seconds, output.columns()));
+    } else if (now - deferredAtNanos >= QUIET_NANOS) {
+      printDeferred();
     }
   }
 
@@ -133,5 +160,6 @@ final class PromptPrinter implements ReplyPrinter {
     endSilence();
     endTask();
     output.printAbove(ReplyPrinter.failure(outcome));
+    printDeferred();
   }
 }

@@ -34,7 +34,7 @@ final class StatusText {
     long disks = view.nodeFaults().stream().filter(r -> !NodeFault.disk(r).equals("ok")).count();
     long clocks = view.nodeFaults().stream().filter(r -> r.getSkewMillis() != 0).count();
     StringJoiner wrong = new StringJoiner(", ");
-    count(wrong, view.badLinks(), "bad link");
+    count(wrong, view.badLinks(rule -> true), "bad link");
     count(wrong, disks, "bad disk");
     count(wrong, clocks, "wrong clock");
     int held = view.heldMessages().held().size();

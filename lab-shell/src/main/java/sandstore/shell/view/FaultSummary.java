@@ -19,17 +19,17 @@ public final class FaultSummary {
   /** All faults in a few words; empty without any. */
   public static String of(ClusterView view) {
     StringJoiner words = new StringJoiner(", ");
-    List<LinkRule> links = view.faults();
+
     List<List<NodeId>> sides = PartitionSides.of(view);
     if (sides.size() > 1) {
       String names = sides.stream().map(Joiner.on(",")::join).collect(joining(" │ "));
       words.add("partition " + names.replace("node", ""));
     } else {
-      long cuts = links.stream().filter(LinkRule::getCut).count();
+      long cuts = view.faults().stream().filter(LinkRule::getCut).count();
       count(words, cuts, "one-way cut");
     }
-    count(words, links.stream().filter(r -> r.getDelayMillis() > 0).count(), "slow link");
-    count(words, links.stream().filter(r -> r.getLoss() > 0 && !r.getCut()).count(), "lossy link");
+    count(words, view.badLinks(r -> r.getDelayMillis() > 0), "slow link");
+    count(words, view.badLinks(r -> r.getLoss() > 0 && !r.getCut()), "lossy link");
     held(words, view.heldMessages());
     count(words, view, NodeSymbol.GONE);
     count(words, view, NodeSymbol.PAUSED);
@@ -43,7 +43,7 @@ public final class FaultSummary {
   /** Held messages; if there are none yet, that a rule holds them. */
   private static void held(StringJoiner words, HeldMessagesView messages) {
     if (messages.held().isEmpty() && !messages.rules().isEmpty()) {
-      words.add("holding");
+      words.add("holds messages");
     } else if (!messages.held().isEmpty()) {
       words.add(messages.held().size() + " held");
     }

@@ -119,12 +119,13 @@ class CompletionTest {
 
   private final FolderListing remote =
       (path, begin) ->
-          FolderListing.Names.all(
+          new FolderListing.Names(
               switch (path) {
                 case "/" -> List.of("big", "docs/", "with space");
                 case "/docs/" -> List.of("readme");
                 default -> List.of();
-              });
+              },
+              false);
 
   private List<String> offered(String typed) {
     return offered(typed, Views.five());

@@ -43,8 +43,8 @@ class PagedNamesTest {
   @Test
   void aNameIsFoundByItsBeginning() {
     folder.add("zebra");
-    assertThat(names("ze")).isEqualTo(FolderListing.Names.all(List.of("zebra")));
-    assertThat(names("zebra")).isEqualTo(FolderListing.Names.all(List.of("zebra")));
+    assertThat(names("ze")).isEqualTo(new FolderListing.Names(List.of("zebra"), false));
+    assertThat(names("zebra")).isEqualTo(new FolderListing.Names(List.of("zebra"), false));
     assertThat(names("img-1999").names())
         .containsExactly(
             "img-1999",

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
@@ -14,6 +15,8 @@ import org.jline.utils.ScreenTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
 
 class TerminalOutputTest {
   private static final AttributedString STATUS =
@@ -138,5 +141,20 @@ class TerminalOutputTest {
       rows.add(row.toString().stripTrailing());
     }
     return rows;
+  }
+
+  @Test
+  void aTickWaitsForTheOutputOfItsCommand() throws IOException {
+    AtomicLong nanos = new AtomicLong();
+    TerminalOutput output = screen(new TerminalAbilities(false, false, false));
+    PromptPrinter printer = new PromptPrinter(output, FullScreen.NONE, nanos::get);
+    printer.started("cat /hello");
+    printer.defer(new Reply.Note("file read"));
+    nanos.addAndGet(1_000_000_000);
+    printer.tick();
+    printer.accept(new Reply.Note("hello"));
+    printer.ended(CommandResult.OK);
+
+    assertThat(virtual.screen().toString()).containsSubsequence("hello", "file read");
   }
 }

@@ -183,10 +183,8 @@ public final class LessonCommand implements LabCommand {
   private void list(CommandContext context) throws IOException, LessonException {
     List<Lesson> catalog = catalog(context).all();
     LearnerProgress progress = LearnerProgress.in(context.lab().home());
-    context.result(
-        "lessons",
-        Map.of("lessons", Course.fields(catalog, progress)),
-        Course.lines(catalog, progress));
+    var fields = Course.fields(catalog, progress);
+    context.result("lessons", Map.of("lessons", fields), Course.lines(catalog, progress));
   }
 
   private void start(CommandContext context)

@@ -91,11 +91,8 @@ final class TeacherActions {
    */
   static void report(List<LessonTrial.Result> results, Instant started, Path file)
       throws IOException {
-    Files.write(
-        file,
-        file.toString().endsWith(JUNIT)
-            ? TrialReport.junit(results, started)
-            : TrialReport.markdown(results));
+    boolean xml = file.toString().endsWith(JUNIT);
+    Files.write(file, xml ? TrialReport.junit(results, started) : TrialReport.markdown(results));
   }
 
   /** A folder for several files. It is made if it is missing. */

@@ -142,6 +142,11 @@ public final class CheckEvaluator {
     return question(question).graded();
   }
 
+  /** The learner's choice; empty if there is none, or the question is of another screen. */
+  synchronized Optional<String> answerTo(String question) {
+    return Optional.ofNullable(questions.get(question)).flatMap(QuestionWatch::answer);
+  }
+
   public synchronized boolean done(String task) {
     return task(task).done();
   }

@@ -56,12 +56,12 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
   private void catchUp(CommandContext context, LessonFolder folder, int screen)
       throws InterruptedException {
     String screens = screen == 1 ? "screen" : screen + " screens";
-    context.note("playing the first " + screens + " again, to reach your place ..");
+    context.note(
+        "playing the first " + screens + " again, to reach your place; events may appear ..");
     try {
       new SolutionRun(lab, lesson, folder).screens(screen);
-      lab.lifecycle()
-          .storedId()
-          .ifPresent(progress::ownsCluster); // a screen may start a new cluster
+      // A screen may start a new cluster.
+      lab.lifecycle().storedId().ifPresent(progress::ownsCluster);
     } catch (TrialException e) {
       throw new UsageException(
           "could not reach your place: " + e.getMessage(),

@@ -35,10 +35,8 @@ record LessonFolder(Lab lab, Lesson lesson, Path path) {
 
   /** One of the lesson's files. */
   Optional<Path> file(String name) {
-    return lesson.exhibits().stream()
-        .filter(e -> e.name().equals(name))
-        .findFirst()
-        .map(e -> path.resolve(name));
+    boolean exhibited = lesson.exhibits().stream().anyMatch(e -> e.name().equals(name));
+    return exhibited ? Optional.of(path.resolve(name)) : Optional.empty();
   }
 
   void clear() throws IOException {

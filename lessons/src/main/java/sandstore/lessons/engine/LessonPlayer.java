@@ -69,6 +69,7 @@ record LessonPlayer(
     }
     Duration timeout = position.lesson().setup().atPace(task.within()).multipliedBy(2);
     boolean done = evaluator.await(() -> evaluator.done(task.id()), timeout);
+    checks.awaitTicks();
     if (!done) {
       texts.print(context, texts.notYet(evaluator.statuses(task.id())));
     }

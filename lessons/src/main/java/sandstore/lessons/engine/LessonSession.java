@@ -36,9 +36,6 @@ public final class LessonSession implements SessionExtension {
   private final ScreenChecks checks;
   private final LessonPlayer player;
 
-  /** Whether the learner has opened a live view during this lesson. */
-  private volatile boolean watched;
-
   private LessonSession(LessonCluster cluster, int screen, Audience audience) throws IOException {
     this.lab = cluster.lab();
     this.lesson = cluster.lesson();
@@ -64,10 +61,8 @@ public final class LessonSession implements SessionExtension {
   }
 
   private static Optional<LessonSession> present(Lab lab) {
-    return lab.extension()
-        .active()
-        .filter(LessonSession.class::isInstance)
-        .map(LessonSession.class::cast);
+    var active = lab.extension().active();
+    return active.filter(LessonSession.class::isInstance).map(LessonSession.class::cast);
   }
 
   /** Whether a lesson is being played that is not finished. */
@@ -112,15 +107,12 @@ public final class LessonSession implements SessionExtension {
           "this lesson builds on " + String.join(", ", missing) + "; you can go on without it");
     }
     lab.extension().install(session);
-    boolean started = false;
     try {
       session.begin(context, session.position.screen());
-      started = true;
-    } finally {
-      if (!started) {
-        lab.extension().uninstall();
-        cluster.clear();
-      }
+    } catch (Throwable e) {
+      lab.extension().uninstall();
+      cluster.clear();
+      throw e;
     }
   }
 
@@ -151,7 +143,7 @@ public final class LessonSession implements SessionExtension {
       player.playToNextInput(context); // from the line that failed
       return;
     }
-    refuseIfAsked();
+    refuseIfAsked("answer first, or skip");
     Optional<ScreenPart.Task> task =
         position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t));
     if (task.isEmpty()) {
@@ -174,10 +166,10 @@ public final class LessonSession implements SessionExtension {
     }
   }
 
-  private void refuseIfAsked() {
+  private void refuseIfAsked(String why) {
     Optional<ScreenPart.Question> question = openQuestion();
     if (question.isPresent()) {
-      throw new UsageException("answer first, or skip", "answer " + letters(question.get()));
+      throw new UsageException(why, "answer " + letters(question.get()));
     }
   }
 
@@ -239,11 +231,7 @@ public final class LessonSession implements SessionExtension {
 
   /** Shows each check, and what an open one sees. */
   public synchronized void check(CommandContext context) {
-    ScreenPart.Task task =
-        position
-            .current(ScreenPart.Task.class)
-            .orElseThrow(
-                () -> new UsageException("nothing is checked here", "task shows what to do"));
+    ScreenPart.Task task = here(position.current(ScreenPart.Task.class), "nothing is checked here");
     List<CheckStatus> statuses = checks.evaluator().statuses(task.id());
     List<String> text = texts.checked(statuses);
     context.result("standing", Map.of("text", LessonText.plain(text)), text);
@@ -258,11 +246,7 @@ public final class LessonSession implements SessionExtension {
 
   /** Shows the next hint. */
   public synchronized void hint(CommandContext context) {
-    Optional<ScreenPart.Question> question = openQuestion();
-    if (question.isPresent()) {
-      throw new UsageException(
-          "a question has no hints: choose an answer", "answer " + letters(question.get()));
-    }
+    refuseIfAsked("a question has no hints: choose an answer");
     ScreenPart.Task task = learnersTask();
     List<String> steps = lesson.hintSteps(task.id());
     if (steps.isEmpty()) {
@@ -298,10 +282,12 @@ public final class LessonSession implements SessionExtension {
   }
 
   private ScreenPart.Task learnersTask() {
-    return position
-        .current(ScreenPart.Task.class)
-        .filter(ScreenPart.Task::byLearner)
-        .orElseThrow(() -> new UsageException("there is no task here", "task shows what to do"));
+    var task = position.current(ScreenPart.Task.class).filter(ScreenPart.Task::byLearner);
+    return here(task, "there is no task here");
+  }
+
+  private static <T> T here(Optional<T> part, String otherwise) {
+    return part.orElseThrow(() -> new UsageException(otherwise, "task shows what to do"));
   }
 
   /**
@@ -311,10 +297,7 @@ public final class LessonSession implements SessionExtension {
    */
   public synchronized void answer(CommandContext context, List<String> typed)
       throws InterruptedException {
-    ScreenPart.Question question =
-        openQuestion()
-            .orElseThrow(
-                () -> new UsageException("there is no question here", "task shows what to do"));
+    ScreenPart.Question question = here(openQuestion(), "there is no question here");
     String choice = audience.readAnswer(question, RaisedHands.words(typed));
     List<CheckEvent> results = checks.evaluator().answer(question.id(), Optional.of(choice));
     if (question.when().isPresent()) {
@@ -368,12 +351,8 @@ public final class LessonSession implements SessionExtension {
 
   /** Ids of this screen's questions that were answered. */
   List<String> answered() {
-    return position
-        .now()
-        .parts(ScreenPart.Question.class)
-        .map(ScreenPart.Question::id)
-        .filter(id -> !checks.evaluator().open(id))
-        .toList();
+    var ids = position.now().parts(ScreenPart.Question.class).map(ScreenPart.Question::id);
+    return ids.filter(id -> !checks.evaluator().open(id)).toList();
   }
 
   CheckEvaluator evaluator() {
@@ -393,7 +372,7 @@ public final class LessonSession implements SessionExtension {
 
   @Override
   public SidePanel sidePanel() {
-    return new SidePanelWriter(player, watched).write(position());
+    return new SidePanelWriter(player).write(position());
   }
 
   @Override
@@ -413,16 +392,12 @@ public final class LessonSession implements SessionExtension {
 
   @Override
   public Optional<UsageException> veto(CommandSpec command) {
-    if (command.name().equals("watch")) {
-      watched = true;
-    }
+
+    String why = "answer first, or skip: this command would show the answer";
     return openQuestion()
         .filter(q -> FaultCommands.changes(command))
         .map(q -> "answer " + letters(q) + "; task shows the question again")
-        .map(
-            hint ->
-                new UsageException(
-                    "answer first, or skip: this command would show the answer", hint));
+        .map(hint -> new UsageException(why, hint));
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import sandstore.lab.CommandContext;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
@@ -62,7 +63,8 @@ record LessonText(IntSupplier columns, Audience audience) {
     List<LearnerProgress.Prediction> predictions = progress.predictions(lesson.id());
     if (!predictions.isEmpty()) {
       long right = predictions.stream().filter(LearnerProgress.Prediction::right).count();
-      text.add(right + " of " + predictions.size() + " predictions came true");
+      text.add(
+          right + " of " + EventSentence.count(predictions.size(), "prediction") + " came true");
     }
     text.add("concepts: " + String.join(", ", lesson.concepts()));
     text.add("further reading: " + String.join(", ", lesson.sources()));
@@ -103,7 +105,7 @@ record LessonText(IntSupplier columns, Audience audience) {
     }
     List<String> lines = barred(Style.WARN, "what do you think?", text);
     String how = audience.isPresent() ? "  votes, as a 12 b 7, or " : "  type ";
-    String later = question.when().isPresent() ? "; the answer comes afterwards" : "";
+    String later = question.when().isPresent() ? "; you see the result after the task" : "";
     lines.add(Style.DIM.of(how + choices(question) + later));
     return lines;
   }
@@ -169,10 +171,6 @@ record LessonText(IntSupplier columns, Audience audience) {
           : List.of();
     }
     return graded((CheckEvent.Graded) event);
-  }
-
-  Map<String, Object> fields(CheckEvent event) {
-    return Map.of("text", plain(result(event)));
   }
 
   /** The result of a prediction, in Markdown. */

@@ -48,6 +48,10 @@ final class QuestionWatch {
     return open;
   }
 
+  Optional<String> answer() {
+    return answer;
+  }
+
   /** The right choice; empty while it is not known. */
   Optional<String> graded() {
     return graded;

@@ -84,13 +84,9 @@ final class RecordedRun {
   }
 
   private String firstLeader() {
-    boolean lessonChooses =
-        lesson
-            .screens()
-            .get(0)
-            .parts(ScreenPart.Typing.class)
-            .flatMap(typing -> typing.lines().stream())
-            .anyMatch(t -> t.text().matches("(transfer|elect) .*"));
+    var blocks = lesson.screens().get(0).parts(ScreenPart.Typing.class);
+    var typed = blocks.flatMap(typing -> typing.lines().stream());
+    boolean lessonChooses = typed.anyMatch(t -> t.text().matches("(transfer|elect) .*"));
     return lessonChooses
         ? "the lesson itself chooses the first leader"
         : leader()

@@ -1,8 +1,11 @@
 package sandstore.lessons.engine;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
@@ -30,6 +33,9 @@ final class ScreenChecks {
 
   /** The graded predictions of this screen. */
   private final List<CheckEvent.Graded> graded = new CopyOnWriteArrayList<>();
+
+  /** Gets a permit when the listener has printed the last tick of a task. */
+  private final Semaphore printed = new Semaphore(0);
 
   private final StoredPasses passes;
   private final boolean savesWork;
@@ -133,6 +139,11 @@ final class ScreenChecks {
     return Optional.ofNullable(listener).map(CheckListener::evaluator);
   }
 
+  /** Waits a moment for the ticks of a task that events have completed. */
+  void awaitTicks() throws InterruptedException {
+    var unused = printed.tryAcquire(200, TimeUnit.MILLISECONDS);
+  }
+
   List<CheckEvent.Graded> graded() {
     return graded;
   }
@@ -152,7 +163,11 @@ final class ScreenChecks {
     for (CheckEvent result : results) {
       CheckEvent event = read(number, result);
       keep(number, event);
-      lab.broadcast(new Reply.Result("lesson", texts.fields(event), texts.result(event)));
+      List<String> text = texts.result(event);
+      lab.broadcast(new Reply.Result("lesson", Map.of("text", LessonText.plain(text)), text));
+      if (event instanceof CheckEvent.Done done && !done.task().byLearner()) {
+        printed.release();
+      }
     }
     boolean noNodeRuns =
         view.nodes().size() > 1 // a lesson with one node kills it on purpose

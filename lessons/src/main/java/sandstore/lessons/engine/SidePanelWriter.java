@@ -19,7 +19,7 @@ final class SidePanelWriter {
   private final LessonPlayer player;
   private final LessonPosition position;
   private final Lesson lesson;
-  private final boolean watched;
+
   private final List<Piece> pieces = new ArrayList<>();
 
   /** Verdicts of predictions. They follow the task, because a small panel shows only its end. */
@@ -28,14 +28,10 @@ final class SidePanelWriter {
   private String view = "";
   private String suggests = "";
 
-  /**
-   * @param watched whether the learner has opened a live view during this lesson
-   */
-  SidePanelWriter(LessonPlayer player, boolean watched) {
+  SidePanelWriter(LessonPlayer player) {
     this.player = player;
     this.position = player.position();
     this.lesson = position.lesson();
-    this.watched = watched;
   }
 
   SidePanel write(String where) {
@@ -101,10 +97,11 @@ final class SidePanelWriter {
   /** Adds a question. Its choices disappear when one was taken. */
   private void question(ScreenPart.Question question, boolean answered) {
     StringBuilder text = new StringBuilder(question.text());
-    if (!answered) {
-      question
-          .choices()
-          .forEach((letter, choice) -> text.append("\n\n**" + letter + "**  " + choice));
+    if (answered) {
+      var answer = player.checks().present().flatMap(e -> e.answerTo(question.id()));
+      answer.ifPresent(a -> text.append(" (noted: " + a + ")"));
+    } else {
+      question.choices().forEach((key, choice) -> text.append("\n\n**" + key + "**  " + choice));
     }
     add(Kind.QUESTION, text.toString());
     List<Piece> target = question.when().isPresent() ? verdicts : pieces;
@@ -129,8 +126,7 @@ final class SidePanelWriter {
     if (current) {
       List<String> given = lesson.hintSteps(task.id()).subList(0, player.hints().shown(task.id()));
       player.values().hints(position.screen(), task.id(), given).forEach(h -> add(Kind.HINT, h));
-      boolean lookFirst = !view.isEmpty() && !watched && player.watchable();
-      suggests = lookFirst ? "watch " + view : suggestedLine(task, statuses);
+      suggests = suggestedLine(task, statuses);
     }
   }
 
@@ -163,7 +159,7 @@ final class SidePanelWriter {
       suggests = "next";
       add(Kind.ONWARD, "done; `next` goes on");
     } else if (task.filter(ScreenPart.Task::byLearner).isPresent()) {
-      add(Kind.ONWARD, "`hint` helps, a step at a time");
+      add(Kind.ONWARD, "`hint` helps, step by step");
     }
   }
 

@@ -120,10 +120,8 @@ final class SolutionRun {
             task.id() + ": " + s.check().name() + " is true before anything was done");
       }
     }
-    return lesson
-        .solutionOf(task.id())
-        .orElseThrow(() -> new TrialException(task.id() + " has no solution"))
-        .lines();
+    var solution = lesson.solutionOf(task.id());
+    return solution.orElseThrow(() -> new TrialException(task.id() + " has no solution")).lines();
   }
 
   /** Waits until the task is done. */

@@ -36,8 +36,10 @@ import sandstore.lessons.work.UngradableException;
  * made 2026-03-01T10:00:00Z
  * hints elections 2
  * </pre>
+ *
+ * @param hints taken in each lesson, as the learner's lab counted
  */
-public final class Submission {
+public record Submission(FileTree tree, String folder, Map<String, Integer> hints) {
   static final String NAME = "submission.txt";
   private static final String TITLE = "sandstore submission 1";
   private static final Pattern MARKS = Pattern.compile("([a-z0-9-]{1,64}/[0-9]{2,3})/marks\\.txt");
@@ -46,16 +48,6 @@ public final class Submission {
   private static final int MOST_TEXT = 8 << 20;
   private static final int MOST_RECORDING = 256 << 20;
   private static final int MOST_RECORDINGS = 50;
-
-  private final FileTree tree;
-  private final String folder;
-  private final Map<String, Integer> hints;
-
-  private Submission(FileTree tree, String folder, Map<String, Integer> hints) {
-    this.tree = tree;
-    this.folder = folder;
-    this.hints = hints;
-  }
 
   /**
    * Packs the saved passes of these lessons.
@@ -118,11 +110,6 @@ public final class Submission {
         hints.put(matcher.group(1), Integer.parseInt(matcher.group(2)));
       }
     }
-    return hints;
-  }
-
-  /** Hints taken in each lesson, as the learner's lab counted. */
-  Map<String, Integer> hints() {
     return hints;
   }
 

@@ -99,12 +99,8 @@ public final class Braces {
       quoted ^= text.charAt(phrase) == '\'';
       phrase++;
     }
-    return new Brace(
-        oneLine(text.substring(begin + 1, phrase)),
-        phrase < end ? oneLine(text.substring(phrase + 1, end)) : "",
-        begin + 1,
-        end,
-        true);
+    String fallback = phrase < end ? oneLine(text.substring(phrase + 1, end)) : "";
+    return new Brace(oneLine(text.substring(begin + 1, phrase)), fallback, begin + 1, end, true);
   }
 
   private static String oneLine(String text) {

@@ -66,11 +66,7 @@ final class LessonMarkup {
   }
 
   static String named(char c) {
-    return c == '\t'
-        ? "a tab; type blanks"
-        : String.format(
-            Locale.ROOT,
-            "a control character (U+%04X) that a terminal would execute; delete it",
-            (int) c);
+    String control = "a control character (U+%04X) that a terminal would execute; delete it";
+    return c == '\t' ? "a tab; type blanks" : String.format(Locale.ROOT, control, (int) c);
   }
 }

@@ -19,16 +19,10 @@ public record LessonSetup(
 
   /** The command that starts it; empty for a lesson without a cluster. */
   public Optional<String> up() {
-    return topology.equals(NONE)
-        ? Optional.empty()
-        : Optional.of(
-            "up "
-                + topology
-                + option("nodes", nodes, 0)
-                + option("zones", zones, 0)
-                + option("replicas", replicas, 0)
-                + option("placement", placement, "")
-                + option("pace", pace, "real"));
+    String size = option("nodes", nodes, 0) + option("zones", zones, 0);
+    String copies = option("replicas", replicas, 0) + option("placement", placement, "");
+    String line = "up " + topology + size + copies + option("pace", pace, "real");
+    return topology.equals(NONE) ? Optional.empty() : Optional.of(line);
   }
 
   private static String option(String name, Object value, Object usual) {

@@ -134,11 +134,10 @@ public final class Linter {
   /** A question can only be about a concept of the lesson. */
   private void concepts() {
     Set<String> known = lesson.concepts().stream().map(Lesson::slug).collect(Collectors.toSet());
-    lesson
-        .questions()
-        .filter(q -> !q.about().isEmpty() && !known.contains(q.about()))
-        .forEach(
-            q -> wrong(q.line(), q.id() + " is about " + q.about() + ", not a concept it lists"));
+    var unlisted =
+        lesson.questions().filter(q -> !q.about().isEmpty() && !known.contains(q.about()));
+    unlisted.forEach(
+        q -> wrong(q.line(), q.id() + " is about " + q.about() + ", not a concept it lists"));
   }
 
   private void checkLookSteps() {

@@ -131,4 +131,14 @@ class CheckEvaluatorTest {
 
     assertThat(story.said).containsExactly("broken leaderless", "ticked later");
   }
+
+  @Test
+  void aMistypedPathGradesNoPrediction() throws ConditionException {
+    Lesson.Screen screen = LessonCatalog.lessons().get(0).screens().get(1);
+    Story story = Story.ofFive().plays(screen).reaches(part(screen, 1)).answers("readable", "c");
+    story.exits(1).campaigns(4, 2).votes(3, 2, 4).votes(5, 2, 4).leads(4, 2);
+
+    assertThat(story.reads("/hello.", false).reads("/other", true).said).isEmpty();
+    assertThat(story.reads("/hello", true).said).containsExactly("graded readable: c was c");
+  }
 }

@@ -112,8 +112,19 @@ final class Story {
             .setEntriesTruncated(EntriesTruncated.newBuilder().setFirst(first).setLast(first)));
   }
 
+  Story reads(String path, boolean found) {
+    Event.Builder event = Event.newBuilder();
+    if (found) {
+      event.getOperationOkBuilder().setKind("get").setPath(path);
+    } else {
+      event.getOperationFailedBuilder().setKind("stat").setPath(path);
+    }
+    return report("client", event);
+  }
+
   private Story report(String node, Event.Builder builder) {
-    int n = node.equals("lab") ? 0 : Integer.parseInt(node.substring(4));
+    int n =
+        node.equals("lab") ? 0 : node.equals("client") ? 15 : Integer.parseInt(node.substring(4));
     boolean state = builder.hasNodeState();
     Event event =
         builder.setNode(node).setIncarnation(1).setSequence(state ? 0 : ++sequences[n]).build();

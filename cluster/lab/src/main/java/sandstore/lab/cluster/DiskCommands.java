@@ -13,16 +13,8 @@ import sandstore.wire.error.FileErrors;
 import sandstore.wire.unsynced.PowerFailure;
 
 /** Damages and wipes the disks of nodes. */
-public final class DiskCommands {
-  private final NodeProcesses processes;
-  private final ProcessControl control;
-  private final ClusterStateFile stateFile;
-
-  DiskCommands(NodeProcesses processes, ProcessControl control, ClusterStateFile stateFile) {
-    this.processes = processes;
-    this.control = control;
-    this.stateFile = stateFile;
-  }
+public record DiskCommands(
+    NodeProcesses processes, ProcessControl control, ClusterStateFile stateFile) {
 
   /**
    * Kills the nodes at once, then removes what they had not forced to disk. An exited node loses

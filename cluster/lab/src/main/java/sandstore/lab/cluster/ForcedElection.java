@@ -51,8 +51,8 @@ public final class ForcedElection {
     if (!answer.getCampaigned()) {
       return answer.getReason();
     }
-    feed.awaitOrFail(
-        view -> term(view, node) > own, TIMEOUT, node + " campaigned, but no new term was seen");
+    String failure = node + " started an election, but no new term was seen";
+    feed.awaitOrFail(view -> term(view, node) > own, TIMEOUT, failure);
     Duration wait = spec.manual() ? Duration.ZERO : spec.electionTimeout(); // votes may be held
     var unused = feed.await(view -> view.leader().filter(l -> l.term() > before).isPresent(), wait);
     return "";

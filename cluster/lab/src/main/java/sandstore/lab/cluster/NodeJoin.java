@@ -145,15 +145,15 @@ record NodeJoin(
     steps.configure(Step.ADD_LEARNER, node, generation);
     steps.awaitView(node + " is not seen learning", view -> MembershipSteps.isPeer(view, node));
     long target = feed.view().leader().map(NodeView::commitIndex).orElse(0L);
-    report.accept(node + " is a learner, and has " + target + " entries to get");
+    report.accept(node + " is a learner, and needs the log up to entry " + target);
     if (!awaitCatchUp(node, target)) {
       throw new DefiniteFailure(
           Failure.Code.UNREACHABLE,
           node + " is a learner, and does not get the log; member add " + node + " goes on");
     }
     long from = feed.view().node(node).map(NodeView::snapshotIndex).orElse(0L);
-    String how = from > 0 ? "the first " + from + " in a snapshot" : "by the log";
-    report.accept(node + " has them, " + how);
+    String how = from > 0 ? "the first " + from + " in a snapshot" : "one by one";
+    report.accept(node + " got the entries, " + how);
     if (!vote) {
       return;
     }
@@ -195,6 +195,6 @@ record NodeJoin(
   }
 
   private static boolean hasExited(ClusterView view, NodeId node) {
-    return view.node(node).filter(n -> n.process() == NodeView.Process.EXITED).isPresent();
+    return view.hasNode(node, n -> n.process() == NodeView.Process.EXITED);
   }
 }

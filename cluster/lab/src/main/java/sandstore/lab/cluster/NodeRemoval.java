@@ -89,9 +89,9 @@ record NodeRemoval(
     int left = stateFile.nodeList().nodes().size() - 1;
     int copies = stateFile.spec().minReplicas();
     if (left < copies) {
-      throw new UsageException(
-          "with " + left + " nodes no file could be stored: each chunk needs copies on " + copies,
-          "member add first");
+      String why = " no file could be stored: each chunk needs copies on " + copies;
+      String nodes = left == 1 ? "1 node" : left + " nodes";
+      throw new UsageException("with " + nodes + why, "member add first");
     }
     ClusterView view = feed.view();
     Set<NodeId> rest =

@@ -11,14 +11,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 /** Resolves words such as {@code leader} or {@code zone1} to nodes, against one view. Pure. */
-public final class NodeSelector {
-  private final NodeList nodeList;
-  private final ClusterView view;
-
-  NodeSelector(NodeList nodeList, ClusterView view) {
-    this.nodeList = nodeList;
-    this.view = view;
-  }
+public record NodeSelector(NodeList nodeList, ClusterView view) {
 
   public List<NodeId> nodes(List<String> targets) {
     return resolve(targets, false);
@@ -32,7 +25,7 @@ public final class NodeSelector {
     Set<NodeId> found = new LinkedHashSet<>();
     for (String target : targets) {
       for (String word : target.split("[,\\s]+", -1)) {
-        if (!word.isEmpty()) {
+        if (!word.isEmpty() && !word.equals("and")) {
           found.addAll(clientToo && word.equals("client") ? List.of(NodeId.CLIENT) : one(word));
         }
       }

@@ -147,10 +147,9 @@ public final class ProcessControl implements NodeControl {
 
   /** The process of a node that runs. */
   NodeProcess require(NodeId node) {
-    return processes
-        .process(node)
-        .orElseThrow(
-            () -> new UsageException(node + " is not running", "start " + node + " starts it"));
+    String hint = "start " + node + " starts it";
+    var process = processes.process(node);
+    return process.orElseThrow(() -> new UsageException(node + " is not running", hint));
   }
 
   private Process state(NodeId node) {
@@ -162,15 +161,12 @@ public final class ProcessControl implements NodeControl {
   }
 
   private static boolean hasExited(ClusterView view, NodeProcess process) {
-    return view.node(process.node())
-        .filter(n -> n.pid() != process.pid() || n.process() == Process.EXITED)
-        .isPresent();
+    return view.hasNode(
+        process.node(), n -> n.pid() != process.pid() || n.process() == Process.EXITED);
   }
 
   private static boolean hasAppliedOrExited(ClusterView view, NodeId node, long version) {
-    return view.node(node)
-        .filter(n -> n.faultVersion() >= version || n.process() == Process.EXITED)
-        .isPresent();
+    return view.hasNode(node, n -> n.faultVersion() >= version || n.process() == Process.EXITED);
   }
 
   private void awaitExit(NodeProcess process) throws InterruptedException {

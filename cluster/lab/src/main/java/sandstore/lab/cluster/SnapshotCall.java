@@ -16,14 +16,8 @@ import sandstore.wire.error.Failures;
  * Makes a node save a snapshot. The time grows with the state, so there is no timeout: the lab
  * waits as long as the node answers other calls.
  */
-public final class SnapshotCall {
+public record SnapshotCall(NodeCalls calls) {
   private static final long POLL_SECONDS = 5;
-
-  private final NodeCalls calls;
-
-  SnapshotCall(NodeCalls calls) {
-    this.calls = calls;
-  }
 
   /**
    * The node's snapshot after the call.

@@ -34,7 +34,7 @@ public final class Figure8 extends Scene {
             "b",
             Figure8::c,
             "node5 dies; node1 comes back, leads, and brings its old entry to node3, too. Its first"
-                + " campaign is for a term in which two have voted already"),
+                + " election is for a term in which two have voted already"),
         new SceneStep(
             "d",
             "c",
@@ -119,7 +119,7 @@ public final class Figure8 extends Scene {
             .formatted(entry + 1, at.term() + 2, entry),
         logs -> logs.committed(1) > entry && majorityHasOldEntry(logs, at));
     act.expect(
-        "node5 campaigned in term " + term + ", and that term has no leader",
+        "node5 was a candidate in term " + term + ", and that term has no leader",
         logs ->
             logs.view().elections().stream()
                 .anyMatch(e -> e.term() == term && e.leader().isEmpty()));

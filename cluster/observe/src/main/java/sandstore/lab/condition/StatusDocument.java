@@ -46,11 +46,6 @@ public final class StatusDocument {
     return part(ConditionValues.of(view), FIELDS);
   }
 
-  /** The elections that were seen, by term, as {@code votes --json} lists them. */
-  public static Object elections(ClusterView view) {
-    return ConditionValues.elections(view, -1);
-  }
-
   private static Map<String, @Nullable Object> part(Map<?, ?> values, List<String> fields) {
     Map<String, @Nullable Object> part = new LinkedHashMap<>();
     for (String field : fields) {

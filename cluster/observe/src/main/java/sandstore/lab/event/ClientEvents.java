@@ -18,16 +18,10 @@ import sandstore.wire.StoreException;
 /**
  * Reports the operations of the lab's client, and its held and dropped messages. The receiving
  * nodes report its other RPCs.
+ *
+ * @param unknown counts the unknown outcomes
  */
-public final class ClientEvents implements Listener, RpcTap {
-  private final LocalEvents client;
-  private final AtomicLong unknown;
-
-  /** Reports to {@code client}, and counts unknown outcomes in {@code unknown}. */
-  public ClientEvents(LocalEvents client, AtomicLong unknown) {
-    this.client = client;
-    this.unknown = unknown;
-  }
+public record ClientEvents(LocalEvents client, AtomicLong unknown) implements Listener, RpcTap {
 
   @Override
   public void invoked(long id, String kind, String path) {

@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.Health;
+import sandstore.proto.Role;
 import sandstore.wire.NodeId;
 
 /**
@@ -32,6 +34,7 @@ public final class EventNotifier {
   /** Kinds of notes, the most important first, with singular and plural. */
   private enum Topic {
     LEADERSHIP("change of leader", "changes of leader"),
+    STEP_DOWN("leader stepped down", "leaders stepped down"),
     LOST("log truncated", "logs truncated"),
     UNKNOWN("unknown outcome", "unknown outcomes"),
     DEATH("node considered dead", "nodes considered dead"),
@@ -57,7 +60,8 @@ public final class EventNotifier {
 
     static Topic of(KindCase kind) {
       return switch (kind) {
-        case ROLE_CHANGED, LEADER_STEPPED -> LEADERSHIP;
+        case ROLE_CHANGED -> LEADERSHIP;
+        case LEADER_STEPPED -> STEP_DOWN;
         case ENTRIES_TRUNCATED -> LOST;
         case OPERATION_UNKNOWN -> UNKNOWN;
         case PEER_DEAD, NODE_JUDGED -> DEATH;
@@ -130,14 +134,18 @@ public final class EventNotifier {
 
   /** Not routine, and not a duplicate, which changes nothing in the view. */
   private boolean isNews(Event event, ClusterView after) {
-    return switch (EventImportance.of(event)) {
-      case ROUTINE -> false;
-      case NOTE, LOUD ->
-          !foundDeadBefore(event)
-              && (!before.nodes().equals(after.nodes())
-                  || !before.operations().equals(after.operations())
-                  || !before.invariants().equals(after.invariants()));
-    };
+    return EventImportance.of(event) != EventImportance.ROUTINE
+        && !foundDeadBefore(event)
+        && !isAboutStartingNode(event)
+        && (!before.nodes().equals(after.nodes())
+            || !before.operations().equals(after.operations())
+            || !before.invariants().equals(after.invariants()));
+  }
+
+  private boolean isAboutStartingNode(Event event) {
+    String peer = event.hasPeerAlive() ? subject(event) : event.getPeerSuspected().getPeer();
+    return !peer.isEmpty()
+        && before.hasNode(new NodeId(peer), n -> n.process() == NodeView.Process.STARTING);
   }
 
   /** Whether another node already considers the same peer dead. */
@@ -158,6 +166,9 @@ public final class EventNotifier {
 
   private void note(Event event) {
     Topic topic = Topic.of(event.getKindCase());
+    if (event.getRoleChanged().getRole() == Role.LEADER) {
+      counted.remove(Topic.ELECTION); // the winner's sentence includes it
+    }
     counted.computeIfAbsent(topic, t -> new HashSet<>()).add(subject(event));
     latest.put(topic, EventSentence.of(event));
   }

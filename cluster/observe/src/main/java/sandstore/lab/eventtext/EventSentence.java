@@ -13,7 +13,6 @@ public final class EventSentence {
   /** Under load, one event stands for several RPCs. */
   private static final String LIKE_IT = "[ (and {like_it} like it)]";
 
-  private static final String OPERATION = "{kind}[ {path}] (operation {id}) ";
   private static final String APPLIED = "{self} applied entry {index}: ";
   private static final String MEMBER = APPLIED + "{node}, generation {generation}, ";
   private static final String FORGOTTEN = "[; the cluster gave up {forgotten:copy} there]";
@@ -121,7 +120,7 @@ public final class EventSentence {
               + fillTemplate("{under_replicated} with too few copies");
 
       // Members
-      case PEER_SUSPECTED -> fillTemplate(SILENCE + " and suspects it");
+      case PEER_SUSPECTED -> fillTemplate(SILENCE + " and suspects that it is down");
       case PEER_DEAD -> fillTemplate(SILENCE + " and considers it dead");
       case PEER_ALIVE ->
           fillTemplate("{self} hears {peer} ")
@@ -170,10 +169,10 @@ public final class EventSentence {
           fillTemplate("{self} refuses to serve, it cannot trust its {what}: {reason}");
 
       // The lab's client
-      case OPERATION_INVOKED -> fillTemplate(OPERATION + "began");
-      case OPERATION_OK -> fillTemplate(OPERATION + "succeeded");
-      case OPERATION_FAILED -> fillTemplate(OPERATION + "did not happen[: {failure.message}]");
-      case OPERATION_UNKNOWN -> fillTemplate(OPERATION + "may have happened[: {failure.message}]");
+      case OPERATION_INVOKED -> operation("began");
+      case OPERATION_OK -> operation("succeeded");
+      case OPERATION_FAILED -> operation("did not happen[: {failure.message}]");
+      case OPERATION_UNKNOWN -> operation("may have happened[: {failure.message}]");
 
       // Observation
       case INVARIANT_JUDGED ->
@@ -187,6 +186,12 @@ public final class EventSentence {
       }
       case KIND_NOT_SET -> fillTemplate("{self} reported an event that this lab does not know");
     };
+  }
+
+  /** Calls the operation by the name of its command. */
+  private String operation(String outcome) {
+    String kind = fillTemplate("{kind}").replace("makeFolder", "mkdir");
+    return kind + fillTemplate("[ {path}] (operation {id}) " + outcome);
   }
 
   private String answered(RpcAnswered rpc) {

@@ -65,11 +65,7 @@ final class LeadershipPeriod {
   static Explanation answer(EventStory story, NodeId node, LabEvent began, String era, String how) {
     story.cite(began);
     long term = began.event().getRoleChanged().getTerm();
-    if (story
-        .view()
-        .node(node)
-        .filter(n -> n.alive() && n.leads() && n.term() == term)
-        .isPresent()) {
+    if (story.view().hasNode(node, n -> n.alive() && n.leads() && n.term() == term)) {
       return story.answer(node + " leads " + how);
     }
     var stepsDown = by(node, Event::hasLeaderStepped);

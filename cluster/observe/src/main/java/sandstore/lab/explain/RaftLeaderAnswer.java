@@ -24,13 +24,9 @@ final class RaftLeaderAnswer {
             .orElse("the lab did not see its election start");
     int votes = citeVotes(story, node, term);
     int needed = story.view().majority();
-    String result =
-        votes >= needed
-            ? "it got " + EventSentence.count(votes, "vote") + " and needed " + needed
-            : "it needed "
-                + EventSentence.count(needed, "vote")
-                + ", of which the lab saw "
-                + votes;
+    String got = "it got " + EventSentence.count(votes, "vote") + " and needed " + needed;
+    String saw = EventSentence.count(needed, "vote") + ", of which the lab saw " + votes;
+    String result = votes >= needed ? got : "it needed " + saw;
     String how = "in term " + term + ": " + start + "; " + result;
     return LeadershipPeriod.answer(story, node, won, "term", how);
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import sandstore.proto.Health;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
@@ -158,6 +159,16 @@ public record ClusterView(
     return node.process() != NodeView.Process.EXITED && node.faultVersion() < faultVersion;
   }
 
+  /** Whether the view has this node, and the node passes the test. */
+  public boolean hasNode(NodeId id, Predicate<NodeView> test) {
+    return node(id).filter(test).isPresent();
+  }
+
+  /** The ids of the nodes that pass the test, in order. */
+  public List<NodeId> nodeIds(Predicate<NodeView> test) {
+    return nodes.values().stream().filter(test).map(NodeView::id).toList();
+  }
+
   /** The view as a few lines of text, for people and for tests. */
   public String describe() {
     return ViewText.view(this);
@@ -180,9 +191,9 @@ public record ClusterView(
     return nodeFaults.stream().filter(r -> r.getNode().equals(node.name())).findFirst();
   }
 
-  /** How many links have a fault, one way or both: a partition of 2 and 3 has six. */
-  public int badLinks() {
-    var links = faults.stream().map(r -> Set.copyOf(List.of(r.getFrom(), r.getTo())));
+  /** How many links have such a fault, one way or both: a partition of 2 and 3 has six. */
+  public int badLinks(Predicate<LinkRule> which) {
+    var links = faults.stream().filter(which).map(r -> Set.copyOf(List.of(r.getFrom(), r.getTo())));
     return (int) links.distinct().count();
   }
 }

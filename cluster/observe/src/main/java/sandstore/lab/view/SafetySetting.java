@@ -14,27 +14,27 @@ public enum SafetySetting {
       NodeRule::getUnsafeFsync,
       NodeRule.Builder::setUnsafeFsync,
       "it forces nothing to its disk",
-      "nothing is forced to a disk: powerloss shows it"),
+      "nothing is forced to a disk, so powerloss can lose data"),
   READS(
       NodeRule::getUnsafeReads,
       NodeRule.Builder::setUnsafeReads,
       "it answers reads with what it has",
-      "every node answers reads from its own state: a node that is cut off shows it"),
+      "every node answers reads from its own state, which may be stale"),
   DEDUP(
       NodeRule::getUnsafeDedup,
       NodeRule.Builder::setUnsafeDedup,
       "it applies retries again",
-      "a retry is applied again: an answer that is lost shows it"),
+      "a retry is applied again, as if it were a new request"),
   FENCING(
       NodeRule::getUnsafeFencing,
       NodeRule.Builder::setUnsafeFencing,
       "it obeys a deposed leader",
-      "backups accept writes from a deposed primary: a held message shows it"),
+      "backups accept writes from a deposed primary"),
   CHECKSUM(
       NodeRule::getUnsafeChecksum,
       NodeRule.Builder::setUnsafeChecksum,
       "it reads chunks without checking them",
-      "what is read is not checked: corrupt shows it");
+      "what is read is not checked, so a read can return damaged bytes");
 
   private final Predicate<NodeRule> off;
   private final BiConsumer<NodeRule.Builder, Boolean> change;

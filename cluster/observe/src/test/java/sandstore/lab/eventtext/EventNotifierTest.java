@@ -32,8 +32,8 @@ class EventNotifierTest {
 
     assertThat(printed)
         .containsExactly(
-            "10000 NOTE node2 heard nothing from node1 for 500 ms and suspects it",
-            "11000 NOTE node3 won the election for term 2 (also 1 election, 12 heartbeats missed)");
+            "10000 NOTE node2 heard nothing from node1 for 500 ms and suspects that it is down",
+            "11000 NOTE node3 won the election for term 2 (also 12 heartbeats missed)");
   }
 
   @Test

@@ -102,7 +102,7 @@ class EventSentenceTest {
     assertThat(String.join("\n", reported))
         .isEqualTo(
             """
-            NOTE: node2 heard nothing from node1 for 900 ms and suspects it
+            NOTE: node2 heard nothing from node1 for 900 ms and suspects that it is down
             NOTE: node2 starts an election for term 3, on request
             ROUTINE: node2 voted for itself in term 3
             ROUTINE: node2 sent RequestVote to node4, term 3

@@ -44,7 +44,6 @@ public final class EventList {
           FAULT_SET,
           FAULT_CLEARED,
           VOTE_CAST,
-          PRE_VOTE_STARTED,
           FILE_COMMITTED,
           FILE_REMOVED,
           OPERATION_FAILED,

@@ -28,12 +28,13 @@ public record EventRows(LabEvent event, List<String> lines) {
     List<EventRows> all = new ArrayList<>();
     int left = height;
     for (LabEvent e : newestFirst) {
-      if (left <= 0) {
-        break;
-      }
+
       String sentence = EventSentence.of(e.event());
       List<String> lines = whole.test(e) ? Canvas.wrap(sentence, width) : List.of(sentence);
       if (lines.size() > left) {
+        if (left <= 0 || !all.isEmpty()) {
+          break;
+        }
         lines = List.of(sentence);
       }
       all.add(new EventRows(e, lines));

@@ -50,11 +50,9 @@ public final class EventsView implements View {
   }
 
   private static boolean isListed(LabEvent e, ViewOptions options) {
+    String word = options.filter().toLowerCase(Locale.ROOT);
     return (options.has(Flag.ROUTINE) || !EventList.routine(e.event()))
-        && (options.filter().isEmpty()
-            || EventSentence.of(e.event())
-                .toLowerCase(Locale.ROOT)
-                .contains(options.filter().toLowerCase(Locale.ROOT)));
+        && (word.isEmpty() || EventSentence.of(e.event()).toLowerCase(Locale.ROOT).contains(word));
   }
 
   private static List<LabEvent> newest(Moment moment, ViewOptions options, int limit) {

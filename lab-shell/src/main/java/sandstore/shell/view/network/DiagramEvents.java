@@ -26,7 +26,7 @@ final class DiagramEvents {
       case NODE_RESUMED -> new Label(e.getNodeResumed().getNode(), "resumed");
       case VOTE_CAST -> {
         String candidate = e.getVoteCast().getCandidate();
-        yield new Label(node, "vote: " + (candidate.equals(node) ? "itself" : candidate));
+        yield new Label(node, "for " + (candidate.equals(node) ? "itself" : candidate));
       }
       case ELECTION_STARTED -> new Label(node, "◇ term " + e.getElectionStarted().getTerm());
       case LEADER_STEPPED -> new Label(node, "stepped down");

@@ -36,14 +36,17 @@ public final class MessagesView implements View {
     return List.of(
         new LegendEntry("3.250", "seconds since the first event; time flows down"),
         new LegendEntry("──▸", "a call, from its sender to its receiver"),
-        new LegendEntry("··▸", "its answer"),
+        new LegendEntry("··▸", "its reply"),
         new LegendEntry("╳", "lost on the way"),
         new LegendEntry("‖", "held: it waits until deliver or drop names it"),
         new LegendEntry(
-            "[A node1.3]", "its name, after a letter for AppendEntries; A' is the answer"),
+            "[A node1.3]", "its name, after a letter for AppendEntries; A' is the reply"),
         new LegendEntry("A H V P", "AppendEntries, Heartbeat, RequestVote, PreVote"),
+        new LegendEntry("Report", "a node reports on its chunks, for repair"),
+        new LegendEntry("Vouch", "a node that starts asks whether it has lost data"),
         new LegendEntry("t3 5..7", "term 3, entries 5 to 7"),
-        new LegendEntry("┃ ┆ ┊", "the node leads, campaigns, is paused"),
+        new LegendEntry("┃ ┆ ┊", "the node leads, is a candidate, is paused"),
+        new LegendEntry("for node3", "the node votes for node3"),
         new LegendEntry("yes no", "a vote that was given, refused"),
         new LegendEntry("ok refused", "entries fit the follower's log, do not fit"));
   }
@@ -52,7 +55,7 @@ public final class MessagesView implements View {
   public void draw(Canvas canvas, Moment moment, ViewOptions options) {
     String title = "Messages" + (options.has(Flag.ROUTINE) ? "" : ", without heartbeats");
     Canvas inside = canvas.panel(title);
-    canvas.footer("─▸ call  ··▸ answer  ╳ lost  ‖ held  ┃ leads  ┊ paused ");
+    canvas.footer("─▸ call  ··▸ reply  ╳ lost  ‖ held  ┃ leads  ┊ paused ");
     new Diagram(moment, options).draw(inside);
   }
 

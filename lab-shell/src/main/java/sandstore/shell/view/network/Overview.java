@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -135,7 +136,8 @@ public final class Overview implements View {
     List<String> lines = new ArrayList<>();
     StringJoiner leader = new StringJoiner(", and ").setEmptyValue("no node leads");
     view.leaders().forEach(n -> leader.add(n.id() + " leads in term " + n.term()));
-    lines.add(view.topology() + " with " + view.nodes().size() + " nodes: " + leader + ".");
+    String nodes = EventSentence.count(view.nodes().size(), "node");
+    lines.add(view.topology() + " with " + nodes + ": " + leader + ".");
     List<List<NodeId>> sides = PartitionSides.of(view);
     if (sides.size() > 1) {
       for (List<NodeId> side : sides) {

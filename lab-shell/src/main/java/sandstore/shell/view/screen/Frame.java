@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import sandstore.lab.SidePanel;
 import sandstore.lab.event.EventTimeline;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeView;
@@ -22,7 +23,7 @@ import sandstore.shell.view.draw.Ink;
 /** The whole screen: the status bar, one view, and the keys. Pure. */
 public final class Frame {
   public static final int LEAST_WIDTH = 60;
-  static final int LEAST_HEIGHT = 16;
+  public static final int LEAST_HEIGHT = 16;
 
   /** From this width on, words are not abbreviated. */
   private static final int ROOMY = 100;
@@ -99,7 +100,8 @@ public final class Frame {
     String topology = view.topology();
     int x = left.text(1, 0, topology.isEmpty() ? "no cluster" : topology, Ink.BAR_STRONG);
     if (!topology.isEmpty()) {
-      String nodes = view.nodes().size() + (bar.width() < ROOMY ? "" : " nodes");
+      int size = view.nodes().size();
+      String nodes = bar.width() < ROOMY ? String.valueOf(size) : EventSentence.count(size, "node");
       x = left.text(x + 1, 0, nodes, Ink.BAR);
       x = leaders(left, x + 2, view);
       x = view.term() > 0 ? left.text(x + 2, 0, "term " + view.term(), Ink.BAR) : x;
@@ -162,11 +164,8 @@ public final class Frame {
 
   private static String played(Moment moment) {
     EventTimeline timeline = moment.timeline();
-    String seconds =
-        timeline
-            .event(moment.order())
-            .map(e -> String.format(Locale.ROOT, "%.1f s, ", moment.seconds(e)))
-            .orElse("");
+    var time = timeline.event(moment.order()).map(moment::seconds);
+    String seconds = time.map(s -> String.format(Locale.ROOT, "%.1f s, ", s)).orElse("");
     return "▸ " + seconds + "e" + moment.order() + " of " + timeline.last() + " ";
   }
 

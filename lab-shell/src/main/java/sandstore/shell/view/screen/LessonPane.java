@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import sandstore.lab.SidePanel;
 import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.reply.Style;
@@ -63,12 +64,13 @@ final class LessonPane {
     String key = graded ? " z shows your result " : " z shows the lesson ";
     int x = line.text(1, 0, panel.position(), Ink.GOOD) + 2;
     int end = line.width() - key.length() - 1;
-    List<Row> checks = new ArrayList<>();
-    panel.pieces().stream()
-        .filter(p -> CHECKS.contains(p.kind()))
-        .forEach(p -> checks.add(marked(p)));
+    Stream<SidePanel.Piece> pieces = panel.pieces().stream().filter(p -> CHECKS.contains(p.kind()));
+    List<Row> checks = new ArrayList<>(pieces.map(LessonPane::marked).toList());
     if (x + checks.stream().mapToInt(row -> row.text().length() + MARK + 2).sum() > end + 2) {
       checks.sort(Comparator.comparing(row -> row.ink() == Ink.GOOD)); // open checks must be seen
+    }
+    if (panel.suggestion().equals("next")) {
+      checks = List.of(new Row("✔", Ink.GOOD, "done; :next goes on", Ink.GOOD));
     }
     for (Row row : checks) {
       x = line.fitted(x, 0, row.mark() + " " + row.text(), end - x, row.ink()) + 2;

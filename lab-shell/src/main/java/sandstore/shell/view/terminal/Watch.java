@@ -15,6 +15,7 @@ import org.jline.terminal.Terminal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.SidePanel;
+import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.reply.Style;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.KeyPress.Key;
@@ -176,7 +177,10 @@ public final class Watch {
     }
   }
 
-  /** Follows a lesson: to the view that it names, and to the end of its text. */
+  /**
+   * Follows a lesson: to the view that it names, and to the end of its text. On a small screen, a
+   * verdict brings the text to the front, and a step that must be watched brings the picture.
+   */
   private void follow(SidePanel now) {
     if (!now.view().isEmpty() && !now.view().equals(panel.view()) && !panel.isEmpty()) {
       options = options.withView(now.view()).with(Flag.SWAPPED, options.has(Flag.SWAPPED));
@@ -184,7 +188,23 @@ public final class Watch {
     if (!now.position().equals(panel.position()) || now.pieces().size() != panel.pieces().size()) {
       options = options.paneUp(0);
     }
+    if (either && now.title().equals(panel.title())) {
+      if (count(now, Kind.GRADED) > count(panel, Kind.GRADED)) {
+        options = options.with(Flag.SWAPPED, true);
+      } else if (mustBeWatched(panel) && count(now, Kind.TICKED) > count(panel, Kind.TICKED)) {
+        options = options.with(Flag.SWAPPED, false);
+      }
+    }
     panel = now;
+  }
+
+  /** Whether the lesson names a view, and suggests a command for an open check. */
+  public static boolean mustBeWatched(SidePanel panel) {
+    return !panel.view().isEmpty() && !panel.suggestion().isEmpty() && count(panel, Kind.OPEN) > 0;
+  }
+
+  private static long count(SidePanel panel, Kind kind) {
+    return panel.pieces().stream().filter(piece -> piece.kind() == kind).count();
   }
 
   private Moment moment() {

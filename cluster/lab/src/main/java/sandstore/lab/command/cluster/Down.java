@@ -19,9 +19,7 @@ public final class Down implements LabCommand {
   public void run(CommandContext context) throws InterruptedException {
     List<String> nodes = NodeText.names(context.cluster().nodes());
     context.lab().lifecycle().down();
-    context.result(
-        "down",
-        Map.of("nodes", nodes),
-        "down; the data stays (up uses it again, reset deletes it)");
+    String text = "down; the data stays (up uses it again, reset deletes it)";
+    context.result("down", Map.of("nodes", nodes), text);
   }
 }

@@ -32,7 +32,7 @@ import sandstore.wire.NodeId;
       "A new node joins as a learner, and becomes a voter when it has the log. At most five nodes",
       "vote. remove takes the node's vote, and then ends its process. No later member can use its",
       "folder. Chunks that only this node has are lost, so remove then needs --force. Drain the",
-      "node first.",
+      "node first. The generation counts how often a node has joined with an empty disk.",
       "",
       "  member",
       "  member add",
@@ -107,8 +107,9 @@ public final class Member implements LabCommand {
     fields.put("steps", steps);
     fields.put("voters", NodeText.names(view.voters()));
     String text = Style.NODE.of(changed) + (added ? state : " is no longer a member");
-    context.result(
-        "member", fields, text + "; " + context.cluster().membershipChanges().quorumText());
+    String quorum = changes.quorumText();
+    boolean reported = !steps.isEmpty() && steps.get(steps.size() - 1).endsWith(quorum);
+    context.result("member", fields, reported ? text : text + "; " + quorum);
   }
 
   private static void list(CommandContext context) throws InterruptedException {
@@ -136,14 +137,10 @@ public final class Member implements LabCommand {
           "process",
           view.node(id).map(n -> n.process().name().toLowerCase(Locale.ROOT)).orElse("exited"));
       members.add(fields);
+      String name = Style.NODE.of("%-7s".formatted(id));
+      String place = "%-8s %s".formatted(fields.get("zone"), fields.get("process"));
       text.add(
-          "  %s %-8s generation %-3s %-8s %s"
-              .formatted(
-                  Style.NODE.of("%-7s".formatted(id)),
-                  fields.get("vote"),
-                  generation,
-                  fields.get("zone"),
-                  fields.get("process")));
+          "  %s %-8s generation %-3s %s".formatted(name, fields.get("vote"), generation, place));
     }
     text.add(cluster.membershipChanges().quorumText());
     context.result("member", Map.of("members", members, "voters", table.getVotersList()), text);

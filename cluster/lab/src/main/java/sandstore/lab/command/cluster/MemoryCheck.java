@@ -27,7 +27,7 @@ final class MemoryCheck {
   static String words(int nodes, long availableMib) {
     long needed = (long) nodes * NODE_MIB;
     String text =
-        Quantities.count(nodes, "node takes", "nodes take") + " some " + needed + " MiB of memory";
+        Quantities.count(nodes, "node takes", "nodes take") + " about " + needed + " MiB of memory";
     if (availableMib < 0) {
       return text;
     }

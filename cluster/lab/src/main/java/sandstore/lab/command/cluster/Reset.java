@@ -17,6 +17,6 @@ public final class Reset implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     context.lab().lifecycle().reset();
-    context.result("reset", Map.of(), "the lab is empty; start one: up raft --nodes 5");
+    context.result("reset", Map.of(), "the lab is empty; up starts a new cluster");
   }
 }

@@ -59,8 +59,7 @@ public final class Corrupt implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     NodeId node = NodeText.one(context, target);
-    boolean exited =
-        context.view().node(node).filter(n -> n.process() == NodeView.Process.EXITED).isPresent();
+    boolean exited = context.view().hasNode(node, n -> n.process() == NodeView.Process.EXITED);
     String detected =
         "detected when " + node + " starts: " + (exited ? "start " : "restart ") + node;
     String hint = "up raft has all three";

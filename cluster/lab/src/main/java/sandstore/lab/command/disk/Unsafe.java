@@ -70,13 +70,10 @@ public final class Unsafe implements LabCommand {
       return;
     }
     String word = Style.sanitize(what);
+    String hint = "there are " + String.join(", ", new Settings());
     SafetySetting setting =
         SafetySetting.named(what)
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        "there is no switch " + word,
-                        "there are " + String.join(", ", new Settings())));
+            .orElseThrow(() -> new UsageException("there is no switch " + word, hint));
     if (!new OffOn().contains(state)) {
       throw new UsageException(
           "off or on is missing", "like this: unsafe fsync off, unsafe fsync on");

@@ -104,13 +104,9 @@ interface LocalSource extends AutoCloseable {
   }
 
   private static InputStream standardInput(CommandContext context) {
-    return context
-        .input()
-        .orElseThrow(
-            () ->
-                new UsageException(
-                    "a command cannot read standard input here",
-                    "name a file; or, from a shell: .. | lab -c 'up; put - /x'"));
+    String why = "a command cannot read standard input here";
+    String hint = "name a file; or, from a shell: .. | lab -c 'up; put - /x'";
+    return context.input().orElseThrow(() -> new UsageException(why, hint));
   }
 
   private static LocalFileKind kind(Path file) throws IOException {

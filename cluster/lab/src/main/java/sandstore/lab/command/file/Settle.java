@@ -50,7 +50,7 @@ public final class Settle implements LabCommand {
         text.add(operation + ": it has happened, once");
       } catch (DefiniteFailure e) {
         outcome = "failed";
-        text.add(operation + ": it has not happened, and will not: " + e.getMessage());
+        text.add(operation + ": it did not happen, and will not: " + e.getMessage());
       } catch (UnknownOutcome e) {
         outcome = "unknown";
         text.add(Style.WARN.of(operation + ": still unknown: " + e.getMessage()));

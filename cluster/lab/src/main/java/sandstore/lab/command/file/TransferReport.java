@@ -75,12 +75,12 @@ final class TransferReport implements Progress {
     return (System.nanoTime() - started) / 1e9;
   }
 
-  /** {@code 286 MiB in 2.1 s, 136 MiB/s}; without the rate for a small file. */
+  /** {@code 286 MiB in 2.1 s, 136 MiB/s}; only the time for a small file. */
   synchronized String summary() {
     double seconds = Math.max(0.001, seconds());
-    String time = String.format(Locale.ROOT, "%s in %.1f s", Quantities.bytes(moved), seconds);
-    return moved < MIN_BYTES_FOR_RATE
-        ? time
-        : time + ", " + Quantities.bytes(Math.round(moved / seconds)) + "/s";
+    String time = String.format(Locale.ROOT, "%.1f s", seconds);
+    String rate = Quantities.bytes(Math.round(moved / seconds)) + "/s";
+    String size = Quantities.bytes(moved);
+    return moved < MIN_BYTES_FOR_RATE ? time : size + " in " + time + ", " + rate;
   }
 }

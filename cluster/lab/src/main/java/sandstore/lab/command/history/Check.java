@@ -132,13 +132,9 @@ public final class Check implements LabCommand {
           "--format, --init and --failed-cas need a FILE", "check FILE --format edn");
     }
     Cluster cluster = context.cluster();
+    String about = "operations on files since up";
     context.propagateFailure(
-        judge(
-            cluster.history(),
-            HistoryValue.NIL,
-            cluster.fresh(),
-            "operations on files since up",
-            caller));
+        judge(cluster.history(), HistoryValue.NIL, cluster.fresh(), about, caller));
   }
 
   private static boolean isPipeOrDevice(Path path) {
@@ -286,32 +282,23 @@ public final class Check implements LabCommand {
   private List<String> text(
       CheckResult result, History history, String about, double seconds, String failure) {
     List<String> text = new ArrayList<>();
-    text.add(
-        Style.DIM.of(
-            "%s: %s of %s%s, judged in %s s"
-                .formatted(
-                    Style.sanitize(about),
-                    Quantities.count(result.operations(), "operation", "operations"),
-                    Quantities.count(history.clients(), "client", "clients"),
-                    result.keys() > 1 ? " on " + result.keys() + " keys" : "",
-                    Math.round(seconds * 10) / 10.0)));
+    String operations = Quantities.count(result.operations(), "operation", "operations");
+    String clients = Quantities.count(history.clients(), "client", "clients");
+    String size =
+        operations + " of " + clients + (result.keys() > 1 ? " on " + result.keys() + " keys" : "");
+    String time = ", judged in " + Math.round(seconds * 10) / 10.0 + " s";
+    text.add(Style.DIM.of(Style.sanitize(about) + ": " + size + time));
     history.remarks().forEach(r -> text.add(Style.DIM.of(Style.sanitize(r))));
-    result
-        .counterexample()
-        .ifPresent(
-            c -> {
-              text.add("");
-              text.addAll(new TextPicture(c, WIDTH).lines());
-            });
+    if (result.counterexample().isPresent()) {
+      text.add("");
+      text.addAll(new TextPicture(result.counterexample().get(), WIDTH).lines());
+    }
     List<String> others = result.wrongKeys().stream().skip(1).toList();
     if (!others.isEmpty()) {
       String keys = others.stream().limit(MAX_KEYS_SHOWN).collect(Collectors.joining(", "));
-      text.add(
-          "also not linearizable: %s: %s%s"
-              .formatted(
-                  Quantities.count(others.size(), "other key", "other keys"),
-                  Style.sanitize(keys),
-                  others.size() > MAX_KEYS_SHOWN ? " .." : ""));
+      String count = Quantities.count(others.size(), "other key", "other keys");
+      String more = others.size() > MAX_KEYS_SHOWN ? " .." : "";
+      text.add("also not linearizable: " + count + ": " + Style.sanitize(keys) + more);
     }
     if (save != null) {
       text.add("the history is in " + save);

@@ -24,9 +24,7 @@ public final class Duplicate implements LinkCommand {
   public void run(CommandContext context) throws InterruptedException {
     Links links = words.links(context);
     double part = Quantities.percent(links.rest());
-    links.change(
-        new FaultReply(context, "duplicate"),
-        rule -> rule.setDuplicate(part),
-        ", " + Math.round(part * 100) + " %");
+    String share = ", " + Math.round(part * 100) + " %";
+    links.change(new FaultReply(context, "duplicate"), rule -> rule.setDuplicate(part), share);
   }
 }

@@ -76,8 +76,7 @@ public record FaultReply(CommandContext context, String verb) {
     // A node that has ended gets the rules when it starts; that needs no warning.
     List<NodeId> paused =
         pending.stream()
-            .filter(
-                id -> view.node(id).filter(n -> n.process() == NodeView.Process.PAUSED).isPresent())
+            .filter(id -> view.hasNode(id, n -> n.process() == NodeView.Process.PAUSED))
             .toList();
     List<String> lines = new ArrayList<>(List.of(text));
     if (!paused.isEmpty()) {

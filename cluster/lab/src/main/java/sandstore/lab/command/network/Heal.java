@@ -53,6 +53,7 @@ public final class Heal implements LinkCommand {
     List<String> named = TypographicCharacters.arrows(words);
     if (named.equals(List.of("holds"))) {
       removeHolds(context, rule -> true);
+      context.note("the lab holds no more messages");
       return;
     }
     boolean all = named.equals(List.of("all"));
@@ -79,7 +80,7 @@ public final class Heal implements LinkCommand {
     List<NodeRule> allNodes = view.nodeFaults().stream().filter(NodeFault::isFault).toList();
     long holdsHealed = allHolds.stream().filter(holds).count();
     long nodesHealed = allNodes.stream().filter(nodeRules).count();
-    long linksHealed = view.faults().stream().map(FaultRules::link).filter(links).count();
+
     List<SafetySetting> off = all ? SafetySetting.off(view) : List.of();
     if (!off.isEmpty() || nodesHealed > 0) {
       UnaryOperator<NodeRule> heal =
@@ -87,10 +88,11 @@ public final class Heal implements LinkCommand {
       context.cluster().faults().changeNodes(rules -> rules.stream().map(heal).toList());
     }
     List<String> text = new ArrayList<>();
-    long faults = view.faults().size() + allNodes.size() + allHolds.size();
+    long faults = view.badLinks(rule -> true) + allNodes.size() + allHolds.size();
     if (faults > 0) {
-      long healed = linksHealed + nodesHealed + holdsHealed;
-      text.add("healed: " + healed + " of " + faults + " faults removed");
+      long healed = view.badLinks(r -> links.test(FaultRules.link(r))) + nodesHealed + holdsHealed;
+      String part = healed == faults ? "" : healed + " of ";
+      text.add("healed: " + part + Quantities.count(faults, "fault", "faults") + " removed");
     }
     off.forEach(setting -> text.add(setting.word() + " is on again"));
     new FaultReply(context, "heal")
@@ -112,11 +114,9 @@ public final class Heal implements LinkCommand {
   private static void removeHolds(CommandContext context, Predicate<HoldRule> removed)
       throws InterruptedException {
     int before = context.view().heldMessages().held().size();
+    var faults = context.cluster().faults();
     Collection<NodeId> updated =
-        context
-            .cluster()
-            .faults()
-            .changeHolds(rules -> rules.stream().filter(removed.negate()).toList());
+        faults.changeHolds(rules -> rules.stream().filter(removed.negate()).toList());
     HoldRules left = HoldRules.of(context.view().heldMessages().rules());
     Predicate<ClusterView> released =
         view ->

@@ -116,16 +116,13 @@ public final class HeldMessageNames {
     List<String> text = new ArrayList<>();
     changed.forEach(h -> text.add(change + " " + line(h)));
     if (changed.isEmpty()) {
-      text.add("the message is not held any more");
+      text.add("no message was left to " + verb);
     }
     int left = context.view().heldMessages().held().size();
     if (left > 0) {
       text.add(Style.DIM.of(Quantities.count(left, "message is", "messages are") + " held"));
     }
-    context.result(
-        verb,
-        Map.of(
-            "messages", changed.stream().map(HeldMessageNames::fields).toList(), "waiting", left),
-        text);
+    var messages = changed.stream().map(HeldMessageNames::fields).toList();
+    context.result(verb, Map.of("messages", messages, "waiting", left), text);
   }
 }

@@ -20,9 +20,7 @@ public final class Lose implements LinkCommand {
   public void run(CommandContext context) throws InterruptedException {
     Links links = words.links(context);
     double part = Quantities.percent(links.rest());
-    links.change(
-        new FaultReply(context, "lose"),
-        rule -> rule.setLoss(part),
-        ", " + Math.round(part * 100) + " %");
+    String share = ", " + Math.round(part * 100) + " %";
+    links.change(new FaultReply(context, "lose"), rule -> rule.setLoss(part), share);
   }
 }

@@ -59,10 +59,9 @@ public final class Chunks implements LabCommand {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> nodes = new ArrayList<>();
     for (NodeView n : view.nodes().values()) {
-      text.add(
-          "%s  %-6s  %6s chunks  %10s"
-              .formatted(
-                  Style.NODE.of(n.id()), n.zone(), n.chunks(), Quantities.bytes(n.chunkBytes())));
+      String chunks = Quantities.count(n.chunks(), "chunk ", "chunks");
+      String bytes = Quantities.bytes(n.chunkBytes());
+      text.add("%s  %-6s  %13s  %10s".formatted(Style.NODE.of(n.id()), n.zone(), chunks, bytes));
       nodes.add(
           Map.of(
               "id", n.id().name(),
@@ -88,7 +87,7 @@ public final class Chunks implements LabCommand {
         toleranceText.of(chunks.stream().map(c -> stored(c, found)).toList());
     String headline = RemoteFiles.describe(info) + ": " + toleranceText.words(tolerance);
     String source =
-        "manifest as of entry %s, answered by %s"
+        "list of chunks as of log entry %s, answered by %s"
             .formatted(answer.getStamp().getAppliedIndex(), answer.getStamp().getNode());
 
     List<NodeId> nodes = List.copyOf(view.nodes().keySet());
@@ -113,12 +112,8 @@ public final class Chunks implements LabCommand {
     for (List<ChunkRef> part : Lists.partition(chunks, CHUNKS_PER_REQUEST)) {
       StatChunksRequest.Builder request = StatChunksRequest.newBuilder();
       part.forEach(c -> request.addIds(c.getId()));
-      cluster
-          .calls()
-          .chunks(node)
-          .stat(request.build())
-          .getStatesList()
-          .forEach(s -> conditions.put(ChunkKey.of(s.getId()), s.getCondition()));
+      var states = cluster.calls().chunks(node).stat(request.build()).getStatesList();
+      states.forEach(s -> conditions.put(ChunkKey.of(s.getId()), s.getCondition()));
     }
     return conditions;
   }

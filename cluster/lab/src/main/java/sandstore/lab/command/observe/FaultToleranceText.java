@@ -46,7 +46,12 @@ final class FaultToleranceText {
   }
 
   String words(FaultTolerance tolerance) {
-    return style(tolerance).of(tolerance.describe(zonesMatter()));
+    return style(tolerance).of(withLoss(tolerance.describe(zonesMatter())));
+  }
+
+  /** The shorter words are a value in JSON, so they stay there. */
+  private static String withLoss(String words) {
+    return words.replace("survives any", "survives the loss of any");
   }
 
   private static Style style(FaultTolerance tolerance) {
@@ -109,12 +114,12 @@ final class FaultToleranceText {
   private String metadata(List<NodeId> voters) {
     List<String> alive =
         voters.stream()
-            .filter(v -> view.node(v).filter(NodeView::alive).isPresent())
+            .filter(v -> view.hasNode(v, NodeView::alive))
             .map(v -> zones.getOrDefault(v, v.name()))
             .toList();
     FaultTolerance tolerance = FaultTolerance.of(alive, voters.size() / 2 + 1);
     String words = tolerance.isAvailable() ? tolerance.survives(zonesMatter()) : "no majority";
     return "metadata: %s of %s voters run, %s"
-        .formatted(alive.size(), voters.size(), style(tolerance).of(words));
+        .formatted(alive.size(), voters.size(), style(tolerance).of(withLoss(words)));
   }
 }

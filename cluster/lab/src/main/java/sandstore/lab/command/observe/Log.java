@@ -29,7 +29,6 @@ import sandstore.wire.NodeId;
     description = "Shows the Raft log of each node, or the entries of one node.",
     footer = {"  log", "  log node2", "  log leader --limit 50"})
 public final class Log implements LabCommand {
-  private static final int WIDTH = 100;
 
   @Parameters(paramLabel = "NODE", arity = "0..1", description = "show this node's entries")
   private @Nullable String target;
@@ -50,7 +49,7 @@ public final class Log implements LabCommand {
       context.result(
           "log",
           Map.of("nodes", view.nodes().values().stream().map(Log::fields).toList()),
-          LogPicture.draw(view, WIDTH));
+          LogPicture.draw(view, context.lab().columns()));
     }
   }
 

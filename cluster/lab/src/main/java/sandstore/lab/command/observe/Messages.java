@@ -64,10 +64,8 @@ public final class Messages implements LabCommand {
     if (text.isEmpty()) {
       text.add("the lab has seen no such message");
     }
-    context.result(
-        "messages",
-        Map.of("counts", counts, "messages", events.stream().map(Messages::fields).toList()),
-        text);
+    var messages = events.stream().map(Messages::fields).toList();
+    context.result("messages", Map.of("counts", counts, "messages", messages), text);
   }
 
   private boolean isWanted(Message message, Event e) {

@@ -94,7 +94,7 @@ public final class Status implements LabCommand {
       return Style.WARN.of("faults: ") + String.join("; ", faults);
     }
     List<NodeId> stopped =
-        view.nodes().values().stream().filter(n -> !n.alive()).map(NodeView::id).toList();
+        view.nodeIds(n -> !n.alive() && n.process() != NodeView.Process.QUARANTINED);
     return stopped.isEmpty()
         ? "faults: none"
         : "faults: none on links and disks; not running: " + NodeText.joined(stopped);
@@ -102,15 +102,13 @@ public final class Status implements LabCommand {
 
   private static String headline(ClusterView view) {
     int leaders = view.leaders().size();
-    return "%s   %s nodes   %s   term %s%s"
-        .formatted(
-            Style.STRONG.of(view.topology()),
-            view.nodes().size(),
-            view.leader()
-                .map(n -> "leader " + Style.NODE.of(n.id()))
-                .orElse(Style.BAD.of("no leader")),
-            view.term(),
-            leaders < 2 ? "" : Style.BAD.of("   " + leaders + " nodes believe that they lead"));
+    String nodes = Quantities.count(view.nodes().size(), "node", "nodes");
+    String leader =
+        view.leader().map(n -> "leader " + Style.NODE.of(n.id())).orElse(Style.BAD.of("no leader"));
+    String topology = Style.STRONG.of(view.topology());
+    String line = String.join("   ", topology, nodes, leader, "term " + view.term());
+    String warning = Style.BAD.of("   " + leaders + " nodes believe that they lead");
+    return leaders < 2 ? line : line + warning;
   }
 
   private static String line(ClusterView view, NodeView n) {
@@ -121,20 +119,13 @@ public final class Status implements LabCommand {
           default -> Style.BAD;
         };
     String process = n.process().name().toLowerCase(Locale.ROOT);
-    String line =
-        "  %s %s %-9s %-6s term %-3s log %s..%s committed %s applied %s  chunks %s (%s)"
-            .formatted(
-                Style.NODE.of("%-7s".formatted(n.id())),
-                style.of("%-11s".formatted(process)),
-                n.alive() ? roleWord(n.role()) : "",
-                n.zone(),
-                n.term(),
-                n.firstIndex(),
-                n.lastIndex(),
-                n.commitIndex(),
-                n.appliedIndex(),
-                n.chunks(),
-                Quantities.bytes(n.chunkBytes()));
+    boolean hasRole = n.process() == NodeView.Process.RUNNING && !roleWord(n.role()).isEmpty();
+    String state = style.of("%-8s".formatted(hasRole ? roleWord(n.role()) : process));
+    boolean empty = n.lastIndex() < Math.max(1, n.firstIndex());
+    String line = "  %s %s %s term %s".formatted(Style.NODE.of(n.id()), state, n.zone(), n.term());
+    line += empty ? " log empty" : " log " + n.firstIndex() + ".." + n.lastIndex();
+    line += " committed %s applied %s".formatted(n.commitIndex(), n.appliedIndex());
+    line += " chunks %s (%s)".formatted(n.chunks(), Quantities.bytes(n.chunkBytes()));
     if (view.slow(n.id())) {
       line += "  " + Style.WARN.of("slow: gets no new chunks");
     }

@@ -20,10 +20,8 @@ public final class Votes implements LabCommand {
   @Override
   public void run(CommandContext context) {
     ClusterView view = context.cluster().view();
-    context.result(
-        "votes",
-        Map.of("elections", view.elections().stream().map(Votes::fields).toList()),
-        VotesPicture.draw(view));
+    var elections = view.elections().stream().map(Votes::fields).toList();
+    context.result("votes", Map.of("elections", elections), VotesPicture.draw(view));
   }
 
   private static Map<String, Object> fields(ClusterView.Election e) {

@@ -63,13 +63,10 @@ public final class Why implements LabCommand {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> because = new ArrayList<>();
     text.add(Style.STRONG.of(explanation.says()));
-    explanation
-        .chain()
-        .forEach(
-            cause -> {
-              text.add(Style.DIM.of("%8s".formatted(cause.id())) + "  " + cause.says());
-              because.add(Map.of("event", cause.event().order(), "sentence", cause.says()));
-            });
+    for (var cause : explanation.chain()) {
+      text.add(Style.DIM.of("%8s".formatted(cause.id())) + "  " + cause.says());
+      because.add(Map.of("event", cause.event().order(), "sentence", cause.says()));
+    }
     context.result("why", Map.of("answer", explanation.says(), "because", because), text);
   }
 

@@ -40,11 +40,7 @@ public final class Elect implements LabCommand {
     List<NodeId> nodes = context.nodes(targets);
     List<Callable<String>> elections = new ArrayList<>();
     for (NodeId node : nodes) {
-      elections.add(
-          () -> {
-            String reason = cluster.elections().campaign(node);
-            return node + (reason.isEmpty() ? " starts an election" : " starts none: " + reason);
-          });
+      elections.add(() -> describe(node, cluster.elections().campaign(node)));
     }
     List<String> text = new ArrayList<>();
     ExecutorService threads = Executors.newFixedThreadPool(nodes.size());
@@ -58,6 +54,13 @@ public final class Elect implements LabCommand {
     } finally {
       threads.shutdownNow();
     }
+    var view = cluster.view();
+    String leader = view.leader().map(n -> n.id() + " leads in term " + n.term()).orElse("");
+    text.add(leader.isEmpty() ? "no winner was seen in term " + view.term() : leader);
     context.result("elect", Map.of("nodes", NodeText.names(nodes)), text);
+  }
+
+  private static String describe(NodeId node, String refusal) {
+    return node + (refusal.isEmpty() ? " started an election" : " started none: " + refusal);
   }
 }

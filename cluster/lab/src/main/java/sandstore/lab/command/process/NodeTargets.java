@@ -44,12 +44,11 @@ public final class NodeTargets {
     List<NodeId> named = nodes(context);
     ClusterView view = context.view();
     List<NodeId> stopped =
-        named.stream()
-            .filter(id -> view.node(id).filter(n -> n.process() == state).isPresent())
-            .toList();
+        named.stream().filter(id -> view.hasNode(id, n -> n.process() == state)).toList();
     String otherwise = state == NodeView.Process.PAUSED ? " is not paused" : " is running already";
     if (!stopped.isEmpty()) {
-      each(context, verb, stopped, change, "running");
+      each(
+          context, verb, stopped, change, state == NodeView.Process.PAUSED ? "running" : "started");
     } else if (named.size() == 1) {
       throw new UsageException(named.get(0) + otherwise);
     } else {

@@ -7,6 +7,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.NodeView;
+import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -20,19 +21,13 @@ public final class Restart implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
-    targets.each(
-        context,
-        "restart",
-        id -> {
-          if (cluster
-              .view()
-              .node(id)
-              .filter(n -> n.process() != NodeView.Process.EXITED)
-              .isPresent()) {
-            cluster.processes().kill(id);
-          }
-          cluster.start(id);
-        },
-        "running again");
+    targets.each(context, "restart", id -> restart(cluster, id), "running again");
+  }
+
+  private static void restart(Cluster cluster, NodeId id) throws InterruptedException {
+    if (cluster.view().hasNode(id, n -> n.process() != NodeView.Process.EXITED)) {
+      cluster.processes().kill(id);
+    }
+    cluster.start(id);
   }
 }

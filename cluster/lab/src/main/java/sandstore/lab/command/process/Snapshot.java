@@ -53,9 +53,7 @@ public final class Snapshot implements LabCommand {
       SnapshotCall.Saved snapshot = cluster.membershipChanges().snapshot(node);
       long index = snapshot.index();
       var seen =
-          cluster.await(
-              view -> view.node(node).filter(n -> n.snapshotIndex() >= index).isPresent(),
-              VIEW_TIMEOUT);
+          cluster.await(view -> view.hasNode(node, n -> n.snapshotIndex() >= index), VIEW_TIMEOUT);
       snapshots.put(node.name(), index);
       String line = Style.NODE.of(node) + " has a snapshot of entries 1.." + index;
       if (snapshot.fresh()) {

@@ -36,7 +36,7 @@ public final class Start implements LabCommand {
   private static boolean lacksVote(ClusterView view, NodeId node) {
     int maxVoters = Math.min(ClusterSpec.maxVoters(), view.nodes().size());
     return view.topology().equals("raft")
-        && view.node(node).filter(NodeView::alive).isPresent()
+        && view.hasNode(node, NodeView::alive)
         && !view.voters().isEmpty()
         && !view.voters().contains(node)
         && view.voters().size() < maxVoters;

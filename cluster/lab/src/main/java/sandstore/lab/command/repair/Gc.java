@@ -45,9 +45,8 @@ public final class Gc implements LabCommand {
     Collect collect = Collect.newBuilder().setOlderMillis(older.toMillis()).build();
     long marked =
         RepairText.begin(context, BeginRequest.newBuilder().setCollect(collect)).getChunks();
+    String orphans = Quantities.count(marked, "orphan", "orphans");
     context.result(
-        "gc",
-        Map.of("marked", marked),
-        marked == 0 ? "no orphans" : Quantities.count(marked, "orphan", "orphans") + " marked");
+        "gc", Map.of("marked", marked), marked == 0 ? "no orphans" : orphans + " marked");
   }
 }

@@ -11,7 +11,6 @@ import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
-import sandstore.proto.BeginResponse;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -35,10 +34,8 @@ public final class Rebalance implements LabCommand {
       throw new UsageException("rebalance knows only the word now", "rebalance now");
     }
     long endedBefore = context.view().repairState().ended(WORK);
-    BeginResponse moves =
-        RepairText.begin(
-            context,
-            BeginRequest.newBuilder().setRebalance(sandstore.proto.Rebalance.getDefaultInstance()));
+    var rebalance = sandstore.proto.Rebalance.getDefaultInstance();
+    var moves = RepairText.begin(context, BeginRequest.newBuilder().setRebalance(rebalance));
     long failed = 0;
     if (moves.getChunks() > 0) {
       RepairText.follow(context, WORK, v -> v.repairState().ended(WORK) > endedBefore ? 0 : 1);
@@ -46,7 +43,8 @@ public final class Rebalance implements LabCommand {
       failed = work == null ? 0 : work.problems();
     }
     long moved = moves.getChunks() - failed;
-    String text = moved + " copies (" + Quantities.bytes(moves.getBytes()) + ") moved";
+    String copies = Quantities.count(moved, "copy", "copies");
+    String text = copies + " (" + Quantities.bytes(moves.getBytes()) + ") moved";
     context.result(
         "rebalance",
         Map.of("moved", moved, "bytes", moves.getBytes(), "failed", failed),

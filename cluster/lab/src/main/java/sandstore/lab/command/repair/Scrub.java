@@ -67,12 +67,13 @@ public final class Scrub implements LabCommand {
             .filter(Objects::nonNull)
             .mapToLong(RepairState.Work::problems)
             .sum();
+    String copies = Quantities.count(chunks, "copy", "copies");
     String found = damaged == 0 ? "none is damaged" : damaged + " damaged or missing";
     context.result(
         "scrub",
         Map.of(
             "nodes", NodeText.names(nodes), "copies", chunks, "bytes", bytes, "damaged", damaged),
-        chunks + " copies (" + Quantities.bytes(bytes) + ") read: " + found);
+        copies + " (" + Quantities.bytes(bytes) + ") read: " + found);
   }
 
   private static String work(NodeId node) {

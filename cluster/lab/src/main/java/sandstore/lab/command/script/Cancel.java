@@ -28,9 +28,7 @@ public final class Cancel implements LabCommand {
     }
     job.cancel();
     boolean ended = job.await(Duration.ofSeconds(5)).isPresent();
-    context.result(
-        "cancel",
-        Map.of("number", number),
-        "job " + number + (ended ? " is cancelled" : " is being cancelled"));
+    String text = "job " + number + (ended ? " is cancelled" : " is being cancelled");
+    context.result("cancel", Map.of("number", number), text);
   }
 }

@@ -49,9 +49,8 @@ public final class JobList implements LabCommand {
    * @throws UsageException if there is no job of this number
    */
   static Job job(CommandContext context, int number) {
-    return context
-        .jobs()
-        .job(number)
-        .orElseThrow(() -> new UsageException("there is no job " + number, "jobs lists them"));
+    var job = context.jobs().job(number);
+    return job.orElseThrow(
+        () -> new UsageException("there is no job " + number, "jobs lists them"));
   }
 }

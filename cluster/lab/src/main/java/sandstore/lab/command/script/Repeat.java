@@ -54,11 +54,12 @@ public final class Repeat implements LabCommand {
         throw new InterruptedException();
       }
       CommandResult result = context.run(line.replace("$i", Integer.toString(i)), replies);
-      String time = " (time " + i + " of " + times + ")";
+      String time = " (run " + i + " of " + times + ")";
       context.propagateFailure(
           new CommandResult(result.status(), result.message() + time, result.hint()));
       context.progress("repeat", i, times, "times", "");
     }
-    context.result("repeat", Map.of("times", times), "done " + times + " times");
+    context.result(
+        "repeat", Map.of("times", times), times == 1 ? "done once" : "done " + times + " times");
   }
 }

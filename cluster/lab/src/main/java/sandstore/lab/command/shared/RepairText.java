@@ -21,11 +21,10 @@ public final class RepairText {
 
   /** Sends a request to the leader, which decides where copies go. */
   public static BeginResponse begin(CommandContext context, BeginRequest.Builder request) {
+    var current = context.view().leader();
     NodeView leader =
-        context
-            .view()
-            .leader()
-            .orElseThrow(() -> new UsageException("there is no leader now", "wait leader != ''"));
+        current.orElseThrow(
+            () -> new UsageException("there is no leader now", "wait leader != ''"));
     return context.cluster().calls().startRepair(leader.id(), request.build());
   }
 
