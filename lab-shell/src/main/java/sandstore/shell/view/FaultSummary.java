@@ -25,8 +25,7 @@ public final class FaultSummary {
       String names = sides.stream().map(Joiner.on(",")::join).collect(joining(" │ "));
       words.add("partition " + names.replace("node", ""));
     } else {
-      long cuts = view.faults().stream().filter(LinkRule::getCut).count();
-      count(words, cuts, "one-way cut");
+      count(words, view.faults().stream().filter(LinkRule::getCut).count(), "one-way cut");
     }
     count(words, view.badLinks(r -> r.getDelayMillis() > 0), "slow link");
     count(words, view.badLinks(r -> r.getLoss() > 0 && !r.getCut()), "lossy link");

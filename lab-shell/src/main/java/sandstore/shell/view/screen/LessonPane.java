@@ -118,10 +118,12 @@ final class LessonPane {
 
   private static void wrap(Row row, int width, List<Row> rows) {
     int room = Math.max(MARK, width - (row.mark().isEmpty() ? 0 : MARK));
+    String mark = row.mark();
     for (String line : MarkdownText.lines(row.text(), room + 1)) {
       // Markdown keeps a command on one line, even if that is wider than the pane.
       for (String part : WrappedLines.lines(line, room)) {
-        rows.add(new Row(row.mark(), row.markInk(), part, row.ink()));
+        rows.add(new Row(mark, row.markInk(), part, row.ink()));
+        mark = mark.replace('›', ' '); // a wrapped command is one command
       }
     }
   }
