@@ -16,8 +16,8 @@ import sandstore.lab.command.history.Check;
 /**
  * Sorts the words after {@code lab}.
  *
- * <p>The first word that is no option is the verb. Options of the program, such as {@code --home
- * DIR}, may stand before and after it. All other words belong to the verb.
+ * <p>The first word that is not an option is the verb. Options of the program, such as {@code
+ * --home DIR}, may stand before and after it. All other words belong to the verb.
  *
  * @param verb empty if there is none
  * @param program options of {@link Arguments}, with their values

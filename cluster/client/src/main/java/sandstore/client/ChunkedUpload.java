@@ -53,7 +53,7 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
     List<ChunkRef> stored = new ArrayList<>();
     long total = 0;
     int bufferBytes = length < 0 ? size : (int) Math.max(1, Math.min(size, length));
-    try (Pipeline<ChunkRef> pipeline = new Pipeline<>(client.workers(), bufferBytes)) {
+    try (TransferWindow<ChunkRef> pipeline = new TransferWindow<>(client.workers(), bufferBytes)) {
       for (int index = firstChunk; ; index++) {
         if (pipeline.full()) {
           stored.add(pipeline.take().result());

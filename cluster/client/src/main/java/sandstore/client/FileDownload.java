@@ -109,7 +109,7 @@ final class FileDownload {
     }
     int largest = pieces.stream().mapToInt(Piece::length).max().orElse(0);
     Iterator<Piece> next = pieces.listIterator(piecesWritten);
-    try (Pipeline<NodeId> pipeline = new Pipeline<>(client.workers(), largest)) {
+    try (TransferWindow<NodeId> pipeline = new TransferWindow<>(client.workers(), largest)) {
       while (next.hasNext() || !pipeline.isEmpty()) {
         if (next.hasNext() && !pipeline.full()) {
           Piece piece = next.next();

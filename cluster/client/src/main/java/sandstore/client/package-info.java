@@ -24,7 +24,7 @@
  * <p><b>Transfers.</b> An upload splits a file into chunks, sends each along a chain of nodes, and
  * commits the metadata last: {@link FileUpload}, {@link ChunkedUpload}, {@link ChunkUpload}. A
  * download uses {@link FileDownload}, {@link ReplicaReader} and {@link ChunkDownload}. Both run in
- * a {@link Pipeline}, which owns the buffers and so bounds the memory.
+ * a {@link TransferWindow}, which owns the buffers and so bounds the memory.
  *
  * <p><b>Left out.</b> There is no cache, because it could be stale. The client does not prefer the
  * nearest replica, because on one machine all are equally near. Closing a client does not close its

@@ -87,7 +87,7 @@ final class CommandOutcomes {
     }
     if (thrown instanceof UnknownOutcome) {
       String more = message.contains("may have happened") ? "" : " (it may have happened)";
-      return new CommandResult(3, message + more, "stat shows whether it did");
+      return new CommandResult(3, message + more, "stat shows whether it happened");
     }
     if (thrown instanceof StatusRuntimeException e) {
       // From a query of the lab. Calls that change the store throw StoreException.

@@ -176,7 +176,7 @@ public final class Node implements AutoCloseable {
                 differences),
             new ClusterEndpoint(settings, membership, journal),
             new MemberEndpoint(settings, access, membership),
-            new FaultEndpoint(faults, journal, network.linkGate().messageHolds()),
+            new FaultEndpoint(faults, journal, network.linkGate().holds()),
             new ObserveEndpoint(publisher, this::state, journal),
             new AdminEndpoint(new Metrics(self, meter, this::state)));
     return Stream.concat(
@@ -204,7 +204,7 @@ public final class Node implements AutoCloseable {
             .setPid(ProcessHandle.current().pid())
             .setPort(port)
             .setOrdersVersion(faults.version())
-            .addAllHeld(linkGate.messageHolds().list().stream().map(HeldRpc::toProto).toList())
+            .addAllHeld(linkGate.holds().list().stream().map(HeldRpc::toProto).toList())
             .addAllMembers(metadata.membership().members())
             .addAllSlow(slowWriters.known().stream().map(NodeId::name).toList());
     chunks.describe(state);

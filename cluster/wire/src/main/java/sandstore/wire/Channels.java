@@ -150,7 +150,7 @@ public final class Channels implements AutoCloseable {
     @Override
     public <A, B> ClientCall<A, B> newCall(MethodDescriptor<A, B> method, CallOptions options) {
       Link link = new Link(self, peer);
-      HoldRules rules = gate.messageHolds().rules();
+      HoldRules rules = gate.holds().rules();
       if (gated
           && !rules.isEmpty()
           && (rules.mayHold(link, false) || rules.mayHold(link.reversed(), true))

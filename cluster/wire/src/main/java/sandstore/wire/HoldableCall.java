@@ -117,10 +117,10 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
       return;
     }
     RpcTap.Rpc rpc = rpc(id, message);
-    if (gate.messageHolds().shouldHold(link, rpc.kind(), false, tap.detail(message))) {
+    if (gate.holds().shouldHold(link, rpc.kind(), false, tap.detail(message))) {
       heldSince = System.nanoTime();
       held = true;
-      number = gate.messageHolds().hold(rpc, false, tap.detail(message), this, tap);
+      number = gate.holds().hold(rpc, false, tap.detail(message), this, tap);
     } else {
       deliver();
     }
@@ -163,7 +163,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
       toClose = listener;
     }
     if (held) {
-      gate.messageHolds().cancel(number, "its sender gave up");
+      gate.holds().cancel(number, "its sender gave up");
     }
     toClose.onClose(Status.CANCELLED.withDescription(why).withCause(cause), new Metadata());
   }
@@ -187,7 +187,7 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
       return;
     }
     boolean pausable =
-        limitNanos != NO_LIMIT && gate.messageHolds().rules().mayHold(link.reversed(), true);
+        limitNanos != NO_LIMIT && gate.holds().rules().mayHold(link.reversed(), true);
     if (pausable) {
       headers.put(Headers.PAUSES_TIMEOUT, "1");
     }

@@ -18,7 +18,7 @@ public final class LinkGate {
   private volatile LinkRules rules = LinkRules.NONE;
   private final Map<Link, long[]> lastDue = new ConcurrentHashMap<>();
   private final ScheduledThreadPoolExecutor timer;
-  private final MessageHolds messageHolds = new MessageHolds();
+  private final MessageHolds holds = new MessageHolds();
 
   public LinkGate() {
     timer = new ScheduledThreadPoolExecutor(1, new DaemonThreads("link-delay"));
@@ -35,8 +35,8 @@ public final class LinkGate {
   }
 
   /** Returns the held messages. Hold rules apply before link rules. */
-  public MessageHolds messageHolds() {
-    return messageHolds;
+  public MessageHolds holds() {
+    return holds;
   }
 
   /** Runs a task after a delay. */

@@ -101,8 +101,8 @@ class HeldCallsTest {
 
   private void obey(HoldRule... rules) {
     HoldRules compiled = HoldRules.of(List.of(rules));
-    caller.messageHolds().setRules(compiled);
-    callee.messageHolds().setRules(compiled);
+    caller.holds().setRules(compiled);
+    callee.holds().setRules(compiled);
   }
 
   private ListenableFuture<ProposeResponse> call() {
@@ -136,11 +136,10 @@ class HeldCallsTest {
     assertThat(answer.isDone()).isFalse();
     assertThat(served).hasValue(0);
 
-    assertThat(caller.messageHolds().release(List.of(1L, 7L), HeldFate.DELIVERED))
-        .containsExactly(1L);
+    assertThat(caller.holds().release(List.of(1L, 7L), HeldFate.DELIVERED)).containsExactly(1L);
     assertThat(index(answer)).isEqualTo(1);
     assertThat(heard()).isEqualTo("client DELIVERED 1: by hand");
-    assertThat(caller.messageHolds().list()).isEmpty();
+    assertThat(caller.holds().list()).isEmpty();
   }
 
   @Test
@@ -152,7 +151,7 @@ class HeldCallsTest {
     outlastTheLimit();
     assertThat(answer.isDone()).isFalse();
 
-    callee.messageHolds().release(List.of(1L), HeldFate.DELIVERED);
+    callee.holds().release(List.of(1L), HeldFate.DELIVERED);
     assertThat(index(answer)).isEqualTo(1);
   }
 
@@ -161,7 +160,7 @@ class HeldCallsTest {
     obey(REPLIES);
     ListenableFuture<ProposeResponse> answer = call();
     assertThat(heard()).isEqualTo("node1 holds 1 reply");
-    callee.messageHolds().release(List.of(1L), HeldFate.DROPPED);
+    callee.holds().release(List.of(1L), HeldFate.DROPPED);
     assertThat(heard()).isEqualTo("node1 DROPPED 1: by hand");
 
     assertThatThrownBy(() -> index(answer))
@@ -176,7 +175,7 @@ class HeldCallsTest {
     obey(REQUESTS);
     ListenableFuture<ProposeResponse> answer = call();
     assertThat(heard()).isEqualTo("client holds 1");
-    caller.messageHolds().release(List.of(1L), HeldFate.DROPPED);
+    caller.holds().release(List.of(1L), HeldFate.DROPPED);
 
     assertThatThrownBy(() -> index(answer))
         .isInstanceOf(ExecutionException.class)
@@ -193,8 +192,8 @@ class HeldCallsTest {
     assertThat(List.of(heard(), heard())).containsExactly("client holds 1", "client holds 2");
     obey();
     assertThat(index(first) + index(second)).isEqualTo(3);
-    assertThat(caller.messageHolds().list()).isEmpty();
-    assertThat(callee.messageHolds().list()).isEmpty();
+    assertThat(caller.holds().list()).isEmpty();
+    assertThat(callee.holds().list()).isEmpty();
   }
 
   @Test
@@ -202,14 +201,14 @@ class HeldCallsTest {
     obey(REQUESTS);
     ListenableFuture<ProposeResponse> answer = call();
     assertThat(heard()).isEqualTo("client holds 1");
-    assertThat(caller.messageHolds().copy(List.of(1L))).containsExactly(1L);
+    assertThat(caller.holds().copy(List.of(1L))).containsExactly(1L);
     assertThat(heard()).isEqualTo("client holds 2");
-    assertThat(caller.messageHolds().list()).extracting(HeldRpc::copyOf).containsExactly(0L, 1L);
+    assertThat(caller.holds().list()).extracting(HeldRpc::copyOf).containsExactly(0L, 1L);
 
-    caller.messageHolds().release(List.of(1L), HeldFate.DELIVERED);
+    caller.holds().release(List.of(1L), HeldFate.DELIVERED);
     assertThat(index(answer)).isEqualTo(1);
     assertThat(servings.poll(20, TimeUnit.SECONDS)).isEqualTo(1);
-    caller.messageHolds().release(List.of(2L), HeldFate.DELIVERED);
+    caller.holds().release(List.of(2L), HeldFate.DELIVERED);
     assertThat(servings.poll(20, TimeUnit.SECONDS)).as("the copy").isEqualTo(2);
   }
 
@@ -219,7 +218,7 @@ class HeldCallsTest {
     for (int i = 0; i < MessageHolds.MAX_HELD; i++) {
       var unused = call();
     }
-    assertThat(caller.messageHolds().list()).hasSize(MessageHolds.MAX_HELD);
+    assertThat(caller.holds().list()).hasSize(MessageHolds.MAX_HELD);
     assertThat(index(call())).isEqualTo(1);
   }
 
@@ -230,8 +229,8 @@ class HeldCallsTest {
     assertThat(heard()).isEqualTo("client holds 1");
     answer.cancel(true);
     assertThat(heard()).isEqualTo("client GIVEN_UP 1: its sender gave up");
-    assertThat(caller.messageHolds().list()).isEmpty();
-    assertThat(caller.messageHolds().release(List.of(1L), HeldFate.DELIVERED)).isEmpty();
+    assertThat(caller.holds().list()).isEmpty();
+    assertThat(caller.holds().release(List.of(1L), HeldFate.DELIVERED)).isEmpty();
 
     obey(REPLIES);
     ListenableFuture<ProposeResponse> other = call();

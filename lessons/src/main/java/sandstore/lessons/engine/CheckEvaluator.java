@@ -134,11 +134,11 @@ public final class CheckEvaluator {
     return Optional.ofNullable(values.get(expression)).flatMap(v -> v.value(now, JobStates.NONE));
   }
 
-  public synchronized boolean open(String question) {
+  public synchronized boolean isOpen(String question) {
     return question(question).open();
   }
 
-  public synchronized Optional<String> graded(String question) {
+  public synchronized Optional<String> correctChoice(String question) {
     return question(question).graded();
   }
 

@@ -339,7 +339,7 @@ public final class LessonSession implements SessionExtension {
   private Optional<ScreenPart.Question> openQuestion() {
     return position
         .current(ScreenPart.Question.class)
-        .filter(q -> checks.present().filter(e -> e.open(q.id())).isPresent());
+        .filter(q -> checks.present().filter(e -> e.isOpen(q.id())).isPresent());
   }
 
   /** The question or task that is open; empty at the end of a screen. */
@@ -352,7 +352,7 @@ public final class LessonSession implements SessionExtension {
   /** Ids of this screen's questions that were answered. */
   List<String> answered() {
     var ids = position.now().parts(ScreenPart.Question.class).map(ScreenPart.Question::id);
-    return ids.filter(id -> !checks.evaluator().open(id)).toList();
+    return ids.filter(id -> !checks.evaluator().isOpen(id)).toList();
   }
 
   CheckEvaluator evaluator() {

@@ -123,7 +123,7 @@ final class RecordedRun {
     List<String> questions = session.answered();
     var graded =
         evaluator.await(
-            () -> questions.stream().allMatch(q -> evaluator.graded(q).isPresent()),
+            () -> questions.stream().allMatch(q -> evaluator.correctChoice(q).isPresent()),
             GRADED_WITH_TASK);
     type("next");
   }

@@ -7,10 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import sandstore.lessons.script.Brace;
-import sandstore.lessons.script.Braces;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
+import sandstore.lessons.script.Placeholder;
+import sandstore.lessons.script.Placeholders;
 import sandstore.lessons.script.ScreenPart;
 
 /**
@@ -90,12 +90,12 @@ final class RunValues {
 
   private UnaryOperator<String> filled(String place, Function<String, Optional<String>> now) {
     return lesson.takesValues()
-        ? text -> Braces.fill(text, brace -> value(place, brace, now))
+        ? text -> Placeholders.fill(text, brace -> value(place, brace, now))
         : text -> text;
   }
 
   private Optional<String> value(
-      String place, Brace brace, Function<String, Optional<String>> now) {
+      String place, Placeholder brace, Function<String, Optional<String>> now) {
     String key = place + "{" + brace.expression().replace(" ", "") + "}";
     String known = values.getOrDefault(key, "");
     if (brace.closed() && now != KEPT && !values.containsKey(key)) {

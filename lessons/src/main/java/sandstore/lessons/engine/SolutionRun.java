@@ -146,10 +146,11 @@ final class SolutionRun {
   /** Waits until the question is graded, and returns its right choice. */
   static String awaitGrade(Lesson lesson, String id, CheckEvaluator evaluator)
       throws TrialException, InterruptedException {
-    if (!evaluator.await(() -> evaluator.graded(id).isPresent(), lesson.setup().atPace(GRADED))) {
+    if (!evaluator.await(
+        () -> evaluator.correctChoice(id).isPresent(), lesson.setup().atPace(GRADED))) {
       throw new TrialException(id + " cannot be graded: none or several of its choices are right");
     }
-    return evaluator.graded(id).orElseThrow();
+    return evaluator.correctChoice(id).orElseThrow();
   }
 
   private void type(List<TypedLine> lines) throws TrialException, InterruptedException {

@@ -19,7 +19,7 @@ import sandstore.lessons.engine.CheckEvaluator;
 import sandstore.lessons.engine.CheckEvent;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
-import sandstore.lessons.work.PassMark;
+import sandstore.lessons.work.LearnerAction;
 import sandstore.lessons.work.PassWriter;
 import sandstore.lessons.work.ScreenPass;
 
@@ -27,9 +27,9 @@ import sandstore.lessons.work.ScreenPass;
 final class EventReplay {
   private final Lesson.Screen screen;
   private final ScreenPass pass;
-  private final Deque<PassMark> marks;
+  private final Deque<LearnerAction> marks;
   private final Map<Long, JobState> jobs = new HashMap<>();
-  private final Map<String, PassMark.Answered> answers = new HashMap<>();
+  private final Map<String, LearnerAction.Answered> answers = new HashMap<>();
   private final Set<String> done = new LinkedHashSet<>();
   private final Set<String> broken = new LinkedHashSet<>();
   private final Hasher digest = Hashing.sha256().newHasher();
@@ -96,19 +96,19 @@ final class EventReplay {
     }
   }
 
-  private void apply(PassMark mark) {
-    if (mark instanceof PassMark.JobSeen seen) {
+  private void apply(LearnerAction mark) {
+    if (mark instanceof LearnerAction.JobSeen seen) {
       jobs.put(seen.number(), seen.state());
-    } else if (mark instanceof PassMark.Answered answered) {
+    } else if (mark instanceof LearnerAction.Answered answered) {
       answers.putIfAbsent(answered.question(), answered);
       collect(evaluator.answer(answered.question(), answered.choice()));
-    } else if (mark instanceof PassMark.Reached reached) {
+    } else if (mark instanceof LearnerAction.Reached reached) {
       collect(evaluator.reach(part(reached.part()), view(reached)));
     }
   }
 
   /** The view may be later than the last processed event. It may even be of the next cluster. */
-  private ClusterView view(PassMark.Reached reached) {
+  private ClusterView view(LearnerAction.Reached reached) {
     boolean next =
         reached.view() < reached.after() && reached.recording() < pass.recordings().size();
     return pass.recordings().get(reached.recording() - (next ? 0 : 1)).viewAt(reached.view());
@@ -136,9 +136,9 @@ final class EventReplay {
 
   private ScreenOutcome.Prediction prediction(ScreenPart.Question question) {
     String id = question.id();
-    Optional<PassMark.Answered> answer = Optional.ofNullable(answers.get(id));
+    Optional<LearnerAction.Answered> answer = Optional.ofNullable(answers.get(id));
     Optional<String> said =
-        answer.flatMap(PassMark.Answered::first).filter(question.choices()::containsKey);
-    return new ScreenOutcome.Prediction(id, answer.isPresent(), said, evaluator.graded(id));
+        answer.flatMap(LearnerAction.Answered::first).filter(question.choices()::containsKey);
+    return new ScreenOutcome.Prediction(id, answer.isPresent(), said, evaluator.correctChoice(id));
   }
 }

@@ -151,9 +151,9 @@ public final class LessonReader {
         hints.stream().filter(h -> tasks.contains(h.of())).flatMap(h -> h.steps().stream());
     Set<String> values =
         Stream.concat(screen.parts().stream().flatMap(p -> LessonTexts.of(p).stream()), hinted)
-            .flatMap(text -> Braces.in(text).stream())
-            .filter(Brace::closed)
-            .map(Brace::expression)
+            .flatMap(text -> Placeholders.in(text).stream())
+            .filter(Placeholder::closed)
+            .map(Placeholder::expression)
             .collect(Collectors.toUnmodifiableSet());
     return new Lesson.Screen(screen.title(), screen.line(), screen.parts(), values);
   }

@@ -58,7 +58,7 @@ public final class LessonTexts {
     if (!lesson.takesValues()) {
       return lesson;
     }
-    UnaryOperator<String> neutral = text -> Braces.fill(text, brace -> Optional.empty());
+    UnaryOperator<String> neutral = text -> Placeholders.fill(text, brace -> Optional.empty());
     List<Lesson.Screen> screens =
         lesson.screens().stream()
             .map(s -> s.with(s.parts().stream().map(part -> neutral(part, neutral)).toList()))

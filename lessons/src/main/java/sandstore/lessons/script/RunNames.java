@@ -44,7 +44,7 @@ final class RunNames {
         Stream.concat(screen.parts().stream().flatMap(RunNames::fixing), screen.values().stream())
             .collect(Collectors.joining("\n"));
     for (Passage passage : passages(screen)) {
-      List<Brace> braces = Braces.in(passage.text());
+      List<Placeholder> braces = Placeholders.in(passage.text());
       braces.forEach(brace -> brace(brace, passage));
       String prose = withoutBraces(passage.text(), braces);
       names(NODE, prose, passage, name -> contains(NODE, 0, fixing, name.group()));
@@ -83,9 +83,9 @@ final class RunNames {
     return all;
   }
 
-  private static String withoutBraces(String text, List<Brace> braces) {
+  private static String withoutBraces(String text, List<Placeholder> braces) {
     StringBuilder prose = new StringBuilder(text);
-    for (Brace brace : braces) {
+    for (Placeholder brace : braces) {
       for (int i = brace.position(); i < brace.end(); i++) {
         prose.setCharAt(i, text.charAt(i) == '\n' ? '\n' : ' ');
       }
@@ -93,7 +93,7 @@ final class RunNames {
     return prose.toString();
   }
 
-  private void brace(Brace brace, Passage passage) {
+  private void brace(Placeholder brace, Passage passage) {
     if (!brace.closed()) {
       wrong(passage, brace.position(), "a { without its }; plain text has it as \\{");
       return;

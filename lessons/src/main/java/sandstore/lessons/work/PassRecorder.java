@@ -87,23 +87,23 @@ public final class PassRecorder implements PassWriter {
 
   @Override
   public synchronized void reached(long after, String part, ClusterView now) {
-    mark(new PassMark.Reached(recordings, after, now.order(), part));
+    mark(new LearnerAction.Reached(recordings, after, now.order(), part));
   }
 
   @Override
   public synchronized void answered(long after, String question, Optional<String> choice) {
     Optional<String> before = firstAnswer.apply(question);
-    mark(new PassMark.Answered(recordings, after, question, choice, before.or(() -> choice)));
+    mark(new LearnerAction.Answered(recordings, after, question, choice, before.or(() -> choice)));
   }
 
   @Override
   public synchronized void job(long after, long number, JobState state) {
     if (!state.equals(jobs.put(number, state))) {
-      mark(new PassMark.JobSeen(recordings, after, number, state));
+      mark(new LearnerAction.JobSeen(recordings, after, number, state));
     }
   }
 
-  private void mark(PassMark mark) {
+  private void mark(LearnerAction mark) {
     lines.add(mark.toString());
   }
 

@@ -19,7 +19,7 @@ public record ScreenPass(
     String edition,
     int screen,
     int completed,
-    List<PassMark> marks,
+    List<LearnerAction> marks,
     List<Recording> recordings) {
   static final String TITLE = "sandstore work 1";
 
@@ -69,8 +69,8 @@ public record ScreenPass(
       if (!ID.matcher(lesson[1]).matches() || !EDITION.matcher(lesson[2]).matches()) {
         throw new IllegalArgumentException(lines.get(1));
       }
-      List<PassMark> marks =
-          lines.subList(3, lines.size() - 1).stream().map(PassMark::read).toList();
+      List<LearnerAction> marks =
+          lines.subList(3, lines.size() - 1).stream().map(LearnerAction::read).toList();
       if (recordings.isEmpty()
           || marks.stream().anyMatch(m -> m.recording() < 1 || m.recording() > recordings.size())) {
         throw new UngradableException("lacks a recording");

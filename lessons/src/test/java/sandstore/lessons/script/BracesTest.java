@@ -37,17 +37,17 @@ class BracesTest {
         "An open {leader | An open {leader | An open {leader",
       })
   void readsAs(String written, String played, String printed) {
-    assertThat(Braces.fill(written, b -> Optional.ofNullable(RUN.get(b.expression()))))
+    assertThat(Placeholders.fill(written, b -> Optional.ofNullable(RUN.get(b.expression()))))
         .isEqualTo(played);
-    assertThat(Braces.fill(written, b -> Optional.empty())).isEqualTo(printed);
+    assertThat(Placeholders.fill(written, b -> Optional.empty())).isEqualTo(printed);
   }
 
   @Test
   void whatIsShownAsItStandsHasNone() {
     String text = "{term}\n```\n{:process anna}\n```\n{leader\n  == ''\n  ? 'a' : 'b'; c}";
 
-    assertThat(Braces.in(text))
-        .extracting(Brace::expression)
+    assertThat(Placeholders.in(text))
+        .extracting(Placeholder::expression)
         .containsExactly("term", "leader == '' ? 'a' : 'b'");
   }
 }

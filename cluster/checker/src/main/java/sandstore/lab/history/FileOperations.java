@@ -45,7 +45,8 @@ final class FileOperations {
 
   List<String> remarks() {
     String count = leftOut + (leftOut == 1 ? " operation" : " operations");
-    String reason = "folders, parts of files, or failures that say nothing about a file";
+    String reason =
+        "folders, parts of files, stale reads, or failures that say nothing about a file";
     return leftOut == 0 ? List.of() : List.of(count + " left out: " + reason);
   }
 

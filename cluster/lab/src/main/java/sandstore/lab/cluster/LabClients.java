@@ -56,7 +56,7 @@ final class LabClients implements AutoCloseable {
     own.verify(verifies(config));
     unrecorded.forEach(other -> other.client().verify(verifies(config)));
     gate.obey(LinkRules.of(config.getRulesList()));
-    gate.messageHolds().setRules(HoldRules.of(config.getHoldsList()));
+    gate.holds().setRules(HoldRules.of(config.getHoldsList()));
   }
 
   private static boolean verifies(Orders config) {
@@ -69,7 +69,7 @@ final class LabClients implements AutoCloseable {
 
   /** The held messages of all these clients. */
   MessageHolds messageHolds() {
-    return gate.messageHolds();
+    return gate.holds();
   }
 
   /**
@@ -87,7 +87,7 @@ final class LabClients implements AutoCloseable {
   /** Closes the lab's own client, even if it waits. The others are closed by their owners. */
   @Override
   public void close() {
-    gate.messageHolds().setRules(HoldRules.NONE);
+    gate.holds().setRules(HoldRules.NONE);
     own.close();
     channels.close();
   }

@@ -63,7 +63,7 @@ public final class ChunkWriter implements Closeable {
    * @throws DefiniteFailure and the writer is closed
    */
   public void write(long offset, ByteBuffer data, int crc32c) {
-    if (!accepts(offset, data, crc32c)) {
+    if (!verifyAndAdd(offset, data, crc32c)) {
       throw new DefiniteFailure(
           Failure.Code.CHUNK_CORRUPT, "a frame of " + key + " was damaged on its way");
     }
@@ -76,7 +76,7 @@ public final class ChunkWriter implements Closeable {
    * @return false if the checksum is wrong, and the writer is closed; otherwise the caller must
    *     call {@link #writeAccepted}
    */
-  public boolean accepts(long offset, ByteBuffer data, int crc32c) {
+  public boolean verifyAndAdd(long offset, ByteBuffer data, int crc32c) {
     boolean sound = false;
     try {
       check(!closed, "the chunk is closed");

@@ -57,7 +57,7 @@ public final class ActiveFaultConfig {
     if (config.getVersion() > version) {
       version = config.getVersion();
       linkGate.obey(LinkRules.of(config.getRulesList()));
-      linkGate.messageHolds().setRules(HoldRules.of(config.getHoldsList()));
+      linkGate.holds().setRules(HoldRules.of(config.getHoldsList()));
       repair = config.getRepair();
       channels.follow(AddressBook.of(config.getAddressesList()));
       ownRule = ruleFor(config, self);

@@ -17,17 +17,17 @@ final class ChunkSurvey {
   private ChunkSurvey() {}
 
   /** How many chunks have too few or too many listed replicas that count. */
-  static long needingRepair(Namespace namespace, ClusterSnapshot now) {
+  static long needingRepair(Namespace namespace, NodeAvailability now) {
     return namespace.replicaCounts().chunks(now::needsRepair);
   }
 
   /** How many chunks must be copied if the nodes that are away do not come back. */
-  static long shortWithoutAwayNodes(Namespace namespace, ClusterSnapshot now) {
+  static long shortWithoutAwayNodes(Namespace namespace, NodeAvailability now) {
     List<NodeId> away = now.away();
     if (away.isEmpty()) {
       return 0;
     }
-    ClusterSnapshot later = now.withoutAwayNodes();
+    NodeAvailability later = now.withoutAwayNodes();
     return namespace
         .replicaCounts()
         .chunks(nodes -> nodes.stream().anyMatch(away::contains) && later.needsRepair(nodes));
@@ -35,7 +35,7 @@ final class ChunkSurvey {
 
   /** Adds all chunks that need repair to the queue. */
   static void addAll(
-      RepairQueue queue, Namespace namespace, ReportedReplicas reported, ClusterSnapshot now) {
+      RepairQueue queue, Namespace namespace, ReportedReplicas reported, NodeAvailability now) {
     Map<List<NodeId>, Boolean> needsRepair = new HashMap<>();
     namespace.forEachChunk(
         chunk -> {
@@ -49,7 +49,7 @@ final class ChunkSurvey {
 
   /** Adds only the chunks with a replica that was reported as faulty. */
   static void addFaulty(
-      RepairQueue queue, Namespace namespace, ReportedReplicas reported, ClusterSnapshot now) {
+      RepairQueue queue, Namespace namespace, ReportedReplicas reported, NodeAvailability now) {
     for (ChunkKey key : reported.faulty()) {
       var chunk = namespace.chunk(key.toProto());
       if (chunk == null) {

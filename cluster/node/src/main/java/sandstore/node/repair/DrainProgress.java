@@ -24,7 +24,7 @@ final class DrainProgress {
   }
 
   /** How many chunks would have too few replicas without this node. */
-  private static long chunksLeft(Namespace namespace, NodeId node, ClusterSnapshot now) {
+  private static long chunksLeft(Namespace namespace, NodeId node, NodeAvailability now) {
     return namespace
         .replicaCounts()
         .chunks(
@@ -32,7 +32,7 @@ final class DrainProgress {
                 nodes.contains(node) && nodes.stream().filter(now::counts).count() < now.wanted());
   }
 
-  void tick(Namespace namespace, ClusterSnapshot now) {
+  void tick(Namespace namespace, NodeAvailability now) {
     Collection<NodeId> draining = namespace.draining();
     drained.retainAll(draining);
     chunksAtStart.keySet().retainAll(draining);

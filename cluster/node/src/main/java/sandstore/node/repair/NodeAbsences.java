@@ -23,14 +23,14 @@ final class NodeAbsences {
     }
   }
 
-  ClusterSnapshot.Presence presence(NodeId node, long nowNanos, long graceNanos) {
+  NodeAvailability.Presence presence(NodeId node, long nowNanos, long graceNanos) {
     Long since = sinceNanos.get(node);
     if (since == null) {
-      return ClusterSnapshot.Presence.HERE;
+      return NodeAvailability.Presence.HERE;
     }
     return nowNanos - since < graceNanos
-        ? ClusterSnapshot.Presence.AWAY
-        : ClusterSnapshot.Presence.GONE;
+        ? NodeAvailability.Presence.AWAY
+        : NodeAvailability.Presence.GONE;
   }
 
   /** The time until the first grace period ends; 0 if none is running. */

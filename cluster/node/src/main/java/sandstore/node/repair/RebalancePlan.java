@@ -22,11 +22,11 @@ final class RebalancePlan {
   /** Nodes this close to the mean are not changed. */
   private static final double TOLERANCE = 0.05;
 
-  private final ClusterSnapshot now;
+  private final NodeAvailability now;
   private final Map<NodeId, Long> bytes = new HashMap<>();
   private final double mean;
 
-  private RebalancePlan(Namespace namespace, ClusterSnapshot now) {
+  private RebalancePlan(Namespace namespace, NodeAvailability now) {
     this.now = now;
     for (NodeId node : now.nodes().keySet()) {
       if (now.isHere(node) && !now.isDraining(node)) {
@@ -39,7 +39,7 @@ final class RebalancePlan {
   /** Moves one replica of a chunk. */
   record Move(PlacedChunk chunk, NodeId from, NodeId to) {}
 
-  static List<Move> moves(Namespace namespace, ClusterSnapshot now) {
+  static List<Move> moves(Namespace namespace, NodeAvailability now) {
     RebalancePlan plan = new RebalancePlan(namespace, now);
     List<Move> moves = new ArrayList<>();
     namespace.forEachChunk(

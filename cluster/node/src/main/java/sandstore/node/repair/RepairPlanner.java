@@ -21,7 +21,7 @@ import sandstore.wire.chunk.ChunkKey;
  *
  * @param known what the nodes have reported about the chunk
  */
-record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, ClusterSnapshot now) {
+record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvailability now) {
   RepairAction plan() {
     List<NodeId> counting =
         chunk.replicas().stream()
@@ -108,9 +108,9 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, ClusterSn
         .map(n -> Objects.requireNonNull(now.nodes().get(n)))
         .max(
             Comparator.comparingInt(
-                    (ClusterSnapshot.NodeStatus s) -> inZone.getOrDefault(s.zone(), 0))
-                .thenComparing(ClusterSnapshot.NodeStatus::freeBytes, Comparator.reverseOrder()))
-        .map(ClusterSnapshot.NodeStatus::node)
+                    (NodeAvailability.NodeStatus s) -> inZone.getOrDefault(s.zone(), 0))
+                .thenComparing(NodeAvailability.NodeStatus::freeBytes, Comparator.reverseOrder()))
+        .map(NodeAvailability.NodeStatus::node)
         .orElseThrow();
   }
 }

@@ -17,7 +17,7 @@ import sandstore.node.membership.Membership;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.placement.PlacementPolicy;
-import sandstore.node.repair.ClusterSnapshot.NodeStatus;
+import sandstore.node.repair.NodeAvailability.NodeStatus;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
 import sandstore.proto.Failure;
@@ -63,7 +63,7 @@ public final class RepairScheduler implements AutoCloseable {
   private final ReplicationRepair repair;
   private final GarbageCollector garbageCollector;
   private final ReplicationCount replicationCount;
-  private final GraceTime graceTime;
+  private final GracePeriodReporter graceTime;
   private final NodeAbsences absences = new NodeAbsences();
   private final AtomicBoolean tickRequested = new AtomicBoolean();
   private long scrubbedNanos = System.nanoTime();
@@ -94,7 +94,7 @@ public final class RepairScheduler implements AutoCloseable {
     repair = new ReplicationRepair(calls, journal, thread, reporter, this::requestTick);
     garbageCollector = new GarbageCollector(calls, journal);
     replicationCount = new ReplicationCount(reporter, settings.replicas());
-    graceTime = new GraceTime(reporter);
+    graceTime = new GracePeriodReporter(reporter);
   }
 
   public void start() {
@@ -132,7 +132,7 @@ public final class RepairScheduler implements AutoCloseable {
   private void lead(long nowNanos) {
     Journal.Reading reading = journal.readLocal();
     Namespace namespace = reading.namespace();
-    ClusterSnapshot cluster = snapshot(namespace, nowNanos);
+    NodeAvailability cluster = snapshot(namespace, nowNanos);
     replicationCount.tick(reading, membership.alive(), repair.reported(), nowNanos);
     long leftNanos = absences.graceLeftNanos(nowNanos, graceNanos());
     graceTime.tick(namespace, cluster, leftNanos, nowNanos);
@@ -165,7 +165,7 @@ public final class RepairScheduler implements AutoCloseable {
     return setting == 0 ? otherwise : setting;
   }
 
-  private ClusterSnapshot snapshot(Namespace namespace, long nowNanos) {
+  private NodeAvailability snapshot(Namespace namespace, long nowNanos) {
     List<Member> members = membership.members();
     List<NodeId> all = members.stream().map(m -> new NodeId(m.getNode())).toList();
     List<NodeId> alive =
@@ -182,7 +182,7 @@ public final class RepairScheduler implements AutoCloseable {
       nodes.put(
           node, new NodeStatus(node, member.getZone(), member.getFreeBytes(), presence, draining));
     }
-    return new ClusterSnapshot(settings.replicas(), nodes, repair.avoid(nowNanos), placement);
+    return new NodeAvailability(settings.replicas(), nodes, repair.avoid(nowNanos), placement);
   }
 
   /** Receives a node's report about its replicas. The leader keeps it until another node leads. */

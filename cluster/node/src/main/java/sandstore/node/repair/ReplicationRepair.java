@@ -42,7 +42,7 @@ final class ReplicationRepair {
   /** What the leader knows when it repairs. */
   record Round(
       Namespace namespace,
-      ClusterSnapshot cluster,
+      NodeAvailability cluster,
       FencingIndex.Point fence,
       long bytesPerSecond,
       long nowNanos) {}
@@ -122,7 +122,7 @@ final class ReplicationRepair {
   }
 
   /** Whether there is nothing to do, and nothing running. */
-  boolean isIdle(Namespace namespace, ClusterSnapshot cluster) {
+  boolean isIdle(Namespace namespace, NodeAvailability cluster) {
     return queue.size() == 0
         && moves.isEmpty()
         && copies.size() == 0
@@ -196,7 +196,7 @@ final class ReplicationRepair {
     return bucket.take(chunk.length(), now.bytesPerSecond(), now.nowNanos());
   }
 
-  private void note(PlacedChunk chunk, RepairAction action, ClusterSnapshot cluster) {
+  private void note(PlacedChunk chunk, RepairAction action, NodeAvailability cluster) {
     if (action instanceof RepairAction.RemoveReplica thin) {
       removable.put(chunk, thin.drop());
     } else if (action instanceof RepairAction.Wait && !cluster.avoid().isEmpty()) {
@@ -275,7 +275,7 @@ final class ReplicationRepair {
   }
 
   /** Plans moves that balance the nodes. They start when no chunk needs repair. */
-  List<RebalancePlan.Move> rebalance(Namespace namespace, ClusterSnapshot cluster, long nowNanos) {
+  List<RebalancePlan.Move> rebalance(Namespace namespace, NodeAvailability cluster, long nowNanos) {
     moves.clear();
     moves.addAll(RebalancePlan.moves(namespace, cluster));
     if (!moves.isEmpty()) {

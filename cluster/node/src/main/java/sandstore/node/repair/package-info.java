@@ -19,7 +19,7 @@
  * the leader copies them only after the grace period, because most nodes come back, and copying a
  * terabyte for each restart would do more harm than good. HDFS and GFS do the same (Ghemawat et
  * al., SOSP 2003, section 4.3). Meanwhile the leader reports which nodes it waits for ({@link
- * sandstore.node.repair.GraceTime}).
+ * sandstore.node.repair.GracePeriodReporter}).
  *
  * <p><b>Copying.</b> The leader ({@link sandstore.node.repair.ReplicationRepair}) sends a command
  * to the target node. That node reads the chunk from another node, checks every byte, and renames

@@ -93,7 +93,7 @@ final class DataConnectionCall {
 
   private static DefiniteFailure broken(IOException e) {
     return new DefiniteFailure(
-        Failure.Code.UNREACHABLE, "the connection for the data broke: " + e.getMessage(), e);
+        Failure.Code.UNREACHABLE, "the data connection broke: " + e.getMessage(), e);
   }
 
   /**

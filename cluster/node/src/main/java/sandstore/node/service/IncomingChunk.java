@@ -152,7 +152,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
     boolean sound =
         writer == null
             ? Crc32c.of(bytes) == frame.getCrc32C()
-            : writer.accepts(frame.getOffset(), bytes, frame.getCrc32C());
+            : writer.verifyAndAdd(frame.getOffset(), bytes, frame.getCrc32C());
     if (!sound) {
       throw new DefiniteFailure(
           Failure.Code.CHUNK_CORRUPT,

@@ -99,21 +99,23 @@ final class RepairPlannerTest {
         .plan();
   }
 
-  static ClusterSnapshot situation(String nodes) {
-    TreeMap<NodeId, ClusterSnapshot.NodeStatus> standings = new TreeMap<>();
+  static NodeAvailability situation(String nodes) {
+    TreeMap<NodeId, NodeAvailability.NodeStatus> standings = new TreeMap<>();
     for (String word : nodes.split(" ")) {
       NodeId node = NodeId.of(Integer.parseInt(word.replaceAll("[^0-9]", "")));
       String zone = word.replaceAll("[^a-z]", "");
-      ClusterSnapshot.Presence presence =
+      NodeAvailability.Presence presence =
           word.endsWith("!")
-              ? ClusterSnapshot.Presence.GONE
-              : word.endsWith("?") ? ClusterSnapshot.Presence.AWAY : ClusterSnapshot.Presence.HERE;
+              ? NodeAvailability.Presence.GONE
+              : word.endsWith("?")
+                  ? NodeAvailability.Presence.AWAY
+                  : NodeAvailability.Presence.HERE;
       standings.put(
           node,
-          new ClusterSnapshot.NodeStatus(
+          new NodeAvailability.NodeStatus(
               node, zone.isEmpty() ? node.name() : zone, 1L << 40, presence, word.endsWith("-")));
     }
-    return new ClusterSnapshot(3, standings, Set.of(), new SpreadPlacement());
+    return new NodeAvailability(3, standings, Set.of(), new SpreadPlacement());
   }
 
   static List<NodeId> nodes(int... numbers) {

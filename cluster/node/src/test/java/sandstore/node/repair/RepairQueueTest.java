@@ -75,15 +75,15 @@ final class RepairQueueTest {
     nodeAbsences.observe(all, RepairPlannerTest.nodes(1), 100);
     nodeAbsences.observe(all, RepairPlannerTest.nodes(1), 150);
     assertThat(nodeAbsences.presence(NodeId.of(1), 150, 60))
-        .isEqualTo(ClusterSnapshot.Presence.HERE);
+        .isEqualTo(NodeAvailability.Presence.HERE);
     assertThat(nodeAbsences.presence(NodeId.of(2), 150, 60))
-        .isEqualTo(ClusterSnapshot.Presence.AWAY);
+        .isEqualTo(NodeAvailability.Presence.AWAY);
     assertThat(nodeAbsences.presence(NodeId.of(2), 160, 60))
-        .isEqualTo(ClusterSnapshot.Presence.GONE);
+        .isEqualTo(NodeAvailability.Presence.GONE);
     nodeAbsences.observe(all, all, 170);
     nodeAbsences.observe(all, RepairPlannerTest.nodes(1), 180);
     assertThat(nodeAbsences.presence(NodeId.of(2), 200, 60))
-        .isEqualTo(ClusterSnapshot.Presence.AWAY);
+        .isEqualTo(NodeAvailability.Presence.AWAY);
   }
 
   @Test

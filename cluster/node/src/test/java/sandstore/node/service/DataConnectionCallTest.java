@@ -141,7 +141,7 @@ final class DataConnectionCallTest {
     assertThat(announced.next().getLength()).isEqualTo(8 << 20);
     dataConnection.close();
     assertThatThrownBy(() -> announced.forEachRemaining(f -> {}))
-        .hasMessageContaining("the connection for the data broke");
+        .hasMessageContaining("the data connection broke");
     byte[] got = new byte[bytes.length];
     assertThat(readUnread(got)).isTrue();
     assertThat(got).isEqualTo(bytes);

@@ -70,7 +70,7 @@ public final class GrpcServers {
         .callExecutor(new ExecutorChoice(executor, direct))
         .maxInboundMessageSize(Channels.MAX_MESSAGE_BYTES)
         .flowControlWindow(2 << 20)
-        .intercept(new HoldServerInterceptor(self, gate.messageHolds(), tap, UNGATED))
+        .intercept(new HoldServerInterceptor(self, gate.holds(), tap, UNGATED))
         .intercept(new LinkServerInterceptor(self, gate, tap, UNGATED))
         .intercept(new CertificateNameCheck())
         .intercept(token.interceptor(self))
@@ -88,7 +88,7 @@ public final class GrpcServers {
       Executor executor,
       Set<String> direct,
       Collection<ServerServiceDefinition> services) {
-    var holds = new HoldServerInterceptor(self, gate.messageHolds(), tap, UNGATED);
+    var holds = new HoldServerInterceptor(self, gate.holds(), tap, UNGATED);
     var links = new LinkServerInterceptor(self, gate, tap, UNGATED);
     var limit = new HeaderLimit();
     List<ServerServiceDefinition> gated =

@@ -51,12 +51,12 @@ public final class WatchSuite implements BenchmarkSuite {
           List<Double> first = new ArrayList<>();
           for (int i = 0; i < bed.times(); i++) {
             bed.progress().accept("opening the view, " + (i + 1) + " of " + bed.times());
-            try (ViewTester tester = new ViewTester(lab, "overview")) {
+            try (FrameTimer tester = new FrameTimer(lab, "overview")) {
               first.add(tester.firstFrameMillis());
             }
           }
           figures.add(new MeasuredFigure("watch -> first frame", first, "ms", 200));
-          try (ViewTester tester = new ViewTester(lab, "overview")) {
+          try (FrameTimer tester = new FrameTimer(lab, "overview")) {
             figures.addAll(idle(bed, tester));
             figures.add(keys(bed, tester));
             figures.add(freshness(bed, lab, cluster, tester));
@@ -66,16 +66,16 @@ public final class WatchSuite implements BenchmarkSuite {
         });
   }
 
-  private static List<MeasuredFigure> idle(TestBed bed, ViewTester tester)
+  private static List<MeasuredFigure> idle(TestBed bed, FrameTimer tester)
       throws InterruptedException {
     List<Double> busy = new ArrayList<>();
     List<Double> rate = new ArrayList<>();
     List<Double> bytes = new ArrayList<>();
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("watching heartbeats, " + (i + 1) + " of " + bed.times());
-      ViewTester.Usage before = tester.usage();
+      FrameTimer.Usage before = tester.usage();
       Thread.sleep(PERIOD.toMillis()); // measures this period
-      ViewTester.Usage used = tester.perSecondSince(before);
+      FrameTimer.Usage used = tester.perSecondSince(before);
       busy.add(100 * used.cpu());
       rate.add(used.frames());
       bytes.add(used.bytes() / 1024);
@@ -86,7 +86,7 @@ public final class WatchSuite implements BenchmarkSuite {
         new MeasuredFigure("view of idle nodes: written", bytes, "KiB/s", Double.NaN));
   }
 
-  private static MeasuredFigure keys(TestBed bed, ViewTester tester)
+  private static MeasuredFigure keys(TestBed bed, FrameTimer tester)
       throws IOException, InterruptedException {
     bed.progress().accept("pressing keys");
     List<Double> took = new ArrayList<>();
@@ -96,7 +96,7 @@ public final class WatchSuite implements BenchmarkSuite {
     return new MeasuredFigure("key -> drawn", took, "ms", 50);
   }
 
-  private static MeasuredFigure freshness(TestBed bed, Lab lab, Cluster cluster, ViewTester tester)
+  private static MeasuredFigure freshness(TestBed bed, Lab lab, Cluster cluster, FrameTimer tester)
       throws IOException, InterruptedException {
     bed.progress().accept(CHANGES_A_SECOND + " changes a second");
     StoreClient client = cluster.client();
@@ -131,8 +131,8 @@ public final class WatchSuite implements BenchmarkSuite {
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("under load, " + (i + 1) + " of " + bed.times());
       double without = createFolders(cluster, "without-" + i, LOAD);
-      try (ViewTester tester = new ViewTester(lab, "overview")) {
-        ViewTester.Usage before = tester.usage();
+      try (FrameTimer tester = new FrameTimer(lab, "overview")) {
+        FrameTimer.Usage before = tester.usage();
         double with = createFolders(cluster, "with-" + i, LOAD);
         kept.add(with / without);
         frames.add(tester.perSecondSince(before).frames());

@@ -2,7 +2,7 @@
  * Measures what a live view costs: processor time, the delay of keys and events, and the throughput
  * that a load loses.
  *
- * <p>{@code ViewTester} runs the real loop of {@code watch} on a terminal in memory, and {@code
+ * <p>{@code FrameTimer} runs the real loop of {@code watch} on a terminal in memory, and {@code
  * WatchSuite} drives a real cluster. The time that a terminal program needs to draw is not
  * measured.
  */

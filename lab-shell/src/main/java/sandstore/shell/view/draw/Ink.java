@@ -14,7 +14,7 @@ public enum Ink {
   WARN,
   BAD,
   LEADER,
-  /** Frames and rules. */
+  /** Borders and separator lines. */
   FRAME,
   TITLE,
   /** The lines at the top and at the bottom. */

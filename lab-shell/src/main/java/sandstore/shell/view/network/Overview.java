@@ -84,7 +84,7 @@ public final class Overview implements View {
     if (inside.height() >= 10) {
       canvas.footer("H heartbeat A append V vote P pre-vote ? more");
     }
-    new Network(inside, moment, ages).draw(options.has(Flag.ROUTINE));
+    new NetworkDiagram(inside, moment, ages).draw(options.has(Flag.ROUTINE));
   }
 
   private static void side(Canvas canvas, Moment moment, HeartbeatAges ages, ViewOptions options) {

@@ -14,8 +14,8 @@ class ViewTesterTest {
   @Test
   void framesAndKeysAreMeasured(@TempDir Path home) throws Exception {
     try (Lab lab = new LocalLab(new LabSettings(home, Path.of("/no/java"), "", List.of(), home));
-        ViewTester tester = new ViewTester(lab, "overview")) {
-      ViewTester.Usage before = tester.usage();
+        FrameTimer tester = new FrameTimer(lab, "overview")) {
+      FrameTimer.Usage before = tester.usage();
       assertThat(tester.firstFrameMillis()).isPositive();
       assertThat(tester.toggleHelp(true)).isPositive();
       assertThat(tester.toggleHelp(false)).isPositive();

@@ -20,7 +20,7 @@ import sandstore.lab.command.shared.Quantities;
       "  cut client <-> leader"
     })
 public final class Cut implements LinkCommand {
-  @Mixin private LinkParser words = new LinkParser();
+  @Mixin private LinkArguments words = new LinkArguments();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

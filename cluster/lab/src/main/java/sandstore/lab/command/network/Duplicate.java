@@ -18,7 +18,7 @@ import sandstore.lab.command.shared.Quantities;
       "  duplicate client -> leader 50%"
     })
 public final class Duplicate implements LinkCommand {
-  @Mixin private LinkParser words = new LinkParser();
+  @Mixin private LinkArguments words = new LinkArguments();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

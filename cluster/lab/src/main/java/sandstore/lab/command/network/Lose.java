@@ -14,7 +14,7 @@ import sandstore.lab.command.shared.Quantities;
     description = "Loses a part of the messages on a link. One lost message stalls a stream.",
     footer = {"  lose node1 -> node2 20%"})
 public final class Lose implements LinkCommand {
-  @Mixin private LinkParser words = new LinkParser();
+  @Mixin private LinkArguments words = new LinkArguments();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

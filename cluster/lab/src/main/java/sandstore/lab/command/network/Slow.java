@@ -14,7 +14,7 @@ import sandstore.lab.command.shared.Quantities;
     description = "Delays all messages on a link, and keeps their order.",
     footer = {"  slow node1 -> node2 200ms", "  slow node1 <-> node2 200ms +-50ms"})
 public final class Slow implements LinkCommand {
-  @Mixin private LinkParser words = new LinkParser();
+  @Mixin private LinkArguments words = new LinkArguments();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {

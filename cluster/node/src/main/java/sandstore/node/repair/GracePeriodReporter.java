@@ -11,7 +11,7 @@ import sandstore.wire.NodeId;
  * Reports the absent nodes whose chunks will be copied after the grace period. Reports each change,
  * and repeats it every few seconds. Not thread-safe.
  */
-final class GraceTime {
+final class GracePeriodReporter {
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final EventReporter reporter;
@@ -19,14 +19,14 @@ final class GraceTime {
   private long reportedChunks;
   private long reportedNanos;
 
-  GraceTime(EventReporter reporter) {
+  GracePeriodReporter(EventReporter reporter) {
     this.reporter = reporter;
   }
 
   /**
    * @param leftNanos until the first grace period ends
    */
-  void tick(Namespace namespace, ClusterSnapshot now, long leftNanos, long nowNanos) {
+  void tick(Namespace namespace, NodeAvailability now, long leftNanos, long nowNanos) {
     long chunks = ChunkSurvey.shortWithoutAwayNodes(namespace, now);
     List<NodeId> nodes = chunks == 0 ? List.of() : now.away();
     boolean same = nodes.equals(reportedNodes) && chunks == reportedChunks;

@@ -12,16 +12,16 @@ import java.util.regex.Pattern;
  * Finds and fills braces in the prose of a lesson of format 2. Braces in other code blocks are plain
  * text, and so is {@code \{}. Pure.
  */
-public final class Braces {
+public final class Placeholders {
   private static final String FENCE = "```";
   private static final Pattern SENTENCE_BEGINS =
       Pattern.compile("(?:^|[.!?:]\\s+|\\n\\s*\\n\\s*)[*_]*$");
 
-  private Braces() {}
+  private Placeholders() {}
 
   /** All braces of a text, in order. */
-  public static List<Brace> in(String text) {
-    List<Brace> all = new ArrayList<>();
+  public static List<Placeholder> in(String text) {
+    List<Placeholder> all = new ArrayList<>();
     var unused =
         fill(
             text,
@@ -37,7 +37,7 @@ public final class Braces {
    *
    * @param value of a brace; empty: the neutral phrase is used
    */
-  public static String fill(String text, Function<Brace, Optional<String>> value) {
+  public static String fill(String text, Function<Placeholder, Optional<String>> value) {
     StringBuilder out = new StringBuilder();
     boolean verbatim = false;
     int at = 0;
@@ -52,7 +52,7 @@ public final class Braces {
         at += 2;
       } else if (!verbatim && c == '{') {
         int end = end(text, at);
-        Brace brace = brace(text, at, end);
+        Placeholder brace = brace(text, at, end);
         Optional<String> known = value.apply(brace);
         if (!brace.closed()) {
           out.append(c);
@@ -89,9 +89,9 @@ public final class Braces {
     return -1;
   }
 
-  private static Brace brace(String text, int begin, int end) {
+  private static Placeholder brace(String text, int begin, int end) {
     if (end < 0) {
-      return new Brace("", "", begin + 1, begin + 1, false);
+      return new Placeholder("", "", begin + 1, begin + 1, false);
     }
     int phrase = begin + 1;
     boolean quoted = false;
@@ -100,7 +100,8 @@ public final class Braces {
       phrase++;
     }
     String fallback = phrase < end ? oneLine(text.substring(phrase + 1, end)) : "";
-    return new Brace(oneLine(text.substring(begin + 1, phrase)), fallback, begin + 1, end, true);
+    return new Placeholder(
+        oneLine(text.substring(begin + 1, phrase)), fallback, begin + 1, end, true);
   }
 
   private static String oneLine(String text) {

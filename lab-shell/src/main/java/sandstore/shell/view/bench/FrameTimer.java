@@ -31,7 +31,7 @@ import sandstore.shell.view.terminal.MomentSource;
 import sandstore.shell.view.terminal.Watch;
 
 /** Opens a view on a terminal in memory, and measures when each frame is drawn. */
-final class ViewTester implements AutoCloseable {
+final class FrameTimer implements AutoCloseable {
   private static final int COLUMNS = 120;
   private static final int ROWS = 40;
   private static final long TIMEOUT_SECONDS = 60;
@@ -61,7 +61,7 @@ final class ViewTester implements AutoCloseable {
   }
 
   /** Returns when the first frame has been drawn. */
-  ViewTester(Lab lab, String view) throws IOException, InterruptedException {
+  FrameTimer(Lab lab, String view) throws IOException, InterruptedException {
     terminal.setSize(Size.of(COLUMNS, ROWS));
     Function<Terminal, LineReader> readers = t -> LineReaderBuilder.builder().terminal(t).build();
     CommandBar bar = new CommandBar(lab, terminal.getType(), readers, line -> {});

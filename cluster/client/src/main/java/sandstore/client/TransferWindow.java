@@ -15,7 +15,7 @@ import sandstore.wire.StoreException;
  * buffers, one per running transfer, and so bounds the memory. It reuses a buffer only after its
  * transfer was taken. Not thread-safe.
  */
-final class Pipeline<R> implements AutoCloseable {
+final class TransferWindow<R> implements AutoCloseable {
   /** All buffers together, unless a single chunk is larger. */
   static final int BUDGET_BYTES = 16 << 20;
 
@@ -32,7 +32,7 @@ final class Pipeline<R> implements AutoCloseable {
   /** A finished transfer and its buffer, valid until the next call to this pipeline. */
   record Taken<R>(R result, byte[] buffer) {}
 
-  Pipeline(ExecutorService workers, int bufferBytes) {
+  TransferWindow(ExecutorService workers, int bufferBytes) {
     this.workers = workers;
     this.bufferBytes = bufferBytes;
     this.depth = Math.max(1, Math.min(MAX_DEPTH, BUDGET_BYTES / Math.max(1, bufferBytes)));

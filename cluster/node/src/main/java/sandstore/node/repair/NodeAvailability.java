@@ -17,7 +17,7 @@ import sandstore.wire.NodeId;
  * @param avoid nodes that recently failed to store a copy
  * @param placement chooses the nodes for new replicas
  */
-record ClusterSnapshot(
+record NodeAvailability(
     int replicas,
     SortedMap<NodeId, NodeStatus> nodes,
     Set<NodeId> avoid,
@@ -64,10 +64,10 @@ record ClusterSnapshot(
   }
 
   /** The same cluster after the grace period, if the nodes that are away do not come back. */
-  ClusterSnapshot withoutAwayNodes() {
+  NodeAvailability withoutAwayNodes() {
     SortedMap<NodeId, NodeStatus> left = new TreeMap<>(nodes);
     left.keySet().removeAll(away());
-    return new ClusterSnapshot(replicas, left, avoid, placement);
+    return new NodeAvailability(replicas, left, avoid, placement);
   }
 
   String zone(NodeId node) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param end position of the closing brace
  * @param closed whether there is a closing brace
  */
-public record Brace(String expression, String phrase, int position, int end, boolean closed) {
+public record Placeholder(String expression, String phrase, int position, int end, boolean closed) {
   private static final Map<String, String> USUAL =
       Map.of("id", "a node", "size", "some", "quorum", "a majority");
 

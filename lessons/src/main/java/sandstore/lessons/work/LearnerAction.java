@@ -14,7 +14,7 @@ import sandstore.lab.condition.JobState;
  * job 1 200 3 1024 true 0          a condition saw job 3: 1024 bytes moved, done, status 0
  * </pre>
  */
-public sealed interface PassMark {
+public sealed interface LearnerAction {
   String NOTHING = "-";
 
   /** Number of its recording, from 1. */
@@ -24,7 +24,7 @@ public sealed interface PassMark {
   long after();
 
   /** The learner reached a task or a question. */
-  record Reached(int recording, long after, long view, String part) implements PassMark {
+  record Reached(int recording, long after, long view, String part) implements LearnerAction {
     @Override
     public String toString() {
       return line("reached", recording, after, view, part);
@@ -39,7 +39,7 @@ public sealed interface PassMark {
    */
   record Answered(
       int recording, long after, String question, Optional<String> choice, Optional<String> first)
-      implements PassMark {
+      implements LearnerAction {
     @Override
     public String toString() {
       return line(
@@ -48,7 +48,7 @@ public sealed interface PassMark {
   }
 
   /** The state of a job, as a condition saw it from then on. */
-  record JobSeen(int recording, long after, long number, JobState state) implements PassMark {
+  record JobSeen(int recording, long after, long number, JobState state) implements LearnerAction {
     @Override
     public String toString() {
       return line("job", recording, after, number, state.bytes(), state.done(), state.status());
@@ -60,7 +60,7 @@ public sealed interface PassMark {
    *
    * @throws IllegalArgumentException if the line is none of these
    */
-  static PassMark read(String line) {
+  static LearnerAction read(String line) {
     String[] words = line.split(" ");
     if (words.length < 5) {
       throw new IllegalArgumentException(line);

@@ -23,7 +23,7 @@ import sandstore.wire.NodeId;
  * Draws the nodes on a ring, the links between them, and the messages on the links. A finished call
  * is visible for 300 ms. A delayed message moves along its link. A lost message ends in a cross.
  */
-final class Network {
+final class NetworkDiagram {
   private static final long TRAIL_MILLIS = 300;
   private static final long OPEN_MILLIS = 1_000;
   private static final int REACH = 4_000;
@@ -38,7 +38,7 @@ final class Network {
   /** In a partition: the region of each node's side. */
   private final Map<NodeId, Place> regions = new LinkedHashMap<>();
 
-  Network(Canvas canvas, Moment moment, HeartbeatAges ages) {
+  NetworkDiagram(Canvas canvas, Moment moment, HeartbeatAges ages) {
     this.canvas = canvas;
     this.moment = moment;
     this.view = moment.view();
@@ -60,7 +60,7 @@ final class Network {
       places.putAll(NodeRing.places(sides.get(0), canvas.width(), canvas.height()));
       return;
     }
-    double weights = sides.stream().mapToDouble(Network::weight).sum();
+    double weights = sides.stream().mapToDouble(NetworkDiagram::weight).sum();
     double done = 0;
     boolean across = canvas.width() >= 20 * sides.size();
     int all = across ? canvas.width() : canvas.height();

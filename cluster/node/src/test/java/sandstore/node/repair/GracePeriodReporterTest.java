@@ -14,7 +14,7 @@ import sandstore.proto.RepairAwaits;
 import sandstore.wire.NodeId;
 
 /** Whom repair waits for, and when it says so. */
-final class GraceTimeTest {
+final class GracePeriodReporterTest {
   private static final Namespace NAMESPACE =
       Chunks.file(
           List.of(
@@ -23,8 +23,8 @@ final class GraceTimeTest {
               RepairPlannerTest.nodes(1, 2, 4)));
 
   private final List<String> reported = new ArrayList<>();
-  private final GraceTime graceTime =
-      new GraceTime(
+  private final GracePeriodReporter graceTime =
+      new GracePeriodReporter(
           event -> {
             RepairAwaits awaits = event.getRepairAwaits();
             reported.add(
@@ -68,7 +68,7 @@ final class GraceTimeTest {
   @Test
   void noNodeIsAwaitedIfNothingWouldBeCopied() {
     Namespace three = Chunks.file(Collections.nCopies(5, RepairPlannerTest.nodes(1, 2, 3)));
-    ClusterSnapshot away = RepairPlannerTest.situation("1 2 3?");
+    NodeAvailability away = RepairPlannerTest.situation("1 2 3?");
     assertThat(ChunkSurvey.shortWithoutAwayNodes(three, away)).isZero();
     assertThat(ChunkSurvey.shortWithoutAwayNodes(three, RepairPlannerTest.situation("1 2 3? 4")))
         .isEqualTo(5);
