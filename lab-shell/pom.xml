@@ -136,7 +136,7 @@
                   <target>
                     <property name="dist" value="${project.build.directory}/dist"/>
                     <mkdir dir="${dist}"/>
-                    <java classname="sandstore.shell.train.OneJar" fork="true" failonerror="true">
+                    <java classname="sandstore.shell.warmup.OneJar" fork="true" failonerror="true">
                       <classpath refid="maven.runtime.classpath"/>
                       <arg value="${dist}/lab.jar"/>
                     </java>

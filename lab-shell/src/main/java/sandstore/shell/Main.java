@@ -45,8 +45,8 @@ import sandstore.shell.line.TerminalAbilities;
 import sandstore.shell.reply.JsonPrinter;
 import sandstore.shell.reply.PlainPrinter;
 import sandstore.shell.reply.ReplyPrinter;
-import sandstore.shell.train.WarmUp;
 import sandstore.shell.view.command.ReplayCommand;
+import sandstore.shell.warmup.WarmUp;
 import sandstore.wire.error.ErrorText;
 
 /**

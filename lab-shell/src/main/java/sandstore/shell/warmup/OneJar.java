@@ -1,0 +1,153 @@
+package sandstore.shell.warmup;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/**
+ * Joins the class path into one jar. If two files have the same name, the first one counts, as on
+ * the class path. A search for services looks into every jar, and with fifty jars that takes a
+ * tenth of a node's start. The jar is not compressed, because it is read far more often than
+ * written.
+ */
+public final class OneJar {
+  /** Offset of the Java version in a class file; Java Virtual Machine Specification 4.1. */
+  private static final int MAJOR_VERSION = 7;
+
+  private static final byte JAVA_5 = 49;
+  private static final byte JAVA_6 = 50;
+
+  private static final String SERVICES = "META-INF/services/";
+
+  /**
+   * SLF4J uses one provider. Our jar does not list ours, so that programs with the client library
+   * can choose their own.
+   */
+  private static final Map<String, byte[]> CHOSEN =
+      Map.of(
+          SERVICES + "org.slf4j.spi.SLF4JServiceProvider",
+          "sandstore.log.LogProvider\n".getBytes(StandardCharsets.US_ASCII));
+
+  private final JarOutputStream out;
+  private final Set<String> written = new HashSet<>();
+  private final Map<String, ByteArrayOutputStream> services = new TreeMap<>();
+
+  private OneJar(JarOutputStream out) {
+    this.out = out;
+  }
+
+  /**
+   * Joins the class path of this process.
+   *
+   * @param args the jar to write
+   */
+  public static void main(String[] args) throws IOException {
+    Path target = Path.of(args[0]);
+    Manifest manifest = new Manifest();
+    Attributes main = manifest.getMainAttributes();
+    main.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    main.put(Attributes.Name.MULTI_RELEASE, "true");
+    try (JarOutputStream out =
+        new JarOutputStream(new BufferedOutputStream(Files.newOutputStream(target), 1 << 16))) {
+      out.setMethod(JarOutputStream.STORED);
+      OneJar jar = new OneJar(out);
+      ByteArrayOutputStream text = new ByteArrayOutputStream();
+      manifest.write(text);
+      jar.write(JarFile.MANIFEST_NAME, text.toByteArray());
+      for (String path : System.getProperty("java.class.path").split(File.pathSeparator)) {
+        if (Files.isDirectory(Path.of(path))) {
+          jar.add(Path.of(path));
+        } else {
+          try (FileSystem files = FileSystems.newFileSystem(Path.of(path))) {
+            jar.add(files.getPath("/"));
+          }
+        }
+      }
+      jar.writeServices();
+    }
+  }
+
+  private void add(Path folder) throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(folder)) {
+      files = all.filter(Files::isRegularFile).sorted().toList();
+    }
+    for (Path file : files) {
+      String name = folder.relativize(file).toString().replace(File.separatorChar, '/');
+      add(name, Files.readAllBytes(file));
+    }
+  }
+
+  private void add(String name, byte[] bytes) throws IOException {
+    if (isSignature(name) || written.contains(name)) {
+      return;
+    }
+    if (name.startsWith(SERVICES)) {
+      ByteArrayOutputStream lines =
+          services.computeIfAbsent(name, n -> new ByteArrayOutputStream());
+      lines.write(bytes);
+      lines.write('\n');
+    } else {
+      if (name.endsWith(".class")) {
+        raiseClassVersion(bytes);
+      }
+      write(name, bytes);
+    }
+  }
+
+  /**
+   * Marks classes of Java 5, such as picocli's, as classes of Java 6, because an archive of loaded
+   * classes cannot hold Java 5. Both formats differ only in optional hints for the verifier.
+   */
+  private static void raiseClassVersion(byte[] bytes) {
+    if (bytes[MAJOR_VERSION - 1] == 0 && bytes[MAJOR_VERSION] == JAVA_5) {
+      bytes[MAJOR_VERSION] = JAVA_6;
+    }
+  }
+
+  /** Signatures are only valid for the jar that they came in. */
+  private static boolean isSignature(String name) {
+    return name.startsWith("META-INF/")
+        && (name.endsWith(".SF") || name.endsWith(".RSA") || name.endsWith(".DSA"));
+  }
+
+  private void writeServices() throws IOException {
+    Map<String, byte[]> all = new HashMap<>();
+    services.forEach((name, lines) -> all.put(name, lines.toByteArray()));
+    all.putAll(CHOSEN);
+    for (Map.Entry<String, byte[]> service : all.entrySet()) {
+      write(service.getKey(), service.getValue());
+    }
+  }
+
+  private void write(String name, byte[] bytes) throws IOException {
+    written.add(name);
+    JarEntry entry = new JarEntry(name);
+    CRC32 crc = new CRC32();
+    crc.update(bytes);
+    entry.setCrc(crc.getValue());
+    entry.setSize(bytes.length);
+    out.putNextEntry(entry);
+    out.write(bytes);
+    out.closeEntry();
+  }
+}
