@@ -14,6 +14,11 @@
   <name>Sandstore tests</name>
   <description>Tests that need nodes and the lab together</description>
 
+  <properties>
+    <!-- These tests wait much of the time, for timeouts and elections. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.sandstore</groupId>

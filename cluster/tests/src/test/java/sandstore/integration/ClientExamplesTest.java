@@ -138,8 +138,8 @@ final class ClientExamplesTest {
     assertThat(lab.run("put --text hello /once --if-etag none").message()).contains("etag");
     assertThat(lab.run("put --text hello /once --if-etag soon").status()).isEqualTo(2);
 
-    assertThat(lab.run("put --text a /never --if-etag 7").message())
-        .isEqualTo("/never does not exist");
+    assertThat(lab.run("rm -r /").message())
+        .isEqualTo("the root folder cannot be removed");
 
     lab.ok("cat /once --range 1-3");
     assertThat(field(lab, "cat", "text")).isEqualTo("ell");
