@@ -44,7 +44,7 @@ class DumbTerminalTest {
       LabProcess.Answer answer = running.ends();
 
       assertThat(answer.status()).isZero();
-      assertThat(answer.out()).contains("node1   running").doesNotContain("\033[3", "\033[1m");
+      assertThat(answer.out()).contains("node1 single").doesNotContain("\033[3", "\033[1m");
     }
   }
 

@@ -50,7 +50,10 @@ final class UsageMessage {
           : "'" + String.join(" ", u.getUnmatched()) + "' does not belong here";
     }
     if (e instanceof MissingParameterException missing && !missing.getMissing().isEmpty()) {
-      return missing.getMissing().get(0).paramLabel() + " is missing";
+      String label = missing.getMissing().get(0).paramLabel();
+      return label
+          + " is missing"
+          + (label.equals("HELD") ? ": name a message that held lists" : "");
     }
     Matcher invalid = INVALID.matcher(message);
     if (!invalid.matches()) {

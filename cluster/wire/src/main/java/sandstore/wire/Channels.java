@@ -170,7 +170,7 @@ public final class Channels implements AutoCloseable {
     private <A, B> ClientCall<A, B> createCall(MethodDescriptor<A, B> method, CallOptions options) {
       Connection c = connection(peer);
       if (c == null) {
-        String message = peer + " is not running, or is still starting";
+        String message = peer + " is not up";
         throw new DefiniteFailure(Failure.Code.UNREACHABLE, message).toStatus();
       }
       CallOptions authorised = options.withCallCredentials(token.credentials(peer));

@@ -52,7 +52,7 @@ final class TerminalOutput {
   private boolean viewOpen;
 
   /** The terminal shows typed keys itself, because the line editor has failed. */
-  private boolean setEcho;
+  private boolean echoing;
 
   private final Queue<String> waitingLines = EvictingQueue.create(KEPT);
 
@@ -120,7 +120,7 @@ final class TerminalOutput {
 
   private void draw() {
     AttributedString below = status();
-    if (!viewOpen && !setEcho && !reader.typing() && (!bar.isEmpty() || below.length() > 0)) {
+    if (!viewOpen && !echoing && !reader.typing() && (!bar.isEmpty() || below.length() > 0)) {
       terminal.writer().print(row(bar));
       if (below.length() > 0) {
         terminal.writer().print("\r\n" + row(below.toAnsi()) + UP);
@@ -200,7 +200,7 @@ final class TerminalOutput {
     reader.locked(
         () -> {
           begin();
-          setEcho = now;
+          echoing = now;
           terminal.flush();
         });
   }

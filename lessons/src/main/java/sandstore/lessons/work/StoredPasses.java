@@ -67,7 +67,7 @@ public record StoredPasses(Path folder) {
         remove(open);
       }
     } catch (IOException e) {
-      // At most one of both passes is lost; lesson submit lists what it packs.
+      // At most one of the two passes is lost; lesson submit lists what it packs.
     }
   }
 

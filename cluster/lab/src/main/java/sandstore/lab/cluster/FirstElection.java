@@ -105,7 +105,7 @@ final class FirstElection {
     try {
       ElectResponse answer =
           calls.faults(node, spec.electionTimeout()).elect(ElectRequest.getDefaultInstance());
-      LOG.info("{} campaigns: {} {}", node, answer.getCampaigned(), answer.getReason());
+      LOG.info("{} starts an election: {} {}", node, answer.getCampaigned(), answer.getReason());
     } catch (StatusRuntimeException e) {
       LOG.info("failed to make {} campaign: {}", node, e.getStatus());
     }

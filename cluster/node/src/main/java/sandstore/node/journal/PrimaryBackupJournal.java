@@ -210,7 +210,7 @@ public final class PrimaryBackupJournal implements Journal {
     NodeId from = new NodeId(request.getPrimary());
     InSyncReplicas theirs = InSyncReplicas.of(request.getStanding());
     if (replica().shouldFollow(from, itsView)) {
-      follow(from, theirs, from + " is primary of view " + itsView);
+      follow(from, theirs, from + " is primary in term " + itsView);
     } else {
       replica().learn(theirs);
     }

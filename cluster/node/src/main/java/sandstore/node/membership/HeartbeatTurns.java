@@ -19,14 +19,14 @@ final class HeartbeatTurns {
   private final Set<NodeId> answering = ConcurrentHashMap.newKeySet();
 
   /** The time of the last heartbeat from each peer that receives this node's replies. */
-  private final Map<NodeId, Long> recordHeartbeat = new ConcurrentHashMap<>();
+  private final Map<NodeId, Long> lastHeartbeats = new ConcurrentHashMap<>();
 
   HeartbeatTurns(long intervalMillis) {
     this.halfMillis = intervalMillis / 2;
   }
 
   boolean shouldSend(NodeId peer, long nowMillis) {
-    Long at = recordHeartbeat.get(peer);
+    Long at = lastHeartbeats.get(peer);
     return at == null || nowMillis - at > halfMillis;
   }
 
@@ -46,7 +46,7 @@ final class HeartbeatTurns {
   /** Records a heartbeat. {@code reached} says whether the peer receives this node's replies. */
   void recordHeartbeat(NodeId peer, boolean reached, long nowMillis) {
     if (reached) {
-      recordHeartbeat.put(peer, nowMillis);
+      lastHeartbeats.put(peer, nowMillis);
     }
   }
 }

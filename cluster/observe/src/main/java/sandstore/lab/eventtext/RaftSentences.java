@@ -23,8 +23,8 @@ final class RaftSentences {
     String template =
         switch (e.getRoleChanged().getRole()) {
           case LEADER -> "{self} won the election for term {term}";
-          case PRIMARY -> "{self} made itself primary in view {term}[: {reason}]";
-          case BACKUP -> "{self} became a backup[ of {leader}] in view {term}[: {reason}]";
+          case PRIMARY -> "{self} made itself primary in term {term}[: {reason}]";
+          case BACKUP -> "{self} became a backup[ of {leader}] in term {term}[: {reason}]";
           case FOLLOWER -> "{self} became a follower[ of {leader}] in term {term}[: {reason}]";
           case CANDIDATE -> "{self} became a candidate in term {term}[: {reason}]";
           case LEARNER -> "{self} became a learner[ of {leader}] in term {term}[: {reason}]";

@@ -15,12 +15,12 @@ final class PrimaryAnswer {
       return LeadershipPeriod.answer(story, node, began, "term", "because it is the only node");
     }
     var unused = LeadershipPeriod.predecessor(story, node, began); // only its citations are needed
-    String how = "in view " + change.getTerm() + ", without an election: " + change.getReason();
-    return LeadershipPeriod.answer(story, node, began, "view", how);
+    String how = "in term " + change.getTerm() + ", without an election: " + change.getReason();
+    return LeadershipPeriod.answer(story, node, began, "term", how);
   }
 
   static Explanation never(EventStory story, NodeId node) {
-    String now = LeadershipPeriod.now(story, "view");
+    String now = LeadershipPeriod.now(story, "term");
     return story.answer("the lab did not see " + node + " become primary; " + now);
   }
 }

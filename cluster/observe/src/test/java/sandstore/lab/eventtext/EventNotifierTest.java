@@ -60,10 +60,10 @@ class EventNotifierTest {
 
     assertThat(printed)
         .containsExactly(
-            "10000 NOTE node1 made itself primary in view 1",
+            "10000 NOTE node1 made itself primary in term 1",
             "11000 LOUD two primaries, node1 and node2: what one of them acknowledges now"
                 + " will be lost",
-            "12000 NOTE node2 made itself primary in view 2 (also 1 heartbeat missed)");
+            "12000 NOTE node2 made itself primary in term 2 (also 1 heartbeat missed)");
   }
 
   @Test

@@ -272,16 +272,16 @@ class WhyTest {
     assertThat(text(ask(new LeaderQuestion(), "", events)))
         .isEqualTo(
             """
-            node2 leads in view 2, without an election: it is in sync, and node1, which led, is gone
-            e7 node1 made itself primary in view 1: all that had everything are back, and its log is longest
+            node2 leads in term 2, without an election: it is in sync, and node1, which led, is gone
+            e7 node1 made itself primary in term 1: all that had everything are back, and its log is longest
             e8 node1 ended: killed by the lab
-            e9 node2 made itself primary in view 2: it is in sync, and node1, which led, is gone""");
+            e9 node2 made itself primary in term 2: it is in sync, and node1, which led, is gone""");
     assertThat(ask(new LeaderQuestion(), "node1", events).says())
         .isEqualTo(
-            "node1 led in view 1, without an election: all that had everything are back, and its log is"
-                + " longest; it has ended since, and node2 took over in view 2");
+            "node1 led in term 1, without an election: all that had everything are back, and its log is"
+                + " longest; it has ended since, and node2 took over in term 2");
     assertThat(ask(new LeaderQuestion(), "node3", events).says())
-        .isEqualTo("the lab did not see node3 become primary; node2 leads in view 2");
+        .isEqualTo("the lab did not see node3 become primary; node2 leads in term 2");
     holdsOnlyFor(new LeaderQuestion(), "node2", events);
     holdsOnlyFor(new LeaderQuestion(), "node1", events);
     holdsOnlyFor(new LeaderQuestion(), "node3", events);

@@ -20,13 +20,13 @@ public record SplitScreen(Canvas picture, Canvas lesson) {
 
   private static final int LEAST_VIEW = 18;
 
-  /** Whether only one of both fits on a screen of this size. */
+  /** Whether only one of the two fits on a screen of this size. */
   public static boolean fitsOnePaneOnly(int width, int height) {
     return width < BESIDE && height < ABOVE;
   }
 
   /**
-   * @param either only one of both fits
+   * @param either only one of the two fits
    * @param swapped then it is the lesson
    */
   static SplitScreen of(Canvas body, boolean either, boolean swapped) {

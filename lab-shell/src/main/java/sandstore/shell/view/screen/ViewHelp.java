@@ -24,7 +24,7 @@ public final class ViewHelp {
           new LegendEntry("[ ]", "scrolls the text of a lesson up, down"),
           new LegendEntry(": Enter", "opens a line for any command: kill leader"),
           new LegendEntry("space", "freezes the picture; the cluster goes on"),
-          new LegendEntry(", .", "one event back, forward (frozen: arrows too); < > fifty"),
+          new LegendEntry(", .", "1 event back, forward (frozen: arrows too); < > 50 events"),
           new LegendEntry("End", "live again"),
           new LegendEntry("/ b T", "filter events; heartbeats too; another theme"),
           new LegendEntry("q Esc", "leaves"));
