@@ -42,7 +42,7 @@ public final class EventNotifier {
     STREAM("gap in the stream", "gaps in the stream"),
     RETURN("node heard again", "nodes heard again"),
     ELECTION("election", "elections"),
-    SUSPICION("heartbeat missed", "heartbeats missed"),
+    SUSPICION("report of a silent node", "reports of silent nodes"),
     HELD("message waits", "messages wait"),
     OTHER("other event", "other events");
 
