@@ -126,7 +126,7 @@ public final class PrimaryBackupJournal implements Journal {
       }
       InSyncReplicas theirs = state.inSyncReplicas();
       if (replica().shouldFollow(peer, theirs.view())) {
-        follow(peer, theirs, peer + " has view " + theirs.view());
+        follow(peer, theirs, peer + " has term " + theirs.view());
       } else {
         replica().learn(theirs);
       }
@@ -192,7 +192,7 @@ public final class PrimaryBackupJournal implements Journal {
       leading.accepted(backup, request);
     } else if (itsView > replica().view()) {
       InSyncReplicas theirs = InSyncReplicas.of(response.getStanding());
-      follow(replica().ownerOf(itsView), theirs, backup + " has seen view " + itsView);
+      follow(replica().ownerOf(itsView), theirs, backup + " has seen term " + itsView);
     } else {
       leading.refused(backup, request, response);
     }
