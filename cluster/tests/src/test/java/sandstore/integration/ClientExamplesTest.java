@@ -138,8 +138,7 @@ final class ClientExamplesTest {
     assertThat(lab.run("put --text hello /once --if-etag none").message()).contains("etag");
     assertThat(lab.run("put --text hello /once --if-etag soon").status()).isEqualTo(2);
 
-    assertThat(lab.run("rm -r /").message())
-        .isEqualTo("the root folder cannot be removed");
+    assertThat(lab.run("rm -r /").message()).isEqualTo("the root folder cannot be removed");
 
     lab.ok("cat /once --range 1-3");
     assertThat(field(lab, "cat", "text")).isEqualTo("ell");
