@@ -13,7 +13,7 @@ public interface BenchmarkSuite {
   /** One lower-case word. */
   String name();
 
-  /** Suites run in this order. */
+  /** Suites run in this order, and by name where it is equal. */
   int order();
 
   /** Whether it runs by default. A suite that needs much disk space does not. */
@@ -27,7 +27,7 @@ public interface BenchmarkSuite {
   static List<BenchmarkSuite> all() {
     return ServiceLoader.load(BenchmarkSuite.class).stream()
         .map(ServiceLoader.Provider::get)
-        .sorted(Comparator.comparingInt(BenchmarkSuite::order))
+        .sorted(Comparator.comparingInt(BenchmarkSuite::order).thenComparing(BenchmarkSuite::name))
         .toList();
   }
 }
