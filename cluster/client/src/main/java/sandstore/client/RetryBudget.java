@@ -1,7 +1,7 @@
 package sandstore.client;
 
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import sandstore.wire.transport.TokenBucket;
 
 /**
  * A token bucket that limits the retries of all operations of a client. A failing cluster must not
@@ -14,32 +14,21 @@ import java.util.concurrent.TimeUnit;
  * deadline ends it. The caller passes the time in. Thread-safe.
  */
 final class RetryBudget {
-  static final int CAPACITY = 200;
+
   static final int PER_SECOND = 200;
   static final double PER_SUCCESS = 0.1;
 
+  private final TokenBucket bucket = new TokenBucket(PER_SECOND);
+
   /**
-   * One second of tokens. An aborted operation returns none, and must not delay others for long.
+   * Takes a token, on credit if necessary. Returns how long to wait for it: at most a second,
+   * because an aborted operation must not delay others for long.
    */
-  static final int MAX_DEBT = PER_SECOND;
-
-  private double tokens = CAPACITY;
-  private long filledNanos;
-
-  RetryBudget(long nowNanos) {
-    filledNanos = nowNanos;
-  }
-
-  /** Takes a token, on credit if necessary. Returns how long to wait for it. */
   synchronized Duration take(long nowNanos) {
-    double seconds = Math.max(0, nowNanos - filledNanos) / (double) TimeUnit.SECONDS.toNanos(1);
-    filledNanos = nowNanos;
-    tokens = Math.min(CAPACITY, tokens + seconds * PER_SECOND) - 1;
-    tokens = Math.max(tokens, -MAX_DEBT);
-    return tokens >= 0 ? Duration.ZERO : Duration.ofNanos((long) (-tokens / PER_SECOND * 1e9));
+    return bucket.reserve(PER_SECOND, nowNanos);
   }
 
   synchronized void succeeded() {
-    tokens = Math.min(CAPACITY, tokens + PER_SUCCESS);
+    bucket.add(PER_SUCCESS);
   }
 }

@@ -92,7 +92,7 @@ public final class StoreClient implements AutoCloseable {
       Listener listener,
       Duration attemptTimeout) {
     LeaderFinder finder = new LeaderFinder(nodes);
-    RetryLoop loop = new RetryLoop(channels, finder, new RetryBudget(System.nanoTime()));
+    RetryLoop loop = new RetryLoop(channels, finder, new RetryBudget());
     var workers = Executors.newCachedThreadPool(new DaemonThreads("client-transfer"));
     var latencies = new NodeLatencyReporter(name, channels, finder::first);
     var sessions = new ClientSessions(name, loop, attemptTimeout);

@@ -10,8 +10,8 @@ final class RetryBudgetTest {
 
   @Test
   void aBurstPassesAndWhatComesAfterItIsPaced() {
-    RetryBudget budget = new RetryBudget(0);
-    for (int i = 0; i < RetryBudget.CAPACITY; i++) {
+    RetryBudget budget = new RetryBudget();
+    for (int i = 0; i < RetryBudget.PER_SECOND; i++) {
       assertThat(budget.take(0)).isZero();
     }
     assertThat(budget.take(0)).isEqualTo(Duration.ofMillis(5));
@@ -21,8 +21,8 @@ final class RetryBudgetTest {
 
   @Test
   void successesPayForSomeRetries() {
-    RetryBudget budget = new RetryBudget(0);
-    for (int i = 0; i < RetryBudget.CAPACITY; i++) {
+    RetryBudget budget = new RetryBudget();
+    for (int i = 0; i < RetryBudget.PER_SECOND; i++) {
       budget.take(0);
     }
     for (int i = 0; i < 10; i++) {
@@ -34,8 +34,8 @@ final class RetryBudgetTest {
 
   @Test
   void theDebtOfAbortedOperationsIsLimited() {
-    RetryBudget budget = new RetryBudget(0);
-    for (int i = 0; i < 20 * RetryBudget.CAPACITY; i++) {
+    RetryBudget budget = new RetryBudget();
+    for (int i = 0; i < 20 * RetryBudget.PER_SECOND; i++) {
       budget.take(0);
     }
     assertThat(budget.take(0)).isEqualTo(Duration.ofSeconds(1));
@@ -43,9 +43,9 @@ final class RetryBudgetTest {
 
   @Test
   void itNeverHoldsMoreThanItsCapacity() {
-    RetryBudget budget = new RetryBudget(0);
+    RetryBudget budget = new RetryBudget();
     budget.succeeded();
-    for (int i = 0; i < RetryBudget.CAPACITY; i++) {
+    for (int i = 0; i < RetryBudget.PER_SECOND; i++) {
       assertThat(budget.take(100 * SECOND)).isZero();
     }
     assertThat(budget.take(100 * SECOND)).isPositive();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import sandstore.wire.transport.TokenBucket;
 
 /**
  * Limits events per second, separately for each key, and counts the skipped ones. The caller passes

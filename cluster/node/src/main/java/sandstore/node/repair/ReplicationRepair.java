@@ -18,12 +18,12 @@ import sandstore.node.journal.Journal;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
-import sandstore.node.observe.TokenBucket;
 import sandstore.proto.Event;
 import sandstore.proto.RepairProgress;
 import sandstore.proto.Work;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.transport.TokenBucket;
 
 /**
  * The leader's part of repair: finds chunks that need it, plans, and sends commands to the nodes. A

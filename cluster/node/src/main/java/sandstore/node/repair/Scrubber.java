@@ -11,7 +11,6 @@ import sandstore.node.journal.Journal;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
-import sandstore.node.observe.TokenBucket;
 import sandstore.proto.BeginResponse;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
@@ -22,6 +21,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.TokenBucket;
 
 /**
  * Reads all replicas that this node should have, and compares them with the metadata. So the node

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import sandstore.node.metadata.Chunks;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
-import sandstore.node.observe.TokenBucket;
 import sandstore.wire.NodeId;
+import sandstore.wire.transport.TokenBucket;
 
 /** What is done first, how fast, how soon, and what is moved when nothing is missing. */
 final class RepairQueueTest {
