@@ -43,6 +43,7 @@ record LabViews(LabSession lab) implements FullScreen {
     boolean ascii = Boolean.TRUE.equals(fields.get("ascii"));
     CommandBar bar =
         new CommandBar(lab, host.terminal().getType(), host.readers(), host.scrollback());
+    bar.showNotes(host.notes());
     ViewSettings.themeError(System.getenv()).ifPresent(host.scrollback());
     new Watch(host.terminal(), MomentSource.of(lab), Optional.of(bar), options, ascii).run();
   }

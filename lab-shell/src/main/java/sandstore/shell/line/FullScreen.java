@@ -2,6 +2,7 @@ package sandstore.shell.line;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jline.reader.LineReader;
@@ -19,9 +20,13 @@ public interface FullScreen {
    *
    * @param readers makes a line reader like the prompt's for another terminal
    * @param scrollback takes lines that are printed above the prompt when the view has closed
+   * @param notes gets a line when a job that was started at the prompt ends
    */
   record Host(
-      Terminal terminal, Function<Terminal, LineReader> readers, Consumer<String> scrollback) {}
+      Terminal terminal,
+      Function<Terminal, LineReader> readers,
+      Consumer<String> scrollback,
+      Queue<String> notes) {}
 
   /**
    * The result as lines for the prompt.

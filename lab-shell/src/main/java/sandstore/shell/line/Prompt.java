@@ -281,7 +281,8 @@ public final class Prompt {
   }
 
   private void show(Reply.Result result) {
-    FullScreen.Host host = new FullScreen.Host(terminal, this::readerOn, output::printAbove);
+    var host =
+        new FullScreen.Host(terminal, this::readerOn, output::printAbove, output.viewNotes());
     output.showView(() -> views.show(result, host));
   }
 

@@ -77,6 +77,8 @@ final class PromptPrinter implements ReplyPrinter {
     endSilence();
     if (reply instanceof Reply.Result result && result.kind().equals("lesson")) {
       printDeferred(); // they belong to the text above
+    } else if (reply instanceof Reply.Note note) {
+      output.viewNotes().add(note.text());
     }
     print(reply);
   }

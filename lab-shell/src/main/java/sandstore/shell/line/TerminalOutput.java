@@ -1,6 +1,7 @@
 package sandstore.shell.line;
 
 import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Queues;
 import java.util.List;
 import java.util.Queue;
 import org.jline.terminal.Size;
@@ -55,6 +56,9 @@ final class TerminalOutput {
   private boolean echoing;
 
   private final Queue<String> waitingLines = EvictingQueue.create(KEPT);
+
+  /** Notes of jobs that the open view has not shown yet. */
+  private final Queue<String> viewNotes = Queues.synchronizedQueue(EvictingQueue.create(KEPT));
 
   /**
    * @param redraws the terminal can move its cursor, and the user allows it
@@ -146,6 +150,10 @@ final class TerminalOutput {
     return terminal.getColumns() >= LEAST_COLUMNS && terminal.getRows() >= LEAST_ROWS;
   }
 
+  Queue<String> viewNotes() {
+    return viewNotes;
+  }
+
   boolean viewOpen() {
     return viewOpen;
   }
@@ -157,6 +165,7 @@ final class TerminalOutput {
           noBar();
           clear();
           viewOpen = true;
+          viewNotes.clear();
           terminal.flush();
         });
     try {

@@ -36,7 +36,7 @@ public final class EventNotifier {
     LEADERSHIP("change of leader", "changes of leader"),
     STEP_DOWN("leader stepped down", "leaders stepped down"),
     LOST("log truncated", "logs truncated"),
-    UNKNOWN("unknown outcome", "unknown outcomes"),
+
     DEATH("node considered dead", "nodes considered dead"),
     REPAIR("copy repaired", "copies repaired"),
     STREAM("gap in the stream", "gaps in the stream"),
@@ -63,7 +63,7 @@ public final class EventNotifier {
         case ROLE_CHANGED -> LEADERSHIP;
         case LEADER_STEPPED -> STEP_DOWN;
         case ENTRIES_TRUNCATED -> LOST;
-        case OPERATION_UNKNOWN -> UNKNOWN;
+
         case PEER_DEAD, NODE_JUDGED -> DEATH;
         case REPAIR_DONE, REPLICA_REPAIRED -> REPAIR;
         case EVENTS_LOST -> STREAM;
@@ -109,6 +109,10 @@ public final class EventNotifier {
 
   private Optional<Line> take(Event event, ClusterView after, long nowMillis, boolean notify) {
     Alarm.of(before, event, after).forEach(this::alarm);
+    if (event.hasFaultCleared() || event.hasNodeResumed() || event.hasNodeSpawned()) {
+      // Below the reply of heal, an earlier note would look like the result of heal.
+      counted.keySet().removeAll(Set.of(Topic.DEATH, Topic.SUSPICION));
+    }
     if (notify && isNews(event, after)) {
       if (EventImportance.of(event) == EventImportance.LOUD) {
         alarm(EventSentence.of(event));
@@ -135,10 +139,10 @@ public final class EventNotifier {
   /** Not routine, and not a duplicate, which changes nothing in the view. */
   private boolean isNews(Event event, ClusterView after) {
     return EventImportance.of(event) != EventImportance.ROUTINE
+        && !event.hasOperationUnknown() // its command or job reports it
         && !foundDeadBefore(event)
         && !isAboutStartingNode(event)
         && (!before.nodes().equals(after.nodes())
-            || !before.operations().equals(after.operations())
             || !before.invariants().equals(after.invariants()));
   }
 

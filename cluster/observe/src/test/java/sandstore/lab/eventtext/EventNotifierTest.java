@@ -67,6 +67,17 @@ class EventNotifierTest {
   }
 
   @Test
+  void aDelayedSuspicionIsNotPrintedAfterTheHeal() {
+    Trace trace = known(new Trace().up("raft", 3).cut("node1", "node3"));
+    suspects(trace, 2, 500);
+    suspects(trace, 3, 600);
+    happens(trace, t -> t.healed("node1", "node3"));
+    waits(2_000);
+
+    assertThat(printed).hasSize(1);
+  }
+
+  @Test
   void aBrokenInvariantIsLoud() {
     Trace trace = known(new Trace().up("raft", 3).wins(1, 1, 2, 3));
     happens(trace, t -> t.role(2, Role.LEADER, 1));

@@ -3,12 +3,14 @@ package sandstore.shell.view.terminal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Queues;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.googlecode.lanterna.TerminalPosition;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +79,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private final AtomicReference<@Nullable String> requestedNode = new AtomicReference<>();
   private ScreenTerminal.@Nullable VirtualTerminal virtual;
   private @Nullable Thread thread;
+  private Queue<String> notes = new ArrayDeque<>();
   private int columns = 80;
   private String suggested = "";
   private TerminalPosition cursor = TerminalPosition.TOP_LEFT_CORNER;
@@ -123,6 +126,11 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     this.type = type;
     this.readers = readers;
     this.scrollback = scrollback;
+  }
+
+  /** Also shows the lines that arrive in this thread-safe queue. */
+  public void showNotes(Queue<String> queue) {
+    notes = queue;
   }
 
   /** Opens the line and forgets the last reply. */
@@ -342,6 +350,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   /** Draws the last reply, and the line below it. */
   Canvas draw(int width, int mostRows) {
     followSuggestion();
+    Iterables.consumingIterable(notes).forEach(note -> answer.add(Style.strip(note)));
     long[] cells = new long[columns * ROWS];
     int[] cursor = new int[2];
     int used = 1;
