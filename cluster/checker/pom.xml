@@ -31,5 +31,12 @@
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
+    <!-- tests -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-wire</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

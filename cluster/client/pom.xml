@@ -19,6 +19,13 @@
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-wire</artifactId>
     </dependency>
+    <!-- tests -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-wire</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

@@ -33,5 +33,12 @@
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
     </dependency>
+    <!-- tests -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-wire</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -2,96 +2,29 @@ package sandstore.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import sandstore.proto.Failure;
+import sandstore.wire.GoldenFile;
 import sandstore.wire.StoreException;
 
 /** Traces: attempts go in on the left, what the client does next comes out on the right. */
 class AttemptHistoryTest {
-  @Test
-  @DisplayName("an unknown attempt stays unknown through later refusals (three outcomes)")
-  void unknownStaysUnknown() {
-    AttemptHistory attemptHistory = new AttemptHistory(true, false);
-    assertThat(
-            trace(
-                attemptHistory,
-                "LEADER_STEPPED_DOWN?",
-                "NOT_LEADER node2",
-                "NO_LEADER",
-                "BAD_REQUEST"))
-        .isEqualTo(
-            """
-            LEADER_STEPPED_DOWN? -> ANOTHER, may have happened
-            NOT_LEADER node2     -> FOLLOW, may have happened
-            NO_LEADER            -> ANOTHER, may have happened
-            BAD_REQUEST          -> ANOTHER, may have happened
-            time is up           -> unknown TIMEOUT
-            """);
+  @TestFactory
+  List<DynamicTest> scenarios() throws IOException {
+    return GoldenFile.playAll("attempts", AttemptHistoryTest::trace);
   }
 
   @Test
-  @DisplayName("refusals alone are definite: nothing was proposed")
-  void refusalsAreDefinite() {
-    AttemptHistory attemptHistory = new AttemptHistory(true, false);
-    assertThat(trace(attemptHistory, "NOT_LEADER", "NO_LEADER", "UNREACHABLE"))
-        .isEqualTo(
-            """
-            NOT_LEADER           -> ANOTHER
-            NO_LEADER            -> ANOTHER
-            UNREACHABLE          -> ANOTHER
-            time is up           -> definite TIMEOUT
-            """);
-    assertThat(attemptHistory.timedOut("1 s")).hasMessageContaining("nothing was proposed");
-  }
-
-  @Test
-  @DisplayName("a refusal that another node would repeat ends it")
-  void finalRefusal() {
-    AttemptHistory attemptHistory = new AttemptHistory(true, false);
-    assertThat(trace(attemptHistory, "BAD_PATH"))
-        .isEqualTo("BAD_PATH             -> STOP, definite BAD_PATH\n");
-  }
-
-  @Test
-  @DisplayName("three redirects in a row are free, the fourth waits")
-  void redirects() {
-    AttemptHistory attemptHistory = new AttemptHistory(true, false);
-    String r = "NOT_LEADER node2";
-    assertThat(trace(attemptHistory, r, r, r, r, r))
-        .isEqualTo(
-            """
-            NOT_LEADER node2     -> FOLLOW
-            NOT_LEADER node2     -> FOLLOW
-            NOT_LEADER node2     -> FOLLOW
-            NOT_LEADER node2     -> ANOTHER
-            NOT_LEADER node2     -> FOLLOW
-            time is up           -> definite TIMEOUT
-            """);
-  }
-
-  @Test
-  @DisplayName("a read is definite, whatever its attempts were")
-  void readsAreDefinite() {
-    AttemptHistory attemptHistory = new AttemptHistory(false, false);
-    assertThat(trace(attemptHistory, "TIMEOUT?", "INTERNAL?", "INTERNAL?", "INTERNAL?"))
-        .isEqualTo(
-            """
-            TIMEOUT?             -> ANOTHER
-            INTERNAL?            -> ANOTHER
-            INTERNAL?            -> ANOTHER
-            INTERNAL?            -> STOP, definite INTERNAL
-            """);
-  }
-
-  @Test
-  @DisplayName("with one named node, what it says is the outcome")
-  void oneNode() {
-    assertThat(trace(new AttemptHistory(true, true), "NO_LEADER"))
-        .isEqualTo("NO_LEADER            -> STOP, definite NO_LEADER\n");
-    assertThat(trace(new AttemptHistory(true, true), "LEADER_STEPPED_DOWN?"))
-        .isEqualTo("LEADER_STEPPED_DOWN? -> STOP, unknown LEADER_STEPPED_DOWN\n");
+  void aTimeoutAfterRefusalsSaysThatNothingWasProposed() {
+    AttemptHistory history = new AttemptHistory(true, false);
+    history.failed(failure("NO_LEADER"));
+    assertThat(history.timedOut("1 s")).hasMessageContaining("nothing was proposed");
   }
 
   @Test
@@ -118,9 +51,15 @@ class AttemptHistoryTest {
     assertThat(silent.pause(0.999)).isBetween(Duration.ofMillis(500), Duration.ofMillis(501));
   }
 
-  private static String trace(AttemptHistory attemptHistory, String... attempts) {
+  /**
+   * The first line is {@code read}, {@code write} or {@code write at one node}. Failed attempts
+   * follow.
+   */
+  private static String trace(String input) {
+    var attemptHistory =
+        new AttemptHistory(input.startsWith("write"), input.contains("at one node"));
     StringBuilder out = new StringBuilder();
-    for (String attempt : attempts) {
+    for (String attempt : input.lines().skip(1).toList()) {
       AttemptHistory.Next next = attemptHistory.failed(failure(attempt));
       out.append(String.format("%-20s -> %s", attempt, next));
       if (next == AttemptHistory.Next.STOP) {

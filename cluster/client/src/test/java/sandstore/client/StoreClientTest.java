@@ -16,6 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.GoldenFile;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
@@ -41,14 +42,7 @@ class StoreClientTest {
     nodes.script(3, "ok", "ok");
     store.makeFolder("/a", false, PATIENT);
     store.makeFolder("/b", false, PATIENT);
-    assertThat(nodes.trace())
-        .isEqualTo(
-            """
-            node1 opens session 1
-            node1 /a 1/1 below 1: NOT_LEADER node3
-            node3 /a 1/1 below 1: ok
-            node3 /b 1/2 below 2: ok
-            """);
+    GoldenFile.verify("requests/redirect", nodes.trace());
   }
 
   @Test
@@ -56,12 +50,7 @@ class StoreClientTest {
   void emptyFile() throws Exception {
     nodes.script(1, "ok");
     store.put(InputStream.nullInputStream(), 0, "/e", 0L, PATIENT, Progress.NONE);
-    assertThat(nodes.trace())
-        .isEqualTo(
-            """
-            node1 opens session 1
-            node1 /e 1/1 below 1: ok
-            """);
+    GoldenFile.verify("requests/empty-file", nodes.trace());
   }
 
   @Test
@@ -81,14 +70,7 @@ class StoreClientTest {
     nodes.script(2, "NOT_LEADER node3");
     nodes.script(3, "ok");
     store.makeFolder("/a", false, PATIENT);
-    assertThat(nodes.trace())
-        .isEqualTo(
-            """
-            node1 opens session 1
-            node1 /a 1/1 below 1: LEADER_STEPPED_DOWN?
-            node2 /a 1/1 below 1: NOT_LEADER node3
-            node3 /a 1/1 below 1: ok
-            """);
+    GoldenFile.verify("requests/the-same-ids-are-sent-again", nodes.trace());
   }
 
   @Test
@@ -139,14 +121,7 @@ class StoreClientTest {
   void expired() throws Exception {
     nodes.script(1, "result SESSION_EXPIRED", "ok");
     store.makeFolder("/a", false, PATIENT);
-    assertThat(nodes.trace())
-        .isEqualTo(
-            """
-            node1 opens session 1
-            node1 /a 1/1 below 1: result SESSION_EXPIRED
-            node1 opens session 2
-            node1 /a 2/1 below 1: ok
-            """);
+    GoldenFile.verify("requests/expired", nodes.trace());
   }
 
   @Test
@@ -173,15 +148,7 @@ class StoreClientTest {
     assertThat(store.openQuestions()).isEmpty();
     assertThat(history.lines).contains("2 settle /a", "2 ok at 0");
     store.makeFolder("/b", false, PATIENT);
-    assertThat(nodes.trace().replaceAll("node\\d", "nodeX"))
-        .isEqualTo(
-            """
-            nodeX opens session 1
-            nodeX /a 1/1 below 1: silence
-            nodeX /a 1/1 below 1: ok
-            nodeX opens session 2
-            nodeX /b 2/1 below 1: ok
-            """);
+    GoldenFile.verify("requests/settle", nodes.trace().replaceAll("node\\d", "nodeX"));
   }
 
   @Test

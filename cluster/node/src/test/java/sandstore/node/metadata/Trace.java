@@ -3,8 +3,6 @@ package sandstore.node.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +23,7 @@ import sandstore.proto.ReplaceReplicas;
 import sandstore.proto.RetireNode;
 import sandstore.proto.SetDraining;
 import sandstore.proto.SetQuota;
+import sandstore.wire.GoldenFile;
 import sandstore.wire.chunk.ChunkKey;
 
 /**
@@ -44,7 +43,6 @@ import sandstore.wire.chunk.ChunkKey;
  */
 final class Trace {
   private static final int CHUNK = 64 << 10;
-  private static final String SEPARATOR = "----\n";
 
   Namespace namespace = Namespace.EMPTY;
   private final StringBuilder output = new StringBuilder();
@@ -60,14 +58,8 @@ final class Trace {
    * -Dgolden=write}, it rewrites the trace in the file.
    */
   static Trace verify(String scenario) throws IOException {
-    Path file = Path.of("src/test/resources/namespace", scenario + ".txt");
-    String script = Files.readString(file).split(SEPARATOR, 2)[0];
     Trace trace = new Trace();
-    String actual = script + SEPARATOR + trace.run(script);
-    if ("write".equals(System.getProperty("golden"))) {
-      Files.writeString(file, actual);
-    }
-    assertThat(actual).as("%s; -Dgolden=write updates it", file).isEqualTo(Files.readString(file));
+    GoldenFile.play("namespace/" + scenario, trace::run);
     assertThat(trace.namespace.recomputeHash()).isEqualTo(trace.namespace.stateHash());
     return trace;
   }

@@ -57,12 +57,8 @@ final class LeadershipPeriod {
     };
   }
 
-  /**
-   * Completes an answer: "NODE leads HOW", or "NODE led HOW" and what ended the leadership.
-   *
-   * @param era {@code term} or {@code view}
-   */
-  static Explanation answer(EventStory story, NodeId node, LabEvent began, String era, String how) {
+  /** Completes an answer: "NODE leads HOW", or "NODE led HOW" and what ended the leadership. */
+  static Explanation answer(EventStory story, NodeId node, LabEvent began, String how) {
     story.cite(began);
     long term = began.event().getRoleChanged().getTerm();
     if (story.view().hasNode(node, n -> n.alive() && n.leads() && n.term() == term)) {
@@ -78,16 +74,15 @@ final class LeadershipPeriod {
     var next = story.citeNewest(e -> begins(e) && e.getRoleChanged().getTerm() > term);
     if (next.isPresent()) {
       Event won = next.get().event();
-      ended +=
-          ", and " + won.getNode() + " took over in " + era + " " + won.getRoleChanged().getTerm();
+      ended += ", and " + won.getNode() + " took over in term " + won.getRoleChanged().getTerm();
     }
     return story.answer(node + " led " + how + "; " + ended);
   }
 
   /** Names the current leader in a clause, and cites the latest change of leader. */
-  static String now(EventStory story, String era) {
+  static String now(EventStory story) {
     story.citeNewest(LeadershipPeriod::begins);
     Optional<NodeView> leader = story.view().leader();
-    return leader.map(l -> l.id() + " leads in " + era + " " + l.term()).orElse("no node leads");
+    return leader.map(l -> l.id() + " leads in term " + l.term()).orElse("no node leads");
   }
 }

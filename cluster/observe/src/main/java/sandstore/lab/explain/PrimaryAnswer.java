@@ -12,15 +12,15 @@ final class PrimaryAnswer {
   static Explanation explainStart(EventStory story, NodeId node, LabEvent began) {
     RoleChanged change = began.event().getRoleChanged();
     if (change.getRole() == Role.SINGLE) {
-      return LeadershipPeriod.answer(story, node, began, "term", "because it is the only node");
+      return LeadershipPeriod.answer(story, node, began, "because it is the only node");
     }
     var unused = LeadershipPeriod.predecessor(story, node, began); // only its citations are needed
     String how = "in term " + change.getTerm() + ", without an election: " + change.getReason();
-    return LeadershipPeriod.answer(story, node, began, "term", how);
+    return LeadershipPeriod.answer(story, node, began, how);
   }
 
   static Explanation never(EventStory story, NodeId node) {
-    String now = LeadershipPeriod.now(story, "term");
+    String now = LeadershipPeriod.now(story);
     return story.answer("the lab did not see " + node + " become primary; " + now);
   }
 }

@@ -28,7 +28,7 @@ final class RaftLeaderAnswer {
     String saw = EventSentence.count(needed, "vote") + ", of which the lab saw " + votes;
     String result = votes >= needed ? got : "it needed " + saw;
     String how = "in term " + term + ": " + start + "; " + result;
-    return LeadershipPeriod.answer(story, node, won, "term", how);
+    return LeadershipPeriod.answer(story, node, won, how);
   }
 
   /** Cites the last vote of each voter for the candidate, and returns the number of voters. */
@@ -71,7 +71,7 @@ final class RaftLeaderAnswer {
 
   static Explanation never(EventStory story, NodeId node) {
     Optional<LabEvent> tried = story.citeNewest(by(node, Event::hasElectionStarted));
-    String now = LeadershipPeriod.now(story, "term");
+    String now = LeadershipPeriod.now(story);
     if (tried.isEmpty()) {
       return story.answer("the lab did not see " + node + " start an election; " + now);
     }

@@ -15,6 +15,7 @@ import sandstore.proto.ChunkState.Condition;
 import sandstore.proto.Event;
 import sandstore.proto.LogCompacted;
 import sandstore.proto.Role;
+import sandstore.wire.GoldenFile;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -42,28 +43,14 @@ class PicturesTest {
 
   @Test
   void logs() {
-    assertThat(String.join("\n", LogPicture.draw(tails(), 120)))
-        .isEqualTo(
-            """
-            index  1..8  9..12  13..16  17..18  19..20
-            node1  t1    t1     t1      (t1)            leader, committed 16, applied 16
-            node2  t1    t1     t1      t2      t2      leader, committed 20, applied 19
-            node3  snap  t1                             follower, committed 12, applied 0
-            node4                                       exited, committed 0, applied 0
-            (t..) not known to be committed there""");
+    GoldenFile.verify("pictures/logs", String.join("\n", LogPicture.draw(tails(), 120)));
   }
 
   @Test
   void logsOnANarrowScreenShowTheNewest() {
-    assertThat(String.join("\n", LogPicture.draw(tails(), 64)))
-        .isEqualTo(
-            """
-            index  ..  17..18  19..20
-            node1  ..  (t1)            leader, committed 16, applied 16
-            node2  ..  t2      t2      leader, committed 20, applied 19
-            node3  ..                  follower, committed 12, applied 0
-            node4  ..                  exited, committed 0, applied 0
-            (t..) not known to be committed there""");
+    GoldenFile.verify(
+        "pictures/logs-on-a-narrow-screen-show-the-newest",
+        String.join("\n", LogPicture.draw(tails(), 64)));
     assertThat(LogPicture.draw(ClusterView.EMPTY, 80)).containsExactly("no nodes");
     assertThat(LogPicture.draw(new Trace().up("raft", 1).view(), 80))
         .containsExactly("index", "node1  follower, committed 0, applied 0");
@@ -83,21 +70,7 @@ class PicturesTest {
             .campaigns(2, 3)
             .view();
 
-    assertThat(String.join("\n", VotesPicture.draw(view)))
-        .isEqualTo(
-            """
-            term 1: ended without a leader
-              node4 has 1 vote (3 of 5 needed): node4
-              node5 has 2 votes (3 of 5 needed): node5 node3
-            term 2: won by node3
-              node3 has 3 votes (3 of 5 needed): node3 node4 node5
-            term 3: not decided yet
-              node2 has 1 vote (3 of 5 needed): node2
-            node1 term 0, has not voted in it
-            node2 term 3, voted for node2
-            node3 term 2, voted for node3
-            node4 term 2, voted for node3
-            node5 term 2, voted for node3""");
+    GoldenFile.verify("pictures/votes", String.join("\n", VotesPicture.draw(view)));
     assertThat(VotesPicture.draw(new Trace().up("basic", 1).view()))
         .first()
         .isEqualTo("this topology has no elections");
@@ -118,16 +91,9 @@ class PicturesTest {
     put(stored, 2, chunks.get(4), Condition.MISSING);
     put(stored, 3, chunks.get(4), Condition.STORED);
 
-    assertThat(String.join("\n", PlacementPicture.draw(chunks, nodes, stored, false)))
-        .isEqualTo(
-            """
-            chunk             bytes  node1  node2  node3  node4
-            0..2            8388608  \u25cf      \u25cf      \u00b7      ?
-            3               8388608  \u25cf      !      \u00b7      ?
-            4               8388608  \u25cf      \u25cb      +      ?
-            5               1000000  \u25cf      \u25cf      \u00b7      ?
-            \u25cf stored, \u25cb missing, ! corrupt, + stored though not listed, \
-            \u00b7 not meant to be there, ? not asked, the node does not answer""");
+    GoldenFile.verify(
+        "pictures/placement",
+        String.join("\n", PlacementPicture.draw(chunks, nodes, stored, false)));
     assertThat(PlacementPicture.draw(chunks, nodes, stored, true))
         .contains("4               8388608  *      o      +      ?")
         .allMatch(line -> line.chars().allMatch(c -> c < 128));

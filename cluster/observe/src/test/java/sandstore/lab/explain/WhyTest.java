@@ -21,6 +21,7 @@ import sandstore.proto.ReplicaCorrupt;
 import sandstore.proto.Role;
 import sandstore.proto.RpcDetail;
 import sandstore.proto.RpcHeld;
+import sandstore.wire.GoldenFile;
 
 /** Answers and their chains, for timelines built event by event. */
 class WhyTest {
@@ -89,16 +90,9 @@ class WhyTest {
   @Test
   void itLeadsSinceTheOneBeforeItEnded() {
     List<Event> events = eventsOf(WhyTest::aLeaderIsKilled);
-    assertThat(text(ask(new LeaderQuestion(), "node2", events)))
-        .isEqualTo(
-            """
-            node2 leads in term 2: it started an election because node1, which led, had ended; it got 2 votes and needed 2
-            e14 node1 won the election for term 1
-            e17 node1 ended: killed by the lab
-            e19 node2 starts an election for term 2
-            e20 node2 voted for itself in term 2
-            e22 node3 voted for node2 in term 2
-            e23 node2 won the election for term 2""");
+    GoldenFile.verify(
+        "why/it-leads-since-the-one-before-it-ended",
+        text(ask(new LeaderQuestion(), "node2", events)));
     holdsOnlyFor(new LeaderQuestion(), "node2", events);
   }
 
@@ -176,13 +170,9 @@ class WhyTest {
   @Test
   void whatWaitsKeepsAnEntryFromBeingCommitted() {
     List<Event> events = eventsOf(WhyTest::anEntryWaits);
-    assertThat(text(ask(new CommitQuestion(), "committed 2", events)))
-        .isEqualTo(
-            """
-            node1 has entry 2, 2 are needed: node2 would get it by node1.1, which waits; node3 has ended
-            e20 node3 ended: killed by the lab
-            e21 node1 wrote entry 2 of term 1 to its log
-            e22 node1.1 waits: AppendEntries node1 -> node2, term 1, entry 2""");
+    GoldenFile.verify(
+        "why/what-waits-keeps-an-entry-from-being-committed",
+        text(ask(new CommitQuestion(), "committed 2", events)));
     holdsOnlyFor(new CommitQuestion(), "committed 2", events);
   }
 
@@ -233,13 +223,9 @@ class WhyTest {
   @Test
   void aPrimaryWaitsForAllThatAreInSync() {
     List<Event> events = eventsOf(WhyTest::aPrimaryWaits);
-    assertThat(text(ask(new CommitQuestion(), "committed 2", events)))
-        .isEqualTo(
-            """
-            node1 has entry 2, and a primary waits for all that are in sync: node2 would get it by node1.1, which waits
-            e10 node1 sends node2 entry 2 next
-            e13 node1 wrote entry 2 of term 1 to its log
-            e14 node1.1 waits: Replicate node1 -> node2, term 1, entry 2""");
+    GoldenFile.verify(
+        "why/a-primary-waits-for-all-that-are-in-sync",
+        text(ask(new CommitQuestion(), "committed 2", events)));
     holdsOnlyFor(new CommitQuestion(), "committed 2", events);
   }
 
@@ -269,13 +255,7 @@ class WhyTest {
   @Test
   void aPrimaryIsNotElected() {
     List<Event> events = eventsOf(WhyTest::aPrimaryIsKilled);
-    assertThat(text(ask(new LeaderQuestion(), "", events)))
-        .isEqualTo(
-            """
-            node2 leads in term 2, without an election: it is in sync, and node1, which led, is gone
-            e7 node1 made itself primary in term 1: all that had everything are back, and its log is longest
-            e8 node1 ended: killed by the lab
-            e9 node2 made itself primary in term 2: it is in sync, and node1, which led, is gone""");
+    GoldenFile.verify("why/a-primary-is-not-elected", text(ask(new LeaderQuestion(), "", events)));
     assertThat(ask(new LeaderQuestion(), "node1", events).says())
         .isEqualTo(
             "node1 led in term 1, without an election: all that had everything are back, and its log is"
