@@ -63,9 +63,10 @@ public final class MultiplexService implements AutoCloseable {
       stream.close(closing ? MultiplexedStreamServer.CLOSING : unnamed, new Metadata());
       return new ServerCall.Listener<>() {};
     }
-    MultiplexedStreamServer server = new MultiplexedStreamServer(this, stream, caller);
+    MultiplexedStreamServer server = new MultiplexedStreamServer(this, stream, caller, headers);
     servers.add(server);
-    stream.sendHeaders(new Metadata()); // the caller waits for them before it uses the stream
+    // The caller waits for the headers before it uses the stream.
+    stream.sendHeaders(MessageBatcher.offer(new Metadata()));
     stream.request(Integer.MAX_VALUE); // a server does not limit ordinary calls either
     if (closing) { // close() ran meanwhile and may have missed this stream
       server.closeWhenIdle();

@@ -173,7 +173,7 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
     }
     B answer;
     try {
-      answer = method.parseResponse(reply.getMessage().newInput());
+      answer = method.parseResponse(new MessageInput(reply.getMessage()));
     } catch (RuntimeException unreadable) {
       end(Status.INTERNAL.withDescription("an unreadable answer").withCause(unreadable));
       return;

@@ -3,6 +3,7 @@ package sandstore.wire.multiplex;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -12,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
+import sandstore.wire.transport.EventLoops;
 
 /** The caller's end of a multiplexed stream, with the calls that wait for a reply. */
 final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
@@ -22,6 +24,8 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   private final ScheduledExecutorService timer;
   private final BiConsumer<MultiplexedStream, Status> closeListener;
   private final Map<Long, MultiplexedCall<?, ?>> waiting = new ConcurrentHashMap<>();
+  private final MessageBatcher<TrunkRequest> requests =
+      new MessageBatcher<>(EventLoops.SHARED, this::write);
   private final AtomicLong numbers = new AtomicLong();
 
   /** The time of the next timeout check. It is never later than the earliest deadline. */
@@ -44,7 +48,7 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   }
 
   void open(Metadata headers) {
-    stream.start(this, headers);
+    stream.start(this, MessageBatcher.offer(headers));
     stream.request(Integer.MAX_VALUE); // each reply has a caller that waits for it
   }
 
@@ -85,12 +89,18 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
 
   /** False if it was not sent and never will be. */
   boolean send(TrunkRequest request) {
+    if (closed) {
+      return false;
+    }
+    requests.add(request);
+    return true;
+  }
+
+  private void write(TrunkRequest first, List<TrunkRequest> more) {
     synchronized (stream) { // sendMessage is not thread-safe
-      if (closed) {
-        return false;
+      if (!closed) {
+        stream.sendMessage(more.isEmpty() ? first : first.toBuilder().addAllMore(more).build());
       }
-      stream.sendMessage(request);
-      return true;
     }
   }
 
@@ -130,11 +140,19 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
 
   @Override
   public void onHeaders(Metadata headers) {
+    requests.negotiate(headers);
     accepted = true;
   }
 
   @Override
   public void onMessage(TrunkReply reply) {
+    dispatch(reply);
+    for (TrunkReply later : reply.getMoreList()) {
+      dispatch(later);
+    }
+  }
+
+  private void dispatch(TrunkReply reply) {
     MultiplexedCall<?, ?> call = waiting.remove(reply.getCall());
     if (call != null) {
       call.onReply(reply);

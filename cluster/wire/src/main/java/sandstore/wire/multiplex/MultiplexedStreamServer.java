@@ -4,12 +4,14 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
+import sandstore.wire.transport.EventLoops;
 import sandstore.wire.transport.Headers;
 
 /** The server's end of a multiplexed stream. It dispatches requests and sends replies. */
@@ -20,17 +22,30 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
   private final ServerCall<TrunkRequest, TrunkReply> stream;
   private final String caller;
   private final Map<Long, ServerCallAdapter<?, ?>> serving = new ConcurrentHashMap<>();
+  private final MessageBatcher<TrunkReply> replies =
+      new MessageBatcher<>(EventLoops.SHARED, this::write);
   private boolean closed;
 
   MultiplexedStreamServer(
-      MultiplexService service, ServerCall<TrunkRequest, TrunkReply> stream, String caller) {
+      MultiplexService service,
+      ServerCall<TrunkRequest, TrunkReply> stream,
+      String caller,
+      Metadata headers) {
     this.service = service;
     this.stream = stream;
     this.caller = caller;
+    replies.negotiate(headers);
   }
 
   @Override
   public void onMessage(TrunkRequest request) {
+    dispatch(request);
+    for (TrunkRequest later : request.getMoreList()) {
+      dispatch(later);
+    }
+  }
+
+  private void dispatch(TrunkRequest request) {
     if (request.getMethod().isEmpty()) {
       ServerCallAdapter<?, ?> cancelled = serving.remove(request.getCall());
       if (cancelled != null) {
@@ -71,18 +86,25 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
 
   /** Sends the reply that ends a call. */
   void answer(TrunkReply reply) {
+    replies.add(reply);
     serving.remove(reply.getCall());
-    synchronized (this) { // sendMessage is not thread-safe
-      if (!closed) {
-        stream.sendMessage(reply);
-      }
-    }
     if (service.isClosing()) {
       closeWhenIdle();
     }
   }
 
+  /** Synchronized, because {@code sendMessage} is not thread-safe. */
+  private synchronized void write(TrunkReply first, List<TrunkReply> more) {
+    if (!closed) {
+      stream.sendMessage(more.isEmpty() ? first : first.toBuilder().addAllMore(more).build());
+    }
+  }
+
   void closeWhenIdle() {
+    if (!serving.isEmpty()) {
+      return;
+    }
+    replies.flush();
     synchronized (this) {
       if (closed || !serving.isEmpty()) {
         return;
@@ -96,6 +118,7 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
   /** The caller no longer needs the stream or its running calls. */
   @Override
   public void onHalfClose() {
+    replies.flush();
     onCancel();
     stream.close(Status.OK, new Metadata());
   }

@@ -53,7 +53,7 @@ final class ServerCallAdapter<A, B> extends ServerCall<A, B> {
       return;
     }
     try {
-      A request = method.parseRequest(message.newInput());
+      A request = method.parseRequest(new MessageInput(message));
       listener = handler.startCall(this, headers);
       listener.onReady();
       listener.onMessage(request);

@@ -6,7 +6,7 @@
  * the work, and one empty file needs four of them. While one client creates files, it takes nine
  * tenths of the time of a follower's network threads. A multiplexed stream ({@code TrunkService} in
  * the protocol) stays open. Each message on it is a request or a reply: a number, a method and the
- * bytes.
+ * bytes. Concurrent calls share a message ({@link MessageBatcher}).
  *
  * <p><b>What stays the same.</b> {@link MultiplexedChannel} is a gRPC channel. {@link
  * MultiplexService} calls the same handlers through the same interceptors as the server. So link

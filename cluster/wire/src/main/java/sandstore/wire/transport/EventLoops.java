@@ -5,14 +5,17 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 
 /**
- * The two threads that read and write all sockets of this process. By default gRPC starts one
- * thread to accept and two per core. With five nodes on a laptop, that costs memory and start time.
+ * The one or two threads that read and write all sockets of this process. By default gRPC starts
+ * one thread to accept and two per core. With five nodes on a laptop, that costs memory and start
+ * time.
  *
  * <p>They use the JDK's selectors. Netty's native selectors unpack a library into the temporary
  * folder at each start, and a kill can leave it there.
  */
 public final class EventLoops {
-  private static final int THREADS = 2;
+  /** With few processors, a second thread only adds thread switches. */
+  private static final int THREADS = Runtime.getRuntime().availableProcessors() > 4 ? 2 : 1;
+
   private static final boolean DAEMON = true;
 
   /** Lives as long as the process. */

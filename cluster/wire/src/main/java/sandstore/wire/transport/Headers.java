@@ -16,6 +16,9 @@ public final class Headers {
   /** Request header: the caller pauses its timeout while the reply is held. */
   public static final Key<String> PAUSES_TIMEOUT = ascii("sandstore-patient");
 
+  /** On a multiplexed stream: this end accepts several requests or replies in one message. */
+  public static final Key<String> BATCHES = ascii("sandstore-batches");
+
   /** Reply header: the server holds the reply. */
   public static final Key<String> HELD = ascii("sandstore-held");
 

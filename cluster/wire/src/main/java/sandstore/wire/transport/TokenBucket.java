@@ -38,7 +38,7 @@ public final class TokenBucket {
    */
   public Duration reserve(long perSecond, long nowNanos) {
     refill(perSecond, nowNanos);
-    tokens = Math.max(tokens - 1, -perSecond);
+    tokens = Math.max(tokens - 1, (double) -perSecond);
     return Duration.ofNanos((long) (Math.max(0, -tokens) / perSecond * NANOS_PER_SECOND));
   }
 
@@ -51,6 +51,6 @@ public final class TokenBucket {
     double seconds = begun ? Math.max(0, nowNanos - filledNanos) / NANOS_PER_SECOND : 0;
     begun = true;
     filledNanos = nowNanos;
-    tokens = Math.min(perSecond, tokens + perSecond * seconds);
+    tokens = Math.min((double) perSecond, tokens + perSecond * seconds);
   }
 }
