@@ -1,8 +1,6 @@
 package sandstore.node.raft;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,8 +13,7 @@ import java.util.function.Consumer;
  *
  * <ul>
  *   <li>With few operations in flight, an operation does not wait.
- *   <li>After a large batch, the next one waits for the same number of operations, because those
- *       clients are about to send again.
+ *   <li>Otherwise operations collect until the batches in flight have finished (group commit).
  *   <li>An operation waits at most 1 ms, even if earlier ones never finish. It must reach the log
  *       on a partitioned leader, too.
  * </ul>
@@ -34,25 +31,8 @@ final class ProposalBatcher<T> {
 
   // All guarded by this.
   private final List<T> waiting = new ArrayList<>();
-  private final Deque<Batch> inFlight = new ArrayDeque<>();
-
-  /** The size of the last finished batch; 1 if that was small. */
-  private int expected = 1;
-
-  private long waitNanos = MAX_WAIT_NANOS;
+  private int inFlight;
   private boolean flushScheduled;
-
-  /** Operations that entered the log together. They finish in order. */
-  private static final class Batch {
-    private final int size;
-    private final long since = System.nanoTime();
-    private int left;
-
-    Batch(int size) {
-      this.size = size;
-      this.left = size;
-    }
-  }
 
   /**
    * @param log appends a batch; must not block
@@ -68,7 +48,7 @@ final class ProposalBatcher<T> {
     boolean waits;
     synchronized (this) {
       waiting.add(operation);
-      batch = takeIfFull();
+      batch = takeIfDue();
       waits = !waiting.isEmpty() && !flushScheduled;
       flushScheduled |= waits;
     }
@@ -80,7 +60,7 @@ final class ProposalBatcher<T> {
 
   private void scheduleFlush() {
     try {
-      var unused = timer.schedule(this::flush, waitNanos, TimeUnit.NANOSECONDS);
+      var unused = timer.schedule(this::flush, MAX_WAIT_NANOS, TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException stopping) {
       flush();
     }
@@ -95,45 +75,25 @@ final class ProposalBatcher<T> {
     submit(batch);
   }
 
-  /** Records that the oldest operation in flight has succeeded or failed. */
+  /** Records that an operation in flight has succeeded or failed. */
   void onFinished() {
     List<T> batch;
     synchronized (this) {
-      Batch oldest = inFlight.peek();
-      if (oldest == null) {
-        return;
-      }
-      oldest.left--;
-      if (oldest.left > 0) {
-        return;
-      }
-      inFlight.remove();
-      expected = oldest.size >= MIN_BATCH ? oldest.size : 1;
-      waitNanos = Math.min(MAX_WAIT_NANOS, (System.nanoTime() - oldest.since) / 2);
-      batch = takeIfFull();
+      inFlight--;
+      batch = takeIfDue();
     }
     submit(batch);
   }
 
-  private List<T> takeIfFull() {
-    return waiting.size() >= targetSize() ? takeAll() : List.of();
-  }
-
-  private int targetSize() {
-    if (expected > 1) {
-      return expected;
-    }
-    int pending = waiting.size() + inFlight.stream().mapToInt(g -> g.left).sum();
-    return inFlight.isEmpty() || pending < MIN_BATCH ? 1 : Integer.MAX_VALUE;
+  private List<T> takeIfDue() {
+    return inFlight == 0 || inFlight + waiting.size() < MIN_BATCH ? takeAll() : List.of();
   }
 
   private List<T> takeAll() {
-    if (waiting.isEmpty()) {
-      return List.of();
-    }
+
     List<T> batch = List.copyOf(waiting);
     waiting.clear();
-    inFlight.add(new Batch(batch.size()));
+    inFlight += batch.size();
     return batch;
   }
 

@@ -39,13 +39,13 @@ class ProposalBatcherTest {
     }
   }
 
-  private void comeBack(int many) {
+  private void finish(int many) {
     for (int i = 0; i < many; i++) {
       batcher.onFinished();
     }
   }
 
-  private void aMomentPasses() {
+  private void fireTimers() {
     List<Runnable> due = List.copyOf(moments);
     moments.clear();
     due.forEach(Runnable::run);
@@ -55,34 +55,33 @@ class ProposalBatcherTest {
   void aFewNeverWait() {
     adds(3);
     assertThat(log).containsExactly(List.of(1), List.of(2), List.of(3));
-    comeBack(3);
+    finish(3);
     adds(1);
     assertThat(log).hasSize(4);
     assertThat(moments).isEmpty();
   }
 
   @Test
-  void severalWaitForEachOtherAndThenForAsManyAsCameBack() {
+  void operationsCollectOnlyWhileABatchIsInFlight() {
     adds(8);
     assertThat(log).containsExactly(List.of(1), List.of(2), List.of(3));
-    aMomentPasses();
+    fireTimers();
     assertThat(log).last().isEqualTo(List.of(4, 5, 6, 7, 8));
-    comeBack(3);
+    finish(3);
     adds(3);
-    comeBack(5);
-    assertThat(log).as("five are expected now").hasSize(4);
-    adds(2);
-    assertThat(log).last().isEqualTo(List.of(9, 10, 11, 12, 13));
+    assertThat(log).hasSize(4);
+    finish(5);
+    assertThat(log).last().isEqualTo(List.of(9, 10, 11));
   }
 
   /** As on a leader that is cut off. */
   @Test
   void anUnfinishedBatchDelaysOthersOnlyBriefly() {
     adds(4);
-    aMomentPasses();
+    fireTimers();
     adds(1);
     assertThat(log).hasSize(4);
-    aMomentPasses();
+    fireTimers();
     assertThat(log).last().isEqualTo(List.of(5));
   }
 
@@ -90,9 +89,9 @@ class ProposalBatcherTest {
   void nothingWaitsWhenAllHaveFinished() {
     adds(4);
     assertThat(log).hasSize(3);
-    comeBack(3);
+    finish(3);
     assertThat(log).last().isEqualTo(List.of(4));
-    comeBack(1);
+    finish(1);
     adds(1);
     assertThat(log).last().isEqualTo(List.of(5));
   }
@@ -102,6 +101,6 @@ class ProposalBatcherTest {
     adds(4);
     batcher.close();
     assertThat(log).last().isEqualTo(List.of(4));
-    comeBack(9);
+    finish(9);
   }
 }
