@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.function.DoubleSupplier;
 
 /**
- * A follower's election timer. It expires at a random time between one and two election timeouts
- * after the last contact with the leader (Raft, section 5.2).
+ * A follower's election timer. It expires at a random time between 1 and 1.4 election timeouts
+ * after the last contact with the leader (Raft, section 5.2). The paper allows up to two timeouts.
+ * With pre-votes, the narrower range causes no more split votes, and writes resume sooner. Retries
+ * use the wide range.
  *
  * <p>JRaft has its own timer, but heartbeats do not reset it. It checks for a silent leader only
  * when it fires, which is unpredictable and takes a third of a second longer on average. This timer
@@ -27,6 +29,7 @@ import java.util.function.DoubleSupplier;
 final class ElectionTimer {
   private static final int STARTUP_FACTOR = 3;
   private static final int SHORT_WAIT_DIVISOR = 4;
+  private static final double FIRST_SPREAD = 0.4;
 
   private final long timeoutMillis;
   private final DoubleSupplier random;
@@ -83,7 +86,7 @@ final class ElectionTimer {
 
   private void reset(long millis) {
     lastContact = millis;
-    due = millis + randomized(timeout());
+    due = millis + (long) (timeout() * (1 + (starting ? 1 : FIRST_SPREAD) * random.getAsDouble()));
     retried = false;
   }
 

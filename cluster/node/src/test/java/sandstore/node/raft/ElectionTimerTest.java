@@ -18,16 +18,16 @@ class ElectionTimerTest {
   }
 
   @Test
-  void waitsAtMostTwiceTheTimeout() {
+  void waitsAtMostFortyPercentLonger() {
     chance = 0.999;
     clock.hasExpired(100, 100, true);
 
-    assertThat(clock.hasExpired(2098, 100, true)).isFalse();
-    assertThat(clock.hasExpired(2100, 100, true)).isTrue();
+    assertThat(clock.hasExpired(1498, 100, true)).isFalse();
+    assertThat(clock.hasExpired(1500, 100, true)).isTrue();
   }
 
   @Test
-  void ringsAgainSoonAndThenAtItsUsualPace() {
+  void retriesSoonAndThenAfterAFullTimeout() {
     clock.hasExpired(100, 100, true);
 
     assertThat(clock.hasExpired(1100, 100, false)).isTrue();
@@ -38,7 +38,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  void whatIsHeardBetweenCountsAsEver() {
+  void aContactBetweenRetriesResetsTheTimer() {
     clock.hasExpired(100, 100, true);
     clock.hasExpired(1100, 100, false);
 
@@ -48,7 +48,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  void leavesTheFloorToWhomItSaidYes() {
+  void waitsAfterItGrantedAPreVote() {
     clock.hasExpired(100, 100, true);
     clock.onPreVoteGranted(1090);
 
@@ -58,7 +58,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  void anEarlyYesDoesNotMakeItRingSooner() {
+  void anEarlyPreVoteDoesNotShortenTheTimeout() {
     clock.hasExpired(100, 100, true);
     clock.onPreVoteGranted(200);
 

@@ -26,9 +26,9 @@ import sandstore.wire.TlsCredentials;
  * @param minReplicas the number of copies that a commit requires
  * @param placement the name of the policy that chooses nodes for chunks
  * @param chunkSize in bytes
- * @param electionTimeout a follower starts an election after one to two times this without a
- *     leader. In {@code replicated}, a backup takes over after it
- * @param heartbeat the interval between heartbeats of the leader and of each member
+ * @param electionTimeout a follower starts an election after 1 to 1.4 times this without a leader.
+ *     In {@code replicated}, a backup takes over after it
+ * @param heartbeat the interval between heartbeats of Raft's leader
  * @param folder contains all data of the node
  * @param tokenFile contains the lab's token
  * @param port the port to listen on. If it is 0 or in use, the system chooses one

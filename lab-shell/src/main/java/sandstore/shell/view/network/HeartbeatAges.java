@@ -14,7 +14,7 @@ import sandstore.shell.view.draw.Ink;
 
 /**
  * How long ago each follower last heard from a leader. JRaft does not report when a node's timer
- * will fire. It fires at a random time between one and two election timeouts after the last
+ * will fire. It fires at a random time between one and at most two election timeouts after the last
  * heartbeat, so the views show that range.
  */
 final class HeartbeatAges {
