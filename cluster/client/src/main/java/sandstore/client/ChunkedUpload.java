@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.data.DataConnection;
 import sandstore.wire.error.ErrorText;
 
 /**
@@ -24,6 +26,9 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private static final int MAX_CHUNK_SIZE = 64 << 20;
+
+  /** The JDK reads a file through a native buffer that is as large as the request. */
+  private static final int SLICE_BYTES = 256 << 10;
 
   /**
    * @param chunks in file order
@@ -64,10 +69,11 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
           break;
         }
         checkCount(index + 1L);
-        sha.update(buffer, 0, n);
+
         total += n;
         int at = index;
         pipeline.begin(buffer, () -> chunkUpload.store(at, buffer, n));
+        Sha256.update(sha, buffer, n); // while the chunk is on its way
       }
       while (!pipeline.isEmpty()) {
         stored.add(pipeline.take().result());
@@ -78,6 +84,17 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
     }
     stored.stream().mapToInt(ChunkRef::getReplicasCount).min().ifPresent(progress::stored);
     return new Stored(List.copyOf(stored), total, size, ByteString.copyFrom(sha.digest()));
+  }
+
+  /** Gets a plan, and connects to the nodes of its first chain. */
+  void prepare() throws InterruptedException {
+    String upload = HexFormat.of().toHexDigits(RANDOM.nextLong());
+    for (NodeId node : new UploadPlan(client.loop(), path, upload, call).chain(0)) {
+      DataConnection connection = client.channels().conduit(node);
+      if (connection != null) {
+        connection.release(true);
+      }
+    }
   }
 
   /** Doubles the chunk size until the file has few enough chunks, up to 64 MiB. */
@@ -106,7 +123,11 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
 
   private static int read(InputStream from, byte[] buffer) throws InterruptedException {
     try {
-      return from.readNBytes(buffer, 0, buffer.length);
+      int filled = 0;
+      for (int n = SLICE_BYTES; n == SLICE_BYTES && filled < buffer.length; filled += n) {
+        n = from.readNBytes(buffer, filled, Math.min(SLICE_BYTES, buffer.length - filled));
+      }
+      return filled;
     } catch (ClosedByInterruptException e) {
       var unused = Thread.interrupted();
       throw new InterruptedException();

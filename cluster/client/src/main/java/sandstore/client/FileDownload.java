@@ -145,7 +145,7 @@ final class FileDownload {
           Failure.Code.BAD_REQUEST, "the copy cannot be written: " + ErrorText.of(e), e);
     }
     if (sha != null) {
-      sha.update(bytes, 0, piece.length());
+      Sha256.update(sha, bytes, piece.length());
     }
     written += piece.length();
     piecesWritten++;

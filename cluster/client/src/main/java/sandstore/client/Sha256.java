@@ -5,7 +5,30 @@ import java.security.NoSuchAlgorithmException;
 
 /** SHA-256 (FIPS 180-4), which every Java platform supports. */
 final class Sha256 {
+  private static final int SLICE_BYTES = 4 << 10;
+  private static final int WARM_UP_SLICES = 4_000;
+
   private Sha256() {}
+
+  /**
+   * Hashes the first bytes of the buffer. Only code from the JVM's second compiler uses the
+   * processor's SHA instructions, which are ten times as fast. Short calls switch to that code as
+   * soon as it exists.
+   */
+  static void update(MessageDigest digest, byte[] bytes, int length) {
+    for (int at = 0; at < length; at += SLICE_BYTES) {
+      digest.update(bytes, at, Math.min(SLICE_BYTES, length - at));
+    }
+  }
+
+  /** Hashes enough bytes to make the JVM compile the hash. */
+  static void warmUp() {
+    MessageDigest digest = begin();
+    byte[] slice = new byte[SLICE_BYTES];
+    for (int i = 0; i < WARM_UP_SLICES; i++) {
+      digest.update(slice);
+    }
+  }
 
   static MessageDigest begin() {
     try {

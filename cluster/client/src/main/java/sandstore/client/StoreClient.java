@@ -117,6 +117,18 @@ public final class StoreClient implements AutoCloseable {
   }
 
   /**
+   * Does now what the first write would do once: opens the session and the connections, and lets
+   * the JVM compile SHA-256. It stores no file, and the listener sees nothing.
+   */
+  public void prepare(Call call) throws InterruptedException {
+    openSession(call);
+    CallContext context = CallContext.start(call);
+    var unused = reads.stat("/", context);
+    new ChunkedUpload(resources, context, "/").prepare();
+    Sha256.warmUp();
+  }
+
+  /**
    * Stores a stream as a new version of a file. Readers see the old version or the whole new one.
    * On success, a majority has the metadata on disk, and enough nodes have each chunk on disk.
    *
