@@ -14,6 +14,7 @@ import java.util.Map;
  * @param failures the number of failed operations, by code
  * @param cpuSeconds processor time, by process
  * @param residentMiB the largest memory sample, by process
+ * @param threadSwitches voluntary ones, of all processes; NaN if unknown
  */
 public record BenchmarkResult(
     BenchmarkLoad load,
@@ -22,7 +23,8 @@ public record BenchmarkResult(
     Map<OperationKind, LatencyHistogram> latencies,
     Map<String, Long> failures,
     Map<String, Double> cpuSeconds,
-    Map<String, Double> residentMiB) {
+    Map<String, Double> residentMiB,
+    double threadSwitches) {
   /** The first line of a file of {@link #csv} lines. */
   public static final String CSV_HEADER =
       "work,operation,threads,size_bytes,seconds,operations,failed,operations_per_s,bytes_per_s,"
@@ -93,6 +95,9 @@ public record BenchmarkResult(
     if (operations() > 0) {
       fields.put("cpuSecondsPer1000", cpu() / (operations() / 1e3));
     }
+    if (threadSwitches > 0) {
+      fields.put("threadSwitches", threadSwitches);
+    }
     fields.put("residentMiB", residentMiB);
     return fields;
   }
@@ -125,6 +130,11 @@ public record BenchmarkResult(
                     + latency.columns("%9.2f %9.2f %9.2f %9.2f %9.2f")));
     lines.add("promised: " + guarantee);
     lines.add(costs());
+    if (threadSwitches > 0 && operations() > 0) {
+      lines.add(
+          String.format(
+              Locale.ROOT, "thread switches: %.1f per operation", threadSwitches / operations()));
+    }
     lines.add("memory at most: " + join(residentMiB, "%.0f MiB"));
     if (!failures.isEmpty()) {
       lines.add("failed: " + failures);

@@ -66,7 +66,8 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) 
         latencies,
         counter.failures(),
         usage.cpuSeconds(),
-        usage.peakMiB());
+        usage.peakMiB(),
+        usage.threadSwitches());
   }
 
   private double round(

@@ -11,6 +11,7 @@ public final class ResourceUsage {
   private final Map<String, Long> pids;
   private final Map<String, Double> cpuBefore = new LinkedHashMap<>();
   private final Map<String, Double> peakMiB = new LinkedHashMap<>();
+  private final double switchesBefore;
 
   /**
    * Starts the measurement.
@@ -19,6 +20,7 @@ public final class ResourceUsage {
    */
   public ResourceUsage(Map<String, Long> pids) {
     this.pids = new LinkedHashMap<>(pids);
+    this.switchesBefore = pids.values().stream().mapToDouble(ProcessMeter::threadSwitches).sum();
     pids.forEach((name, pid) -> cpuBefore.put(name, ProcessMeter.cpuSeconds(pid)));
   }
 
@@ -48,6 +50,11 @@ public final class ResourceUsage {
     pids.forEach((name, pid) -> spent.put(name, ProcessMeter.cpuSeconds(pid)));
     spent.replaceAll((name, now) -> now - cpuBefore.getOrDefault(name, Double.NaN));
     return spent;
+  }
+
+  /** Voluntary thread switches of all processes; NaN if the system does not report them. */
+  public double threadSwitches() {
+    return pids.values().stream().mapToDouble(ProcessMeter::threadSwitches).sum() - switchesBefore;
   }
 
   /** The largest sample of each process, in MiB. */

@@ -26,13 +26,13 @@ record ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<Str
   /** The last value of each task is the project's goal for the ratio. */
   static final List<ComparisonTask> TASKS =
       List.of(
-          new ComparisonTask("put 256 MiB", OperationKind.PUT, 1, 256 * MEBI, 1.5),
+          new ComparisonTask("put 256 MiB", OperationKind.PUT, 1, 256 * MEBI, 2.0),
           new ComparisonTask("put 4 x 64 MiB at once", OperationKind.PUT, 4, 64 * MEBI, 1.2),
-          new ComparisonTask("get 256 MiB", OperationKind.GET, 1, 256 * MEBI, 0.75),
-          new ComparisonTask("create empty, 1 client", OperationKind.CREATE, 1, MILLIS, 1.5),
-          new ComparisonTask("create empty, 16 clients", OperationKind.CREATE, 16, MILLIS, 1.3),
-          new ComparisonTask("create empty, 64 clients", OperationKind.CREATE, 64, MILLIS, 1.3),
-          new ComparisonTask("stat, 16 clients", OperationKind.STAT, 16, MILLIS, 0.5));
+          new ComparisonTask("get 256 MiB", OperationKind.GET, 1, 256 * MEBI, 1.5),
+          new ComparisonTask("create empty, 1 client", OperationKind.CREATE, 1, MILLIS, 1.2),
+          new ComparisonTask("create empty, 16 clients", OperationKind.CREATE, 16, MILLIS, 2.0),
+          new ComparisonTask("create empty, 64 clients", OperationKind.CREATE, 64, MILLIS, 3.0),
+          new ComparisonTask("stat, 16 clients", OperationKind.STAT, 16, MILLIS, 1.0));
 
   List<TaskResult> run(List<ComparisonTask> tasks) throws IOException, InterruptedException {
     List<TaskResult> results = new ArrayList<>();

@@ -16,7 +16,9 @@ public interface BenchmarkSuite {
   /** Suites run in this order, and by name where it is equal. */
   int order();
 
-  /** Whether it runs by default. A suite that needs much disk space does not. */
+  /**
+   * Whether it runs by default. A suite that needs much disk space, or all processors, does not.
+   */
   default boolean runsByDefault() {
     return true;
   }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
 import sandstore.wire.NodeId;
@@ -13,7 +14,7 @@ import sandstore.wire.NodeId;
 /** Measures the time from killing the leader to the next acknowledged write. */
 @AutoService(BenchmarkSuite.class)
 public final class FailoverSuite implements BenchmarkSuite {
-  private static final int KILLS = 10;
+  private static final int KILLS_PER_TIME = 6;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @Override
@@ -32,8 +33,10 @@ public final class FailoverSuite implements BenchmarkSuite {
         3,
         (lab, cluster) -> {
           List<Double> samples = new ArrayList<>();
-          for (int i = 0; i < KILLS; i++) {
-            bed.progress().accept("killing the leader, " + (i + 1) + " of " + KILLS);
+          int kills = KILLS_PER_TIME * bed.times();
+          long firstTerm = cluster.view().term();
+          for (int i = 0; i < kills; i++) {
+            bed.progress().accept("killing the leader, " + (i + 1) + " of " + kills);
             NodeId leader = cluster.view().leader().orElseThrow().id();
             long killed = System.nanoTime();
             cluster.processes().kill(leader);
@@ -42,9 +45,17 @@ public final class FailoverSuite implements BenchmarkSuite {
             samples.add(TestBed.secondsSince(killed));
             cluster.start(leader);
             awaitCatchUp(cluster);
+            // A kill at a random point between two heartbeats.
+            cluster.await(
+                view -> false, Duration.ofMillis(500 + ThreadLocalRandom.current().nextInt(250)));
           }
           return List.of(
-              new MeasuredFigure("kill leader -> next acknowledged write", samples, "s", 1.5));
+              new MeasuredFigure("kill leader -> next acknowledged write", samples, "s", 1.2),
+              MeasuredFigure.of(
+                  "extra terms (split votes) in " + kills + " kills",
+                  "",
+                  Double.NaN,
+                  (double) (cluster.view().term() - firstTerm - kills)));
         });
   }
 

@@ -10,10 +10,13 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
-/** Measures the memory of idle nodes, and the delay of their events. */
+/** Measures the processor time and the memory of idle nodes, and the delay of their events. */
 @AutoService(BenchmarkSuite.class)
 public final class IdleSuite implements BenchmarkSuite {
   private static final Duration IDLE = Duration.ofSeconds(10);
+
+  /** After a start, nodes register, and the JVM compiles the code of a heartbeat. */
+  private static final Duration SETTLE = Duration.ofSeconds(30);
 
   @Override
   public String name() {
@@ -27,6 +30,40 @@ public final class IdleSuite implements BenchmarkSuite {
 
   @Override
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
+    List<MeasuredFigure> figures = new ArrayList<>(cost(bed, 3, 5));
+    figures.addAll(cost(bed, 5, 8));
+    figures.addAll(cost(bed, 15, 30));
+    figures.addAll(watched(bed));
+    return figures;
+  }
+
+  private static List<MeasuredFigure> cost(TestBed bed, int nodes, double goalPercent)
+      throws IOException, InterruptedException {
+    return bed.onRaftCluster(
+        nodes,
+        (lab, cluster) -> {
+          long seconds = SETTLE.plus(IDLE.multipliedBy(bed.times())).toSeconds();
+          bed.progress().accept("leaving " + nodes + " nodes idle for " + seconds + " s");
+          cluster.await(view -> false, SETTLE);
+          List<Double> percent = new ArrayList<>();
+          for (int i = 0; i < bed.times(); i++) {
+            double before = TestBed.cpuSeconds(cluster);
+            cluster.await(view -> false, IDLE);
+            percent.add(100 * (TestBed.cpuSeconds(cluster) - before) / IDLE.toSeconds());
+          }
+          double memory = 0;
+          for (long pid : TestBed.pids(cluster)) {
+            memory += ProcessMeter.proportionalMiB(pid);
+          }
+          String name = nodes + " idle nodes and the lab: ";
+          return List.of(
+              new MeasuredFigure(name + "of one core", percent, "%", goalPercent),
+              MeasuredFigure.of(name + "memory (PSS)", "MiB", Double.NaN, memory));
+        });
+  }
+
+  private static List<MeasuredFigure> watched(TestBed bed)
+      throws IOException, InterruptedException {
     return bed.onRaftCluster(
         3,
         (lab, cluster) -> {

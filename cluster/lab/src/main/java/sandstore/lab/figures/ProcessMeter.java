@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Reads the memory and processor time of a process from the operating system. */
 public final class ProcessMeter {
@@ -13,16 +14,50 @@ public final class ProcessMeter {
   public static double residentMiB(long pid) throws IOException, InterruptedException {
     Path status = Path.of("/proc", Long.toString(pid), "status");
     if (Files.exists(status)) {
-      for (String line : Files.readAllLines(status)) {
-        if (line.startsWith("VmRSS:")) {
-          return Long.parseLong(line.replaceAll("[^0-9]", "")) / 1024.0;
-        }
-      }
+      return number(status, "VmRSS:") / 1024;
     }
     Process ps = new ProcessBuilder("ps", "-o", "rss=", "-p", Long.toString(pid)).start();
     String kib = new String(ps.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
     ps.waitFor();
     return kib.isEmpty() ? Double.NaN : Long.parseLong(kib) / 1024.0;
+  }
+
+  /**
+   * Proportional set size in MiB: a page that n processes share counts 1/n. Resident memory if the
+   * system does not report it.
+   */
+  static double proportionalMiB(long pid) throws IOException, InterruptedException {
+    Path rollup = Path.of("/proc", Long.toString(pid), "smaps_rollup");
+    return Files.exists(rollup) ? number(rollup, "Pss:") / 1024 : residentMiB(pid);
+  }
+
+  /**
+   * How often the live threads of a process have gone to sleep; NaN on systems other than Linux.
+   */
+  public static double threadSwitches(long pid) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+      return threads
+          .mapToDouble(thread -> number(thread.resolve("status"), "voluntary_ctxt_switches:"))
+          .filter(Double::isFinite)
+          .sum();
+    } catch (IOException unknown) {
+      return Double.NaN;
+    }
+  }
+
+  /**
+   * The number after a label in a file of {@code /proc}; NaN if the process or thread has ended.
+   */
+  private static double number(Path file, String label) {
+    try {
+      return Files.readAllLines(file).stream()
+          .filter(line -> line.startsWith(label))
+          .mapToDouble(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
+          .findFirst()
+          .orElse(Double.NaN);
+    } catch (IOException ended) {
+      return Double.NaN;
+    }
   }
 
   /** Processor seconds of a process, user and system; NaN if it has ended. */

@@ -1,8 +1,10 @@
 package sandstore.lab.figures;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
@@ -55,11 +57,13 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
 
   /** Processor time of this process and of all nodes, in seconds. */
   static double cpuSeconds(Cluster cluster) {
-    double sum = ProcessMeter.cpuSeconds(ProcessHandle.current().pid());
-    for (NodeView node : cluster.view().running()) {
-      sum += ProcessMeter.cpuSeconds(node.pid());
-    }
-    return sum;
+    return pids(cluster).stream().mapToDouble(ProcessMeter::cpuSeconds).sum();
+  }
+
+  /** The process ids of this process and of all running nodes. */
+  static List<Long> pids(Cluster cluster) {
+    Stream<Long> nodes = cluster.view().running().stream().map(NodeView::pid);
+    return Stream.concat(Stream.of(ProcessHandle.current().pid()), nodes).toList();
   }
 
   static double secondsSince(long nanos) {

@@ -32,7 +32,8 @@ final class BenchmarkResultTest {
         counter.latencies(),
         counter.failures(),
         cpu,
-        Map.of("node1", 150.0));
+        Map.of("node1", 150.0),
+        Double.NaN);
   }
 
   @Test
@@ -75,7 +76,8 @@ final class BenchmarkResultTest {
   @Test
   void nothingMovedHasNoCostAByte() {
     BenchmarkResult none =
-        new BenchmarkResult(PUTS, "", 1, Map.of(), Map.of(), Map.of("node1", 1.0), Map.of());
+        new BenchmarkResult(
+            PUTS, "", 1, Map.of(), Map.of(), Map.of("node1", 1.0), Map.of(), Double.NaN);
     assertThat(none.fields()).doesNotContainKeys("cpuSecondsPerGB", "cpuSecondsPer1000");
     assertThat(none.describe()).contains("processor: node1 1.00 s");
   }
