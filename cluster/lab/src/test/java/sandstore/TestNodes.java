@@ -33,7 +33,10 @@ public final class TestNodes {
   private static final List<String> FLAGS =
       List.of(
           "-XX:TieredStopAtLevel=1",
-          "-XX:CompileThresholdScaling=0.1", // a tenth less of processor time in the first minute
+          "-XX:Tier3LoadFeedback=1",
+          "-XX:+IgnoreUnrecognizedVMOptions", // only Linux knows the next one
+          "-XX:+UseTransparentHugePages",
+          "-Xmn10m",
           "-XX:+UseSerialGC",
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:ArchiveRelocationMode=0", // relocating the archive costs 0.2 s of each start

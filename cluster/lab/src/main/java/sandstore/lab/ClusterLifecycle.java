@@ -22,6 +22,13 @@ import sandstore.wire.error.FileErrors;
 
 /** Starts, stops and resets the cluster of one home. At most one cluster is up. Thread-safe. */
 public final class ClusterLifecycle {
+  /**
+   * Under TLS, chunks travel in gRPC frames. Netty then gets its memory in pieces of 8 MiB. It
+   * would free and clear pieces of 2 MiB all the time: a tenth of the cost of a put.
+   */
+  private static final String LARGE_NETTY_BUFFERS =
+      "-Dio.grpc.netty.shaded.io.netty.allocator.maxOrder=10";
+
   private final LabSettings settings;
   private final ViewListeners listeners;
   private final Jobs jobs;
@@ -115,6 +122,9 @@ public final class ClusterLifecycle {
     StoredCluster stored = before.orElseGet(() -> StoredCluster.fresh(spec)).withSpec(spec);
     List<String> flags = new ArrayList<>(settings.nodeFlags());
     flags.addAll(compiler.flags());
+    if (endpoints.certificates().isPresent()) {
+      flags.add(LARGE_NETTY_BUFFERS);
+    }
     List<String> command = NodeSpawner.nodeCommand(settings.java(), flags, settings.classPath());
     try {
       return start(

@@ -73,7 +73,19 @@ public final class CommandContext {
     }
     Optional<Cluster> up = lab.cluster();
     Duration left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
-    return up.isEmpty() ? condition.test(ClusterView.EMPTY) : up.get().await(condition, left);
+    if (up.isEmpty()) {
+      return condition.test(ClusterView.EMPTY);
+    }
+    return up.get()
+        .await(
+            view -> {
+              if (jobs().running()) {
+                up.get()
+                    .keepLive(); // a job can change without an event; heartbeats repeat the test
+              }
+              return condition.test(view);
+            },
+            left);
   }
 
   public Jobs jobs() {

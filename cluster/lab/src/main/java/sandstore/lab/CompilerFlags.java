@@ -11,9 +11,10 @@ public enum CompilerFlags {
    * C1 and C2, the JVM's default, for nodes that are under load for hours. Three nodes on two
    * processors compile during two to three minutes of load. They are slower in that time, and two
    * to three times as fast afterwards. To measure it, run {@code up raft --lasting; bench creates
-   * --threads 16 --warm-up 150s} with and without {@code --lasting}.
+   * --threads 16 --warm-up 150s} with and without {@code --lasting}. Such nodes also get a larger
+   * young generation.
    */
-  BOTH(List.of("-XX:TieredStopAtLevel=4", "-XX:Tier3LoadFeedback=5"));
+  BOTH(List.of("-XX:TieredStopAtLevel=4", "-XX:Tier3LoadFeedback=5", "-Xmn64m"));
 
   private final List<String> flags;
 

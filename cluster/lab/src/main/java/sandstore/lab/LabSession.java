@@ -29,7 +29,10 @@ public interface LabSession extends AutoCloseable {
    */
   CommandResult run(String line, Consumer<Reply> replies);
 
-  /** The retained events of the cluster; empty when none is up. */
+  /**
+   * The retained events of the cluster up to now; empty when none is up. A live view calls this for
+   * each frame.
+   */
   Optional<EventTimeline> timeline();
 
   /**
@@ -38,6 +41,11 @@ public interface LabSession extends AutoCloseable {
    * sees a gap in {@link LabEvent#order}. That number starts at 1 for each cluster.
    */
   AutoCloseable listen(BiConsumer<LabEvent, ClusterView> listener);
+
+  /** Like {@link #listen}, but the heartbeats of an idle cluster may arrive some seconds late. */
+  default AutoCloseable listenDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
+    return listen(listener);
+  }
 
   /** Names of all commands, sorted. */
   List<String> commands();

@@ -41,6 +41,7 @@ final class LineRunner {
       return CommandOutcomes.refused(e);
     }
     for (Statement typed : statements) {
+      lab.cluster().ifPresent(Cluster::keepLive);
       Statement statement = copied.normalize(typed);
       CommandResult result =
           statement.background() ? startJob(statement, source) : run(statement, source);

@@ -147,11 +147,18 @@ public final class LocalLab implements Lab {
 
   @Override
   public AutoCloseable listen(BiConsumer<LabEvent, ClusterView> listener) {
+    cluster().ifPresent(Cluster::keepLive);
     return viewListeners.add(listener);
   }
 
   @Override
+  public AutoCloseable listenDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
+    return viewListeners.addDeferrable(listener);
+  }
+
+  @Override
   public Optional<EventTimeline> timeline() {
+    cluster().ifPresent(Cluster::keepLive);
     return cluster().map(Cluster::events);
   }
 

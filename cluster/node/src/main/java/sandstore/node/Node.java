@@ -146,6 +146,7 @@ public final class Node implements AutoCloseable {
     parts.add(journal); // closed before the server, so that it can answer its last requests
     metadata.membership().start();
     parts.add(scheduler).start();
+    publisher.onActivity(scheduler::wake);
     if (journal.group().isPresent() && !settings.manual()) {
       parts.add(new ReplicaRegistration(settings.node(), metadata)).start();
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Address;
 import sandstore.proto.Failure;
@@ -26,6 +27,7 @@ import sandstore.wire.data.DataConnection;
 import sandstore.wire.data.DataConnectionHandshake;
 import sandstore.wire.data.DataConnectionPool;
 import sandstore.wire.multiplex.MultiplexedChannel;
+import sandstore.wire.transport.ActivityPoll;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.EventLoops;
 import sandstore.wire.transport.Keepalive;
@@ -35,7 +37,7 @@ import sandstore.wire.transport.Keepalive;
  * new port, the next call goes there.
  *
  * <p>After a failed connect, gRPC backs off for up to two minutes. A lab restarts nodes often, so
- * this class resets the backoff ten times a second.
+ * this class resets the backoff ten times a second while a connection fails.
  */
 public final class Channels implements AutoCloseable {
   /** Largest message; chunks are streamed in smaller frames. */
@@ -52,8 +54,10 @@ public final class Channels implements AutoCloseable {
   private final Keepalive keepalive;
   private final Map<NodeId, Connection> connections = new ConcurrentHashMap<>();
   private final ScheduledExecutorService timer;
+  private final ActivityPoll backoffResets;
   private volatile AddressBook book = AddressBook.EMPTY;
   private volatile boolean closed;
+  private volatile Consumer<NodeId> connectListener = peer -> {};
 
   /** Creates channels without TLS, for loopback. */
   public Channels(NodeId self, Token token, LinkGate gate, RpcTap tap) {
@@ -73,9 +77,7 @@ public final class Channels implements AutoCloseable {
     this.gate = gate;
     this.tap = tap;
     this.timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("reconnect"));
-    var unused =
-        timer.scheduleWithFixedDelay(
-            this::resetBackoff, RESET_MILLIS, RESET_MILLIS, TimeUnit.MILLISECONDS);
+    this.backoffResets = new ActivityPoll(timer, RESET_MILLIS, 1, this::resetBackoff);
   }
 
   private record Connection(
@@ -96,6 +98,11 @@ public final class Channels implements AutoCloseable {
             connection.close();
           }
         });
+  }
+
+  /** Sets the callback for each connection that becomes ready. It must not block. */
+  public void onConnect(Consumer<NodeId> listener) {
+    connectListener = listener;
   }
 
   public AddressBook book() {
@@ -210,6 +217,7 @@ public final class Channels implements AutoCloseable {
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .flowControlWindow(2 << 20)
             .build();
+    watch(peer, channel);
     Channel multiplexed =
         new MultiplexedChannel(channel, token.credentials(peer), self.name(), timer);
     Channel gated =
@@ -219,10 +227,27 @@ public final class Channels implements AutoCloseable {
     return new Connection(address, channel, gated, pool);
   }
 
+  /** Follows the state of a connection. */
+  private void watch(NodeId peer, ManagedChannel channel) {
+    ConnectivityState state = channel.getState(false);
+    if (state == ConnectivityState.READY) {
+      connectListener.accept(peer);
+    } else if (state == ConnectivityState.TRANSIENT_FAILURE) {
+      backoffResets.wake();
+    }
+    if (state != ConnectivityState.SHUTDOWN) {
+      channel.notifyWhenStateChanged(state, () -> watch(peer, channel));
+    }
+  }
+
+  /**
+   * Repeats while a connection fails, because gRPC reports no change between two failed connects.
+   */
   private void resetBackoff() {
     for (Connection c : connections.values()) {
       if (c.channel().getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
         c.channel().resetConnectBackoff();
+        backoffResets.wake();
       }
     }
   }

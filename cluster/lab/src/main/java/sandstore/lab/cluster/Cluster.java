@@ -115,6 +115,7 @@ public final class Cluster implements AutoCloseable {
     NodeSpawner spawner = new NodeSpawner(home, config.nodeCommand(), watchdog, reaper);
     processes =
         new NodeProcesses(stateFile, endpoints, spawner, channels, feed, labEvents, faults, timer);
+    feed.deferIdleEvents(defer -> processes.awaitEvents(CATCH_UP_TIMEOUT, defer));
     control = new ProcessControl(processes, feed, faults, labEvents);
     disks = new DiskCommands(processes, control, stateFile);
     membershipChanges =
@@ -266,11 +267,16 @@ public final class Cluster implements AutoCloseable {
   /** Waits until the view has all events so far, except those of nodes that do not answer. */
   public void settle() {
     try {
-      processes.awaitEvents(CATCH_UP_TIMEOUT);
+      processes.awaitEvents(CATCH_UP_TIMEOUT, Duration.ZERO);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the caller continues with the current view
     }
     feed.settle(SETTLE_TIMEOUT);
+  }
+
+  /** Fetches the deferred events of an idle cluster, and keeps all events live for some seconds. */
+  public void keepLive() {
+    feed.keepLive();
   }
 
   /** The file operations of the lab's client since the start. */
@@ -309,6 +315,22 @@ public final class Cluster implements AutoCloseable {
   /** The lab's own client, named {@code client} in link rules. */
   public StoreClient client() {
     return clients.own();
+  }
+
+  /**
+   * Prepares {@link #client} for its first write, unless a fault could hold or drop its messages.
+   */
+  public void prepareFirstWrite() {
+    Orders config = faults.config();
+    try {
+      if (config.getRulesCount() + config.getHoldsCount() + config.getNodeRulesCount() == 0) {
+        clients.own().prepare(Call.DEFAULT);
+      }
+    } catch (StoreException e) {
+      LOG.info("the first write is not prepared: {}", e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Opens another client, for load. The caller must close it. */

@@ -38,6 +38,7 @@ public record ClusterSpec(
   public static final List<String> PLACEMENTS = PlacementName.all();
 
   private static final int MAX_VOTERS = 5;
+  private static final int MAX_HEARTBEAT_MILLIS = 300;
   private static final int MIN_CHUNK_SIZE = 64 << 10;
   private static final int MAX_CHUNK_SIZE = 64 << 20;
 
@@ -164,9 +165,9 @@ public record ClusterSpec(
         });
   }
 
-  /** The interval between heartbeats. */
+  /** The interval between heartbeats: a quarter of the election timeout, and at most 300 ms. */
   public Duration heartbeat() {
-    return electionTimeout().dividedBy(10);
+    return Duration.ofMillis(Math.min(MAX_HEARTBEAT_MILLIS, electionTimeout().toMillis() / 4));
   }
 
   /** Whether this cluster can use the data of the stored one. */

@@ -36,6 +36,12 @@ final class ClusterStartup {
   /** After this time, {@code up} reports nodes without a heartbeat and stops waiting for them. */
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
 
+  /** Starting nodes make progress if they use this much processor time within the timeout. */
+  private static final Duration MIN_CPU_TIME = Duration.ofMillis(200);
+
+  /** A node that has used this much processor time without starting is stuck. */
+  private static final Duration MAX_CPU_TIME = Duration.ofMinutes(2);
+
   private static final int REFUSED = 2;
 
   private final ClusterSpec spec;
@@ -66,7 +72,7 @@ final class ClusterStartup {
 
   /**
    * @throws sandstore.lab.syntax.UsageException if a node refuses to start, with its reason
-   * @throws DefiniteFailure if a node exits, or the cluster is not up in a minute
+   * @throws DefiniteFailure if a node exits, or the start makes no progress for a minute
    */
   void run(FirstElection election) throws IOException, InterruptedException {
     if (spec.isRaft() && intactVoters < quorum) {
@@ -104,7 +110,9 @@ final class ClusterStartup {
 
   private static void elect(FirstElection election) {
     try {
-      election.run(TIMEOUT);
+      while (!election.run(TIMEOUT)) {
+        LOG.info("no node leads yet");
+      }
     } catch (InterruptedException e) {
       LOG.debug("the first election needs no more help");
     }
@@ -124,6 +132,7 @@ final class ClusterStartup {
       }
       if (up != shown) {
         shown = up;
+        deadline = System.nanoTime() + TIMEOUT.toNanos();
         progress.onProgress(up, nodes.size(), waitingFor(view));
       }
       if (up == nodes.size() && settled) {
@@ -134,12 +143,29 @@ final class ClusterStartup {
       boolean needsLeader = !whole || up == nodes.size();
       Predicate<ClusterView> changed =
           v -> anyExited(v) || up(v) != up || (needsLeader && FirstElection.settled(v));
+      Duration used = startingCpuTime(view);
       if (!feed.await(changed, left) && whole) {
+        if (startingCpuTime(view).minus(used).compareTo(MIN_CPU_TIME) >= 0
+            && used.compareTo(MAX_CPU_TIME.multipliedBy(nodes.size() - up)) < 0) {
+          progress.onProgress(up, nodes.size(), waitingFor(view) + "; the machine is busy");
+          deadline = System.nanoTime() + TIMEOUT.toNanos();
+          continue;
+        }
         String text =
-            "%s of %s nodes are up after %s s".formatted(up, nodes.size(), TIMEOUT.toSeconds());
+            "%s of %s nodes are up after %s s without progress"
+                .formatted(up, nodes.size(), TIMEOUT.toSeconds());
         throw new DefiniteFailure(Failure.Code.TIMEOUT, text + (settled ? "" : ", and none leads"));
       }
     }
+  }
+
+  /** The processor time of the nodes that have not reported their state. */
+  private static Duration startingCpuTime(ClusterView view) {
+    return view.nodes().values().stream()
+        .filter(node -> !hasReported(node))
+        .flatMap(
+            node -> ProcessHandle.of(node.pid()).flatMap(p -> p.info().totalCpuDuration()).stream())
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   /**

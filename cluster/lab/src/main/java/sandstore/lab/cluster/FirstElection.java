@@ -43,10 +43,10 @@ final class FirstElection {
   }
 
   /**
-   * Returns when a node leads, or after the timeout. Each campaign gets twice the time of the one
-   * before: on a slow machine, a second campaign would only disrupt the first.
+   * Returns true when a node leads, or false after the timeout. Each campaign gets twice the time
+   * of the one before: on a slow machine, a second campaign would only disrupt the first.
    */
-  void run(Duration within) throws InterruptedException {
+  boolean run(Duration within) throws InterruptedException {
     long deadline = System.nanoTime() + within.toNanos();
     Duration round = spec.electionTimeout();
     for (int tries = 0; System.nanoTime() < deadline && !hasLeader(feed.view()); ) {
@@ -55,11 +55,12 @@ final class FirstElection {
       if (ready && !hasLeader(feed.view()) && !candidates.isEmpty()) {
         campaign(candidates.get(tries++ % candidates.size()).id());
         if (feed.await(FirstElection::hasLeader, round)) {
-          return;
+          return true;
         }
         round = round.multipliedBy(2);
       }
     }
+    return hasLeader(feed.view());
   }
 
   private static boolean hasLeader(ClusterView view) {

@@ -285,13 +285,15 @@ final class NodeProcesses {
   /**
    * Waits until all events that the nodes have emitted so far are submitted, or until the timeout.
    * Skips nodes that are paused or do not listen yet.
+   *
+   * @param defer how long the nodes may defer their later idle events
    */
-  void awaitEvents(Duration atMost) throws InterruptedException {
+  void awaitEvents(Duration atMost, Duration defer) throws InterruptedException {
     CompletableFuture<?>[] caughtUp =
         children.values().stream()
             .filter(child -> !child.process.paused())
             .flatMap(child -> child.attached.getNow(Optional.empty()).stream())
-            .map(subscription -> subscription.caughtUp(atMost))
+            .map(subscription -> subscription.caughtUp(atMost, defer))
             .toArray(CompletableFuture<?>[]::new);
     try {
       CompletableFuture.allOf(caughtUp)

@@ -81,7 +81,9 @@ public final class SystemDisk implements Disk {
 
   @Override
   public long usableBytes(Path folder) throws IOException {
-    return Files.getFileStore(folder).getUsableSpace();
+    // A FileStore reads the table of mounts. It is needed only to distinguish 0 from an error.
+    long bytes = folder.toFile().getUsableSpace();
+    return bytes > 0 ? bytes : Files.getFileStore(folder).getUsableSpace();
   }
 
   private record SystemFile(FileChannel channel) implements DiskFile {

@@ -28,7 +28,8 @@ public interface Journal extends AutoCloseable {
   /**
    * Appends an operation. The future completes when the operation is committed and applied on this
    * node. It fails with {@link sandstore.wire.DefiniteFailure} if the operation did not happen, and
-   * with {@link sandstore.wire.UnknownOutcome} if it may have happened.
+   * with {@link sandstore.wire.UnknownOutcome} if it may have happened. Its callbacks must not
+   * block: they may run on the thread that applies the log.
    */
   CompletableFuture<Outcome> propose(Operation operation);
 

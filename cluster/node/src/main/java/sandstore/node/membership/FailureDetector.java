@@ -14,11 +14,15 @@ import sandstore.wire.NodeId;
  * passes in the time. Not thread-safe.
  */
 final class FailureDetector {
-  /** A peer's health changed. {@code silentMillis} is the time since it was last heard. */
+  /**
+   * A peer's health changed. {@code before} is unknown until the peer was alive once. {@code
+   * silentMillis} is the time since it was last heard.
+   */
   record Change(NodeId peer, Health before, Health health, long silentMillis) {}
 
   private static final class Peer {
     long heardMillis;
+    boolean everAlive;
     Health health = Health.HEALTH_UNKNOWN;
 
     void startsAt(long nowMillis) {
@@ -82,7 +86,9 @@ final class FailureDetector {
     if (peer.health == health) {
       return List.of();
     }
-    Change change = new Change(id, peer.health, health, silent);
+    Change change =
+        new Change(id, peer.everAlive ? peer.health : Health.HEALTH_UNKNOWN, health, silent);
+    peer.everAlive |= health == Health.ALIVE;
     peer.health = health;
     return List.of(change);
   }

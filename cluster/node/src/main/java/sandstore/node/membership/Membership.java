@@ -5,10 +5,12 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.MoreExecutors;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,11 +25,23 @@ import sandstore.proto.HeartbeatResponse;
 import sandstore.proto.Member;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
+import sandstore.wire.RpcTap;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.transport.DaemonThreads;
 
 /** Sends and receives heartbeats, and reports changes in the health of peers. */
 public final class Membership implements AutoCloseable {
   private static final int BEATS_PER_TIMEOUT = 3;
+
+  /**
+   * Raft's messages show that a peer is alive, but not its free space or which process it is. So a
+   * heartbeat fetches a state that is older than this. Registration needs a new one every two
+   * seconds.
+   */
+  private static final long MAX_STATE_AGE_MILLIS = 1_800;
+
+  /** Up to this number of nodes, all pairs exchange heartbeats. */
+  private static final int MAX_FULL_MESH = 5;
 
   private final NodeSettings settings;
   private final Channels channels;
@@ -39,18 +53,18 @@ public final class Membership implements AutoCloseable {
   private final boolean mutual;
   private final Map<NodeId, HeartbeatRequest> last = new ConcurrentHashMap<>();
   private final Map<NodeId, HeartbeatRequest> answers = new ConcurrentHashMap<>();
+  private final Map<NodeId, Long> stateMillis = new ConcurrentHashMap<>();
   private final HeartbeatTurns turns;
+  private final RaftTraffic raftTraffic;
+  private final StallDetector stalls;
+  private final AtomicBoolean healthChanged = new AtomicBoolean();
+  private volatile LeaderReport leaderReport = LeaderReport.NONE;
   private final Object reportLock = new Object();
   private volatile KnownNodes knownNodes;
   private volatile Supplier<MemberTable> table = () -> MemberTable.EMPTY;
   private volatile Consumer<String> refused = reason -> {};
   private final ScheduledExecutorService beat =
-      Executors.newSingleThreadScheduledExecutor(
-          run -> {
-            Thread t = new Thread(run, "membership");
-            t.setDaemon(true);
-            return t;
-          });
+      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("membership"));
 
   /** Creates it without starting it. {@code self} supplies this node's state for each heartbeat. */
   public Membership(
@@ -66,6 +80,8 @@ public final class Membership implements AutoCloseable {
     this.self = self;
     long timeout = settings.suspicionTimeout().toMillis();
     this.intervalMillis = Math.max(25, timeout / BEATS_PER_TIMEOUT);
+    this.raftTraffic = new RaftTraffic(intervalMillis);
+    this.stalls = new StallDetector(intervalMillis, StallDetector::runQueueMillis, events);
     this.turns = new HeartbeatTurns(intervalMillis);
     this.firstMillis = Math.max(intervalMillis, schedule.first().toMillis());
     this.mutual = schedule.mutual();
@@ -88,8 +104,16 @@ public final class Membership implements AutoCloseable {
     synchronized (detector) {
       detector.begin(now() + firstMillis);
     }
-    var unused =
-        beat.scheduleAtFixedRate(this::beat, firstMillis, intervalMillis, TimeUnit.MILLISECONDS);
+    long first = now() + firstMillis;
+    Runnable tick =
+        () -> {
+          stalls.tick(now());
+          if (now() >= first - intervalMillis / 2) {
+            beat();
+          }
+          stalls.sleep(now());
+        };
+    var unused = beat.scheduleWithFixedDelay(tick, 0, intervalMillis, TimeUnit.MILLISECONDS);
   }
 
   private static long now() {
@@ -97,27 +121,71 @@ public final class Membership implements AutoCloseable {
   }
 
   private void beat() {
+    long now = now();
+
     follow(table.get());
-    HeartbeatRequest request = self.get();
+    HeartbeatRequest request = ownState();
+    boolean reports = request.getMembersCount() > 0;
+    if (reports) {
+      leaderReport = LeaderReport.NONE;
+    }
+    boolean news = healthChanged.getAndSet(false) && reports;
+    LeaderReport report = leaderReport;
     for (NodeId peer : knownNodes.others(settings.node())) {
-      if (channels.book().of(peer) != null && needsHeartbeat(peer)) {
+      if (report.about(settings.node(), peer, now).isEmpty()
+          && channels.book().of(peer) != null
+          && needsHeartbeat(peer, news, now)) {
         send(peer, request.toBuilder().setAnswered(turns.answers(peer)).build());
       }
     }
-    reportChanges(detector -> detector.tick(now()));
+    adopt(report, now);
+    reportChanges(detector -> detector.tick(now()), "");
+  }
+
+  /** Counts the peers that the leader hears as alive. */
+  private void adopt(LeaderReport report, long now) {
+    for (Member member : report.state().getMembersList()) {
+      NodeId peer = new NodeId(member.getNode());
+      if (member.getHealth() == Health.ALIVE
+          && report.about(settings.node(), peer, now).isPresent()) {
+        reportChanges(detector -> detector.recordContact(peer, now), report.state().getNode());
+      }
+    }
+  }
+
+  /** A leader with learners adds its {@link LeaderReport}. */
+  private HeartbeatRequest ownState() {
+    HeartbeatRequest state = self.get();
+    return state.getLearnersCount() > 0 && knownNodes.zones().size() > MAX_FULL_MESH
+        ? state.toBuilder().addAllMembers(members()).build()
+        : state;
+  }
+
+  private void recordState(NodeId peer, HeartbeatRequest state) {
+    long now = now();
+    last.put(peer, state);
+    stateMillis.put(peer, now);
+    if (state.getMembersCount() > 0) {
+      long lifetime = MAX_STATE_AGE_MILLIS + 2 * settings.suspicionTimeout().toMillis();
+      leaderReport = new LeaderReport(state, now + lifetime);
+      adopt(leaderReport, now);
+    }
   }
 
   /**
    * A rejected peer gets no heartbeat. It then sends its own, and learns of the rejection from the
    * reply.
    */
-  private boolean needsHeartbeat(NodeId peer) {
+  private boolean needsHeartbeat(NodeId peer, boolean news, long now) {
     if (mutual) {
       return true;
     }
     HeartbeatRequest state = last.get(peer);
     boolean rejected = state != null && !rejectionReason(peer, state).isEmpty();
-    return !rejected && turns.shouldSend(peer, now());
+    Long received = stateMillis.get(peer);
+    boolean fresh = received != null && now + intervalMillis - received <= MAX_STATE_AGE_MILLIS;
+    boolean covered = fresh && raftTraffic.isSteady(peer, now);
+    return !rejected && (news || (!covered && turns.shouldSend(peer, now)));
   }
 
   private void follow(MemberTable now) {
@@ -145,7 +213,7 @@ public final class Membership implements AutoCloseable {
               answers.put(peer, response.getSaid());
               turns.answered(peer);
               if (response.getView() == 0) {
-                last.put(peer, response.getSaid());
+                recordState(peer, response.getSaid());
               }
             }
           }
@@ -161,9 +229,9 @@ public final class Membership implements AutoCloseable {
   /** A heartbeat of another node arrived. */
   public HeartbeatResponse received(HeartbeatRequest request) {
     NodeId peer = new NodeId(request.getNode());
-    last.put(peer, request);
+    recordState(peer, request);
     turns.recordHeartbeat(peer, request.getAnswered(), now());
-    HeartbeatRequest mine = self.get();
+    HeartbeatRequest mine = ownState();
     return HeartbeatResponse.newBuilder()
         .setNode(mine.getNode())
         .setIncarnation(mine.getIncarnation())
@@ -179,26 +247,33 @@ public final class Membership implements AutoCloseable {
     return objection == null ? "" : objection;
   }
 
-  private void recordContact(NodeId peer) {
-    reportChanges(detector -> detector.recordContact(peer, now()));
+  private void recordContact(NodeId peer, RpcTap.Rpc rpc) {
+    if (rpc.kind().equals("Heartbeat")) {
+      raftTraffic.record(peer, now());
+    }
+    reportChanges(detector -> detector.recordContact(peer, now()), "");
   }
 
   /**
    * Reports changes in the order in which they happened. Otherwise a recovered peer could stay dead
    * in the event stream. It reports outside the detector's lock, because the thread that sends a
    * new observer the full state takes that lock.
+   *
+   * @param via the leader that reported a contact; otherwise empty
    */
-  private void reportChanges(Function<FailureDetector, List<FailureDetector.Change>> what) {
+  private void reportChanges(
+      Function<FailureDetector, List<FailureDetector.Change>> what, String via) {
     synchronized (reportLock) {
       List<FailureDetector.Change> changes;
       synchronized (detector) {
         changes = what.apply(detector);
       }
-      changes.forEach(this::report);
+      changes.forEach(change -> report(change, via));
     }
   }
 
-  private void report(FailureDetector.Change change) {
+  private void report(FailureDetector.Change change, String via) {
+    healthChanged.set(true);
     Event.Builder event = Event.newBuilder();
     String peer = change.peer().name();
     switch (change.health()) {
@@ -206,6 +281,7 @@ public final class Membership implements AutoCloseable {
           event
               .getPeerAliveBuilder()
               .setPeer(peer)
+              .setVia(via)
               .setAgain(change.before() != Health.HEALTH_UNKNOWN);
       case DEAD -> event.getPeerDeadBuilder().setPeer(peer).setSilentMillis(change.silentMillis());
       default ->
@@ -263,12 +339,15 @@ public final class Membership implements AutoCloseable {
     synchronized (detector) {
       silent = me ? 0 : detector.silentMillis(node, now());
     }
+    long free = state == null ? 0 : state.getFreeBytes();
+    Optional<Member> reported =
+        me ? Optional.empty() : leaderReport.about(settings.node(), node, now());
     return Member.newBuilder()
         .setNode(node.name())
         .setZone(zoneOf(node))
         .setHealth(health(node))
         .setHeardMillisAgo(silent)
-        .setFreeBytes(state == null ? 0 : state.getFreeBytes())
+        .setFreeBytes(reported.map(Member::getFreeBytes).orElse(free))
         .build();
   }
 

@@ -1,6 +1,6 @@
 package sandstore.node.membership;
 
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 
@@ -9,19 +9,19 @@ import sandstore.wire.RpcTap;
  * before {@link Membership} exists, so {@code Membership} registers later.
  */
 public final class PeerActivity implements RpcTap {
-  private volatile Consumer<NodeId> listener = peer -> {};
+  private volatile BiConsumer<NodeId, Rpc> listener = (peer, rpc) -> {};
 
-  void listen(Consumer<NodeId> heard) {
+  void listen(BiConsumer<NodeId, Rpc> heard) {
     listener = heard;
   }
 
   @Override
   public void received(Rpc rpc) {
-    listener.accept(rpc.from());
+    listener.accept(rpc.from(), rpc);
   }
 
   @Override
   public void answered(Rpc rpc, Object reply, long tookMicros) {
-    listener.accept(rpc.to());
+    listener.accept(rpc.to(), rpc);
   }
 }

@@ -7,9 +7,14 @@
  * of silence, and {@code DEAD} after three. {@link sandstore.node.membership.FailureDetector} is
  * pure; {@link sandstore.node.membership.Membership} has the clock and the network.
  *
- * <p>The detector can be wrong. A one-way cut or a pause makes a healthy node look dead. Raft's
- * safety does not depend on it, and Raft has its own timers. The {@code replicated} topology uses
- * it for failover, and can therefore lose data.
+ * <p><b>Fewer heartbeats.</b> While Raft's heartbeats arrive, a leader and a follower exchange only
+ * their state, every 1.5 seconds or so ({@code RaftTraffic}). Above five nodes, a learner exchanges
+ * heartbeats only with the leader ({@code LeaderReport}).
+ *
+ * <p>The detector can be wrong. {@code StallDetector} reports one cause: a process did not run. A
+ * one-way cut or a pause makes a healthy node look dead. Raft's safety does not depend on it, and
+ * Raft has its own timers. The {@code replicated} topology uses it for failover, and can therefore
+ * lose data.
  *
  * <p><b>Slow nodes.</b> A node can have a slow disk or link while its heartbeats are fast. {@link
  * sandstore.node.membership.SlowNodeDetector} finds such nodes from the latencies of clients. A

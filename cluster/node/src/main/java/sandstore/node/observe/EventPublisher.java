@@ -12,6 +12,7 @@ import sandstore.proto.NodeState;
 import sandstore.proto.SubscribeRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.events.EventLogFile;
+import sandstore.wire.events.IdleEvents;
 
 /**
  * Numbers and stores the events of one incarnation of one node, and sends them to subscribers.
@@ -41,6 +42,7 @@ public final class EventPublisher implements EventReporter, Closeable {
   private final LongSupplier clock;
   private final int queueLimit;
   private final List<EventSubscriber> subscribers = new CopyOnWriteArrayList<>();
+  private volatile Runnable activityListener = () -> {};
   private long sequence;
 
   /**
@@ -65,6 +67,14 @@ public final class EventPublisher implements EventReporter, Closeable {
     for (EventSubscriber subscriber : subscribers) {
       subscriber.offer(stamped);
     }
+    if (!IdleEvents.includes(stamped)) {
+      activityListener.run();
+    }
+  }
+
+  /** Sets the callback for each event that an idle node does not have. It must not block. */
+  public void onActivity(Runnable listener) {
+    activityListener = listener;
   }
 
   Event stamp(Event.Builder event, long number) {
@@ -79,6 +89,16 @@ public final class EventPublisher implements EventReporter, Closeable {
 
   /** The sequence number of the last event; 0 before the first. */
   public synchronized long position() {
+    return sequence;
+  }
+
+  /**
+   * Sends the deferred events, and defers later idle events for this time; 0 defers none.
+   *
+   * @return the sequence number of the last event that is not deferred
+   */
+  public synchronized long flushAndDefer(long millis) {
+    subscribers.forEach(subscriber -> subscriber.flushAndDefer(millis));
     return sequence;
   }
 

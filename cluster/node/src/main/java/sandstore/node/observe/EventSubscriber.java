@@ -15,6 +15,7 @@ import sandstore.proto.Event;
 import sandstore.proto.NodeState;
 import sandstore.proto.SubscribeRequest;
 import sandstore.wire.error.Failures;
+import sandstore.wire.events.IdleEvents;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -23,6 +24,8 @@ import sandstore.wire.transport.DaemonThreads;
  *
  * <p>After a pause, the first event is sent at once. Events of the next {@link #LINGER_NANOS} are
  * sent together, because each separate delivery wakes four threads here and in the subscriber.
+ *
+ * <p>The lab can ask to defer {@link IdleEvents}. They then wait in the queue, and wake no thread.
  */
 final class EventSubscriber implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(EventSubscriber.class);
@@ -45,6 +48,11 @@ final class EventSubscriber implements Closeable {
   /** The sending thread collects events; a new event need not wake it. */
   private boolean lingering;
 
+  private boolean deferrable;
+
+  /** Idle events wait until this time, in {@link System#nanoTime}. */
+  private long deferredUntil = System.nanoTime();
+
   // used only by the sending thread
   private boolean sentSinceLinger;
   private long sentSequence; // the subscriber has all events up to this one
@@ -66,7 +74,8 @@ final class EventSubscriber implements Closeable {
   /**
    * @param position every event after it will be offered
    */
-  void start(SubscribeRequest from, long position) {
+  synchronized void start(SubscribeRequest from, long position) {
+    deferrable = from.getDeferrable();
     new DaemonThreads("events-to-reader").newThread(() -> run(from, position)).start();
   }
 
@@ -80,11 +89,22 @@ final class EventSubscriber implements Closeable {
       queue.clear();
     } else {
       queue.add(event);
-      if (lingering && queue.size() < limit / 2) {
+      if (!IdleEvents.includes(event)) {
+        deferredUntil = event.getNanos();
+      }
+      if ((lingering || event.getNanos() - deferredUntil < 0) && queue.size() < limit / 2) {
         return;
       }
     }
     notifyAll();
+  }
+
+  /** Sends the queued events, and defers later idle events for this time. */
+  synchronized void flushAndDefer(long millis) {
+    if (deferrable) {
+      deferredUntil = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+      notifyAll();
+    }
   }
 
   private synchronized void wake() {

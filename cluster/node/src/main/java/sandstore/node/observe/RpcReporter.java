@@ -18,6 +18,7 @@ import sandstore.proto.RpcSent;
 import sandstore.wire.HeldRpc;
 import sandstore.wire.RpcTap;
 import sandstore.wire.rpc.RpcKinds;
+import sandstore.wire.transport.ActivityPoll;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -60,12 +61,11 @@ public final class RpcReporter implements RpcTap, Closeable {
   private final Set<Long> reportedInFlight = ConcurrentHashMap.newKeySet();
   private final ScheduledExecutorService flusher =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("rpc-counts"));
+  private volatile Runnable onSkip = () -> {};
 
   public RpcReporter(EventReporter reporter, RpcDescriber describer) {
     this(reporter, describer, System::nanoTime);
-    var unused =
-        flusher.scheduleWithFixedDelay(
-            this::flush, FLUSH_MILLIS, FLUSH_MILLIS, TimeUnit.MILLISECONDS);
+    onSkip = new ActivityPoll(flusher, FLUSH_MILLIS, 2, this::flush)::wake;
   }
 
   /** Without the timer: the caller calls {@link #flush}. */
@@ -103,8 +103,7 @@ public final class RpcReporter implements RpcTap, Closeable {
   /** The limit for each kind of event, on each link. */
   private static int perSecond(String kind) {
     return switch (kind) {
-      case "MemberHeartbeat" -> 1;
-      case "WriteChunk", "ReadChunk", "ListChunks" -> 10;
+      case "MemberHeartbeat", "WriteChunk", "ReadChunk", "ListChunks" -> 10;
       default -> 50;
     };
   }
@@ -138,6 +137,7 @@ public final class RpcReporter implements RpcTap, Closeable {
     Key key = key(KindCase.RPC_ANSWERED, rpc, false, "");
     if (!reportedInFlight.remove(rpc.id())) {
       sampler.skip(key, nanos.getAsLong());
+      onSkip.run();
       return;
     }
     Event.Builder event = event(key, rpc.id(), sampler.takeSkipped(key));
@@ -179,7 +179,11 @@ public final class RpcReporter implements RpcTap, Closeable {
   }
 
   private int admit(Key key) {
-    return sampler.admit(key, perSecond(key.kind()), nanos.getAsLong());
+    int skipped = sampler.admit(key, perSecond(key.kind()), nanos.getAsLong());
+    if (skipped < 0) {
+      onSkip.run();
+    }
+    return skipped;
   }
 
   private static Key key(KindCase event, Rpc rpc, boolean reply, String why) {

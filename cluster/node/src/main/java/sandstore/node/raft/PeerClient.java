@@ -7,6 +7,8 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
@@ -151,7 +153,22 @@ final class PeerClient implements RpcClient {
     @Override
     public void onNext(Message reply) {
       connections.listener().onReply(request, reply);
-      complete(reply, null);
+      if (isUpToDate(reply)) {
+        waiting.get().forEach(callback -> callback.complete(reply, null));
+      } else {
+        complete(reply, null);
+      }
+    }
+
+    /**
+     * The next entries of such a follower are in memory. So the network thread can handle its
+     * reply.
+     */
+    private boolean isUpToDate(Message reply) {
+      return request instanceof AppendEntriesRequest append
+          && reply instanceof AppendEntriesResponse answer
+          && answer.getSuccess()
+          && append.getPrevLogIndex() + append.getEntriesCount() >= append.getCommittedIndex();
     }
 
     @Override

@@ -3,6 +3,7 @@ package sandstore.node.raft;
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.GetFileRequestProcessor;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
 import sandstore.wire.server.CallerId;
@@ -31,14 +33,20 @@ import sandstore.wire.server.CallerId;
 final class PeerService {
   private final Executor executor;
   private final RaftMessageListener listener;
+  private final Predicate<AppendEntriesRequest> nonBlocking;
 
   /** The newest request to install a snapshot, answered or not. */
   private final AtomicReference<@Nullable Call> installing = new AtomicReference<>();
 
   /**
    * @param executor grows as needed, so that a long append never holds up a vote
+   * @param nonBlocking these requests run on the network thread, which saves a thread switch
    */
-  PeerService(Executor executor, RaftMessageListener listener) {
+  PeerService(
+      Executor executor,
+      RaftMessageListener listener,
+      Predicate<AppendEntriesRequest> nonBlocking) {
+    this.nonBlocking = nonBlocking;
     this.executor = executor;
     this.listener = listener;
   }
@@ -77,7 +85,11 @@ final class PeerService {
       }
       installing.set(call);
     }
-    executor.execute(() -> processor.handleRequest(call, request));
+    if (request instanceof AppendEntriesRequest append && nonBlocking.test(append)) {
+      processor.handleRequest(call, request);
+    } else {
+      executor.execute(() -> processor.handleRequest(call, request));
+    }
   }
 
   /** One call in progress. */

@@ -26,7 +26,7 @@ final class Proposal implements Closure {
   private final AtomicBoolean finished = new AtomicBoolean();
 
   /**
-   * @param executor completes the future, because its callbacks may block
+   * @param executor completes the future after a failure, because JRaft may hold a lock then
    * @param onFinish runs once, after success or failure
    */
   Proposal(byte[] operation, Executor executor, Runnable onFinish) {
@@ -44,7 +44,7 @@ final class Proposal implements Closure {
   }
 
   void applied(Outcome outcome) {
-    executor.execute(() -> future.complete(outcome));
+    future.complete(outcome);
     finish();
   }
 

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import sandstore.node.journal.QuarantinedException;
 import sandstore.node.journal.VotingGroup;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Claim;
+import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.LogItem;
@@ -31,7 +33,9 @@ import sandstore.proto.Operation;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.events.IdleEvents;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.transport.ActivityPoll;
 import sandstore.wire.transport.DaemonThreads;
 
 /** The journal of topology {@code raft}: this node as a member of a SOFAJRaft group. */
@@ -45,6 +49,7 @@ public final class RaftJournal implements Journal {
   private static final byte[] NO_CONTEXT = {};
   private static final int MAX_RPC_MILLIS = 3_000;
   private static final int TICK_MILLIS = 50;
+  private static final int TICKS_AFTER_ACTIVITY = 20;
   private static final int IDLE_THREAD_SECONDS = 5;
 
   private final JournalContext context;
@@ -58,6 +63,7 @@ public final class RaftJournal implements Journal {
   private final NamespaceStateMachine machine;
   private final Executor executor;
   private final ScheduledExecutorService timer;
+  private final ActivityPoll ticks;
   private final ProposalBatcher<Proposal> batcher;
   private final RaftConnections connections;
   private final ServerServiceDefinition service;
@@ -83,7 +89,7 @@ public final class RaftJournal implements Journal {
     this.settings = context.settings();
     this.policy = policy;
     this.self = Peers.of(settings.node(), settings.generation());
-    EventReporter reporter = context.reporter();
+    EventReporter reporter = this::report;
     this.failStop = new FailStop(reporter, context.fatal());
     this.roles = new RoleReporter(self, reporter);
     this.replication = new ReplicationProgress(reporter);
@@ -92,14 +98,29 @@ public final class RaftJournal implements Journal {
     pool.setKeepAliveTime(IDLE_THREAD_SECONDS, TimeUnit.SECONDS);
     this.executor = pool;
     this.timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("raft-watch"));
+    Runnable tick = () -> Optional.ofNullable(member).ifPresent(RaftMember::tick);
+    this.ticks = new ActivityPoll(timer, TICK_MILLIS, TICKS_AFTER_ACTIVITY, tick);
     this.batcher = new ProposalBatcher<>(timer, this::append);
     this.machine =
         new NamespaceStateMachine(reporter, context.effects(), roles, progress, failStop, executor);
     Runnable onPreVote = () -> Optional.ofNullable(member).ifPresent(RaftMember::preVoteGranted);
-    var listener = new RaftMessageListener(roles, replication, onPreVote);
+    var listener = new RaftMessageListener(roles, replication, onPreVote, ticks::wake);
     long timeout = Math.min(settings.electionTimeout().toMillis(), MAX_RPC_MILLIS);
     this.connections = new RaftConnections(channels, executor, listener, (int) timeout);
-    this.service = new PeerService(executor, listener).definition();
+    this.service = new PeerService(executor, listener, this::canAppendAtOnce).definition();
+  }
+
+  private boolean canAppendAtOnce(AppendEntriesRequest request) {
+    RaftMember m = member;
+    return m != null && m.canAppendAtOnce(request);
+  }
+
+  /** After an event, JRaft's state may change without a callback. */
+  private void report(Event.Builder event) {
+    if (!IdleEvents.includes(event)) {
+      ticks.wake();
+    }
+    context.reporter().report(event);
   }
 
   @Override
@@ -110,7 +131,7 @@ public final class RaftJournal implements Journal {
   @Override
   public void start() throws IOException {
     Path folder = settings.folder().resolve(FOLDER);
-    EventReporter reporter = context.reporter();
+    EventReporter reporter = this::report;
     RaftFiles files =
         RaftFiles.open(
             context.disk(),
@@ -153,9 +174,9 @@ public final class RaftJournal implements Journal {
             this::readingOf);
     lastMember = started;
     member = started;
-    var ticking =
-        timer.scheduleWithFixedDelay(started::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    ticks.wake();
     timer.execute(() -> started.watchLeader(timer));
+    connections.channels().onConnect(peer -> executor.execute(() -> started.onConnect(peer)));
   }
 
   /** Asks the peers whether this node has lost state. A new node has none to lose. */
@@ -179,12 +200,19 @@ public final class RaftJournal implements Journal {
     }
   }
 
-  /** Adds the state at which this process started, and the current version of term and vote. */
+  /**
+   * Adds the state at which this process started, the version of term and vote, and a leader's
+   * learners.
+   */
   @Override
   public void addToHeartbeat(HeartbeatRequest.Builder heartbeat) {
     RaftFiles files = opened;
     if (files != null) {
       heartbeat.setClaim(claim).setMetaVersion(files.meta().version());
+    }
+    RaftMember m = member;
+    if (m != null && leads()) {
+      heartbeat.addAllLearners(m.learners());
     }
   }
 

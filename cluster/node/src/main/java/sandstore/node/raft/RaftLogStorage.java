@@ -45,6 +45,7 @@ final class RaftLogStorage implements LogStorage {
   private final JournalEvents events;
   private final FailStop failStop;
   private final AtomicLong bytesAppended;
+  private final RecentEntries recent = new RecentEntries();
   private @Nullable Configuration reported;
 
   RaftLogStorage(RecordLog log, Path folder, EventReporter reporter, FailStop failStop) {
@@ -113,7 +114,8 @@ final class RaftLogStorage implements LogStorage {
   @Override
   public @Nullable LogEntry getEntry(long index) {
     try {
-      RecordLog.Entry entry = log.get(index);
+      RecordLog.Entry cached = index < log.firstIndex() ? null : recent.get(index);
+      RecordLog.Entry entry = cached == null ? log.get(index) : cached;
       return entry == null ? null : DECODER.decode(entry.payload());
     } catch (QuarantinedException e) {
       failStop.damaged(e);
@@ -150,6 +152,7 @@ final class RaftLogStorage implements LogStorage {
     if (!change(() -> log.append(records))) {
       return 0;
     }
+    records.forEach(recent::add);
     bytesAppended.addAndGet(bytes);
     long first = records.get(0).index();
     events.appended(log, first, first + records.size() - 1, summaries(entries, bytes));
@@ -207,6 +210,7 @@ final class RaftLogStorage implements LogStorage {
         operations.add(LogItemFormat.summary(item(entry)));
       }
     }
+    recent.clear();
     boolean done = change(truncation);
     if (done && first <= last) {
       events.truncated(first, last, terms, operations);

@@ -10,9 +10,11 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -34,7 +36,7 @@ import sandstore.wire.NodeId;
  */
 final class RaftMember {
   private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
-  private static final long ROLE_POLL_MILLIS = 250;
+  private static final long MAX_POLL_MILLIS = 1000;
   private static final long PREPARE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long SNAPSHOT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final Executor RETRY_EXECUTOR =
@@ -58,6 +60,8 @@ final class RaftMember {
   private boolean prepared; // ticks only
   private final long startedAt = System.nanoTime();
   private final ElectionTimer electionTimer;
+  private final long pollMillis;
+  private volatile List<String> learners = List.of();
   private volatile long grantedAt; // of the newest pre-vote
 
   RaftMember(
@@ -83,6 +87,7 @@ final class RaftMember {
     this.electionTimer =
         new ElectionTimer(
             electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), Utils.monotonicMs());
+    this.pollMillis = Math.min(MAX_POLL_MILLIS, electionTimeout.toMillis());
     internals.disableElectionTimer();
   }
 
@@ -90,11 +95,27 @@ final class RaftMember {
     return node;
   }
 
+  /** The learners at the last tick. Takes no lock of JRaft. */
+  List<String> learners() {
+    return learners;
+  }
+
+  boolean canAppendAtOnce(AppendEntriesRequest request) {
+    return internals.canAppendAtOnce(request.getTerm(), request.getPrevLogIndex());
+  }
+
+  void onConnect(NodeId peer) {
+    internals.retryNow(other -> peer.equals(Peers.node(other)));
+  }
+
   LogReader log() {
     return log;
   }
 
-  /** Reports changes. Runs every 50 ms on one thread. An exception would end the schedule. */
+  /**
+   * Reports changes. Runs on one thread: every 50 ms after activity, and otherwise with the
+   * election timer. An exception would end the schedule.
+   */
   void tick() {
     try {
       long applied = node.getLastAppliedLogIndex();
@@ -105,6 +126,7 @@ final class RaftMember {
       if (oddTick) {
         NodeInternals.View view = internals.view();
         roles.compare(view);
+        learners = Peers.names(view.configuration().getLearners());
         preloadDescriptors();
         replication.report(replication.of(internals.replications(), view.term()));
         snapshotIfDue(applied);
@@ -130,7 +152,8 @@ final class RaftMember {
 
   /** Starts an election whenever the election timer expires. Repeats until the shutdown. */
   void watchLeader(ScheduledExecutorService timer) {
-    long next = ROLE_POLL_MILLIS;
+    tick();
+    long next = pollMillis;
     try {
       if (internals.isFollower()) {
         campaignIfDue();
@@ -142,7 +165,7 @@ final class RaftMember {
       }
     }
     if (!stopped && !timer.isShutdown()) {
-      long delay = Math.min(next, ROLE_POLL_MILLIS);
+      long delay = Math.min(next, pollMillis);
       var unused = timer.schedule(() -> watchLeader(timer), delay, TimeUnit.MILLISECONDS);
     }
   }

@@ -18,13 +18,19 @@ final class RaftMessageListener {
   private final RoleReporter roles;
   private final ReplicationProgress replication;
   private final Runnable preVoteGranted;
+  private final Runnable onActivity;
   private final Map<NodeId, Long> fetchedAt = new ConcurrentHashMap<>();
 
   /**
    * @param preVoteGranted runs when this node grants a pre-vote
+   * @param onActivity runs for each request and reply, except for heartbeats
    */
   RaftMessageListener(
-      RoleReporter roles, ReplicationProgress replication, Runnable preVoteGranted) {
+      RoleReporter roles,
+      ReplicationProgress replication,
+      Runnable preVoteGranted,
+      Runnable onActivity) {
+    this.onActivity = onActivity;
     this.roles = roles;
     this.replication = replication;
     this.preVoteGranted = preVoteGranted;
@@ -38,7 +44,14 @@ final class RaftMessageListener {
     }
   }
 
+  private void noteActivity(Message request) {
+    if (!(request instanceof AppendEntriesRequest append && RaftRpcDescriber.isHeartbeat(append))) {
+      onActivity.run();
+    }
+  }
+
   void onReply(Message request, Message reply) {
+    noteActivity(request);
     if (request instanceof AppendEntriesRequest append
         && reply instanceof AppendEntriesResponse answer) {
       replication.answered(append, answer);
@@ -46,6 +59,7 @@ final class RaftMessageListener {
   }
 
   void onRequest(NodeId from, Message request) {
+    noteActivity(request);
     if (request instanceof AppendEntriesRequest append) {
       roles.onLeaderContact(from, append.getTerm());
     } else if (request instanceof GetFileRequest) {

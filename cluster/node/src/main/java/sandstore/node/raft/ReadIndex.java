@@ -41,6 +41,9 @@ final class ReadIndex {
 
   private static final long MAX_WAIT_NANOS = 1_000_000;
 
+  /** JRaft's own timeout would start a timer that wakes up each millisecond, for ever. */
+  private static final long NO_TIMEOUT = -1;
+
   private final Consumer<ReadIndexClosure> node;
   private final BooleanSupplier leaderKnown;
   private final ScheduledExecutorService timer;
@@ -131,7 +134,7 @@ final class ReadIndex {
     private void run() {
       try {
         node.accept(
-            new ReadIndexClosure() {
+            new ReadIndexClosure(NO_TIMEOUT) {
               @Override
               public void run(Status status, long index, byte[] context) {
                 answered(status, index);

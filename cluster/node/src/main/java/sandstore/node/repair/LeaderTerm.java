@@ -32,7 +32,7 @@ final class LeaderTerm {
   static CompletableFuture<Journal.Outcome> propose(Journal journal, Operation.Builder operation) {
     return journal
         .propose(operation.setAtMillis(System.currentTimeMillis()).build())
-        .thenApply(
+        .thenApplyAsync(
             outcome -> {
               OperationResult result = outcome.result();
               if (result.hasFailure()) {

@@ -33,15 +33,18 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.transport.ActivityPoll;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
- * Runs all repair work on one thread, every 250 ms: each node compares its own replicas with the
- * metadata, and the leader repairs those of all nodes.
+ * Runs all repair work on one thread, every 250 ms, or once a second on an idle node: each node
+ * compares its own replicas with the metadata, and the leader repairs those of all nodes.
  */
 public final class RepairScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RepairScheduler.class);
   private static final long EVERY_MILLIS = 250;
+  private static final long IDLE_EVERY_MILLIS = 1_000;
+  private static final int TICKS_AFTER_ACTIVITY = 8;
 
   /** Copies 1 GiB in 8 s, and leaves most of the throughput of a usual disk to clients. */
   private static final long DEFAULT_BYTES_PER_SECOND = 128L << 20;
@@ -58,6 +61,8 @@ public final class RepairScheduler implements AutoCloseable {
   private final Supplier<RepairSettings> repairSettings;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("upkeep"));
+  private final ActivityPoll ticks =
+      new ActivityPoll(thread, EVERY_MILLIS, TICKS_AFTER_ACTIVITY, this::tick);
   private final ReplicaReporter replicaReporter;
   private final Scrubber scrubber;
   private final ReplicationRepair repair;
@@ -100,7 +105,13 @@ public final class RepairScheduler implements AutoCloseable {
   public void start() {
     var unused =
         thread.scheduleWithFixedDelay(
-            this::tick, EVERY_MILLIS, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+            this::tick, IDLE_EVERY_MILLIS, IDLE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+    wake();
+  }
+
+  /** Something has happened on this node, so there may be work. */
+  public void wake() {
+    ticks.wake();
   }
 
   /** Runs a tick at once, so that the next copy can start when one has ended. */
@@ -137,6 +148,9 @@ public final class RepairScheduler implements AutoCloseable {
     long leftNanos = absences.graceLeftNanos(nowNanos, graceNanos());
     graceTime.tick(namespace, cluster, leftNanos, nowNanos);
     FencingIndex.Point fence = repair.isIdle(namespace, cluster) ? null : LeaderTerm.fence(journal);
+    if (fence != null || leftNanos > 0) {
+      wake();
+    }
     if (fence != null) {
       long bytesPerSecond =
           orDefault(repairSettings.get().getBytesPerSecond(), DEFAULT_BYTES_PER_SECOND);

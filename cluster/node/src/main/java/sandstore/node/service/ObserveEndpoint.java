@@ -42,7 +42,8 @@ public final class ObserveEndpoint extends ObserveServiceGrpc.ObserveServiceImpl
   @Override
   public void position(PositionRequest request, StreamObserver<PositionResponse> to) {
     var reply = PositionResponse.newBuilder().setIncarnation(publisher.incarnation());
-    UnaryReply.with(to, () -> reply.setSequence(publisher.position()).build());
+    reply.setSequence(publisher.flushAndDefer(request.getDeferMillis()));
+    UnaryReply.with(to, reply::build);
   }
 
   @Override

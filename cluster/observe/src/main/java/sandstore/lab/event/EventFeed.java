@@ -1,12 +1,7 @@
 package sandstore.lab.event;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +18,7 @@ import sandstore.wire.DefiniteFailure;
  * folded. Other callers wait while the queue is full.
  */
 public final class EventFeed {
-  private static final int QUEUE = 1 << 16;
-  private static final int BATCH = 256;
+  private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(1);
   private static final Runnable NOTHING = () -> {};
 
   /** Makes the next view. */
@@ -32,10 +26,8 @@ public final class EventFeed {
     ClusterView fold(ClusterView before, Event event);
   }
 
-  /** An entry of the queue. A hidden event is not folded, but its callback runs. */
-  private record Item(Event event, Runnable folded, boolean hidden, boolean last) {}
-
-  private final BlockingQueue<Item> queue = new LinkedBlockingQueue<>(QUEUE);
+  private final EventQueue queue;
+  private final PausedStalls pausedStalls = new PausedStalls();
   private final EventLog log;
   private final Object changed = new Object();
   private final Folding folding;
@@ -45,11 +37,17 @@ public final class EventFeed {
   private volatile ClusterView view;
   private volatile @Nullable RuntimeException broken;
 
+  // used only by the feed's thread
+  private boolean open = true;
+  private long lastNanos = System.nanoTime();
+
   public EventFeed(ClusterView start, Folding folding, ViewListeners listeners) {
     this.view = start;
     this.log = new EventLog(EventLog.CAPACITY, start);
     this.folding = folding;
     this.listeners = listeners;
+    this.queue =
+        new EventQueue(System::nanoTime, () -> listeners.needLiveEvents() || log.isFollowed());
     this.thread = new Thread(this::run, "event-feed");
     thread.setDaemon(true);
     thread.start();
@@ -77,30 +75,27 @@ public final class EventFeed {
    * @param folded runs on the feed's thread once the view has the event; must not block
    */
   void submit(Event event, Runnable folded) {
-    put(new Item(event, folded, eventFilter.hides(event), false));
+    queue.put(new QueuedEvent(event, folded, eventFilter.hides(event)));
   }
 
-  private void put(Item item) {
-    Uninterruptibles.putUninterruptibly(queue, item); // an interrupt must not lose an event
+  /** Lets these nodes defer their events while the cluster is idle; see {@link EventQueue}. */
+  public void deferIdleEvents(IdleEventSource nodes) {
+    queue.setSource(nodes);
+  }
+
+  /** Waits up to a second for deferred events, and keeps all events live for some seconds. */
+  public void keepLive() {
+    if (queue.markActive()) {
+      settle(FETCH_TIMEOUT);
+    }
   }
 
   private void run() {
-    List<Item> batch = new ArrayList<>();
     try {
-      boolean open = true;
       while (open) {
-        batch.add(queue.take());
-        queue.drainTo(batch, BATCH);
-        for (Item item : batch) {
-          if (item.last()) {
-            open = false;
-          } else if (item.hidden()) {
-            item.folded().run();
-          } else {
-            fold(item);
-          }
-        }
-        batch.clear();
+        EventQueue.Batch batch = queue.take();
+        batch.deferred().forEach(entry -> fold(entry, entry.event().getNanos()));
+        batch.live().forEach(entry -> fold(entry, Long.MAX_VALUE));
         wake();
       }
     } catch (InterruptedException e) {
@@ -112,13 +107,17 @@ public final class EventFeed {
     }
   }
 
-  private void fold(Item item) {
-    LabEvent event = new LabEvent(log.last() + 1, System.nanoTime(), item.event());
-    ClusterView after = folding.fold(view, item.event());
-    log.add(event, after);
-    view = after;
-    listeners.publish(event, after);
-    item.folded().run();
+  /** The event gets the given time, but not one in the future or before the previous event. */
+  private void fold(QueuedEvent entry, long nanos) {
+    if (!entry.hidden()) {
+      lastNanos = Math.max(lastNanos, Math.min(nanos, System.nanoTime()));
+      LabEvent event = new LabEvent(log.last() + 1, lastNanos, pausedStalls.mark(entry.event()));
+      ClusterView after = folding.fold(view, event.event());
+      log.add(event, after);
+      view = after;
+      listeners.publish(event, after);
+    }
+    entry.folded().run();
   }
 
   private void wake() {
@@ -176,8 +175,10 @@ public final class EventFeed {
    */
   public void settle(Duration atMost) {
     CountDownLatch folded = new CountDownLatch(1);
-    Item mark = new Item(Event.getDefaultInstance(), folded::countDown, true, false);
-    if (Thread.currentThread() == thread || !thread.isAlive() || !queue.offer(mark)) {
+
+    if (Thread.currentThread() == thread
+        || !thread.isAlive()
+        || !queue.offerMarker(folded::countDown)) {
       return;
     }
     try {
@@ -189,7 +190,7 @@ public final class EventFeed {
 
   /** Folds what has been submitted so far, then ends. */
   public void finish() throws InterruptedException {
-    put(new Item(Event.getDefaultInstance(), NOTHING, false, true));
+    queue.put(QueuedEvent.marker(() -> open = false));
     thread.join();
   }
 }

@@ -22,6 +22,9 @@ public final class EventLog implements EventTimeline {
   private long begin = 1;
   private long last;
 
+  /** When {@link #awaitAfter} was last called. */
+  private long followedNanos = System.nanoTime() - EventQueue.PERIOD.toNanos();
+
   /**
    * @param start the view before the first event
    */
@@ -108,8 +111,14 @@ public final class EventLog implements EventTimeline {
     return events;
   }
 
+  /** Whether a reader has recently waited for new events. */
+  synchronized boolean isFollowed() {
+    return System.nanoTime() - followedNanos < EventQueue.PERIOD.toNanos();
+  }
+
   /** Like {@link #after}, but waits until there is one. */
   public synchronized List<LabEvent> awaitAfter(long order, int limit) throws InterruptedException {
+    followedNanos = System.nanoTime();
     while (last <= order) {
       wait();
     }

@@ -25,7 +25,7 @@ import sandstore.proto.SubscribeRequest;
  */
 public final class NodeSubscription {
   /** The maximum number of events of one node that are received but not yet folded. */
-  private static final int WINDOW = 512;
+  private static final int WINDOW = 2048;
 
   private static final long PAUSE_MILLIS = 20;
 
@@ -75,21 +75,23 @@ public final class NodeSubscription {
   /**
    * Asks the node for its latest sequence. Completes when all events up to it are submitted, or
    * when the node fails to answer within {@code atMost}.
+   *
+   * @param defer how long the node may defer its later idle events
    */
-  public CompletableFuture<Void> caughtUp(Duration atMost) {
+  public CompletableFuture<Void> caughtUp(Duration atMost, Duration defer) {
     CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     try {
-      ask(atMost, caughtUp);
+      ask(atMost, defer, caughtUp);
     } catch (RuntimeException e) {
       caughtUp.complete(null); // the node has no address now
     }
     return caughtUp;
   }
 
-  private void ask(Duration atMost, CompletableFuture<Void> caughtUp) {
+  private void ask(Duration atMost, Duration defer, CompletableFuture<Void> caughtUp) {
     node.withDeadlineAfter(atMost.toNanos(), TimeUnit.NANOSECONDS)
         .position(
-            PositionRequest.getDefaultInstance(),
+            PositionRequest.newBuilder().setDeferMillis((int) defer.toMillis()).build(),
             new StreamObserver<PositionResponse>() {
               @Override
               public void onNext(PositionResponse position) {
@@ -121,7 +123,11 @@ public final class NodeSubscription {
 
   public void open() {
     SubscribeRequest from =
-        SubscribeRequest.newBuilder().setIncarnation(incarnation).setAfterSequence(last).build();
+        SubscribeRequest.newBuilder()
+            .setIncarnation(incarnation)
+            .setAfterSequence(last)
+            .setDeferrable(true)
+            .build();
     node.subscribe(from, new Stream());
   }
 

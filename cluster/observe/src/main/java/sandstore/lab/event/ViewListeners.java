@@ -1,8 +1,10 @@
 package sandstore.lab.event;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import sandstore.lab.view.ClusterView;
@@ -19,8 +21,24 @@ public final class ViewListeners {
 
   private final List<BlockingQueue<Update>> queues = new CopyOnWriteArrayList<>();
 
-  /** Adds a listener. Close the returned handle to remove it. */
+  private final Set<AutoCloseable> live = ConcurrentHashMap.newKeySet();
+
+  /** Adds a listener that needs each event at once. Close the returned handle to remove it. */
   public AutoCloseable add(BiConsumer<LabEvent, ClusterView> listener) {
+    AutoCloseable handle = addDeferrable(listener);
+    live.add(handle);
+    return () -> {
+      live.remove(handle);
+      handle.close();
+    };
+  }
+
+  boolean needLiveEvents() {
+    return !live.isEmpty();
+  }
+
+  /** Like {@link #add}, but the heartbeats of an idle cluster may arrive some seconds late. */
+  public AutoCloseable addDeferrable(BiConsumer<LabEvent, ClusterView> listener) {
     BlockingQueue<Update> queue = new ArrayBlockingQueue<>(QUEUE);
     Thread thread = new Thread(() -> deliver(queue, listener), "listener");
     thread.setDaemon(true);

@@ -10,6 +10,8 @@
  * <p>{@code EventLog} keeps the latest events, and some views, so that any earlier view can be
  * computed again.
  *
+ * <p>The heartbeats of an idle cluster arrive in batches ({@code EventQueue}).
+ *
  * <p>An incident hides its cause: {@code EventFilter} holds back the events that would name it.
  */
 @NullMarked

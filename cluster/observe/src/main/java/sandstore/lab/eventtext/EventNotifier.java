@@ -30,6 +30,8 @@ public final class EventNotifier {
 
   private static final long GAP_MILLIS = 1_000;
   private static final int MAX_ALARMS = 20;
+  private static final String BUSY_HINT =
+      ". That can cause elections. Fewer nodes or up --pace slow help";
 
   /** Kinds of notes, the most important first, with singular and plural. */
   private enum Topic {
@@ -85,6 +87,7 @@ public final class EventNotifier {
   private ClusterView before;
   private long nextMillis = Long.MIN_VALUE;
   private int droppedAlarms;
+  private boolean stallPrinted;
 
   /** Starts at this view. Nothing in it is printed. */
   public EventNotifier(ClusterView view) {
@@ -116,6 +119,9 @@ public final class EventNotifier {
     if (notify && isNews(event, after)) {
       if (EventImportance.of(event) == EventImportance.LOUD) {
         alarm(EventSentence.of(event));
+      } else if (event.hasNodeStalled()) {
+        stallPrinted = true;
+        alarm(EventSentence.of(event) + BUSY_HINT);
       } else {
         note(event);
       }
@@ -140,6 +146,7 @@ public final class EventNotifier {
   private boolean isNews(Event event, ClusterView after) {
     return EventImportance.of(event) != EventImportance.ROUTINE
         && !event.hasOperationUnknown() // its command or job reports it
+        && !(event.hasNodeStalled() && stallPrinted)
         && !foundDeadBefore(event)
         && !isAboutStartingNode(event)
         && (!before.nodes().equals(after.nodes())

@@ -4,6 +4,7 @@ import java.util.Locale;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
 import sandstore.proto.NodeJudged;
+import sandstore.proto.NodeStalled;
 import sandstore.proto.RepairAwaits;
 import sandstore.proto.RpcAnswered;
 import sandstore.proto.Work;
@@ -123,8 +124,9 @@ public final class EventSentence {
       case PEER_SUSPECTED -> fillTemplate(SILENCE + " and suspects that it is down");
       case PEER_DEAD -> fillTemplate(SILENCE + " and considers it dead");
       case PEER_ALIVE ->
-          fillTemplate("{self} hears {peer} ")
+          fillTemplate("{self} hears {peer} [through {via} ]")
               + (event.getPeerAlive().getAgain() ? "again" : "for the first time");
+      case NODE_STALLED -> stall(event.getNodeStalled());
       case NODE_JUDGED -> slowNode(event.getNodeJudged());
       case MEMBER_REGISTERED ->
           fillTemplate(MEMBER + "is registered after its start number {incarnation}");
@@ -205,6 +207,17 @@ public final class EventSentence {
     long micros = rpc.getTookMicros();
     String took = micros <= 0 ? "" : String.format(Locale.ROOT, " after %.1f ms", micros / 1e3);
     return fillTemplate("{to} answered {self}'s {kind}") + how + took + fillTemplate(LIKE_IT);
+  }
+
+  private String stall(NodeStalled stall) {
+    String busy =
+        "the machine was busy" + (stall.getBusy() ? "" : ", or the process was suspended");
+    return String.format(
+        Locale.ROOT,
+        "%s did not run for %.1f s: %s",
+        event.getNode(),
+        stall.getMillis() / 1e3,
+        stall.getPaused() ? "the lab had paused it" : busy);
   }
 
   private static String slowNode(NodeJudged node) {

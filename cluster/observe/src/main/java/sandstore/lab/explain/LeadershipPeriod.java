@@ -3,7 +3,9 @@ package sandstore.lab.explain;
 import static sandstore.lab.explain.EventStory.by;
 
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
@@ -28,10 +30,30 @@ final class LeadershipPeriod {
     String leader = began.get().event().getNode();
     long from = began.get().order() + 1;
     var cause = story.newestIn(from, event.order() - 1, e -> silences(e, leader, node.name()));
+    if (cause.filter(e -> !e.event().hasLeaderStepped()).isEmpty()) {
+      Optional<LabEvent> stall =
+          story.citeNewest(e -> stalledBefore(e, leader, event.event(), story.view()));
+      if (stall.isPresent()) {
+        return EventSentence.of(stall.get().event());
+      }
+    }
     cause.ifPresent(story::cite);
     return cause
         .map(e -> clause(e.event(), leader, node.name()))
         .orElse("it heard nothing from " + leader + " for too long (the lab did not see why)");
+  }
+
+  /**
+   * Whether the leader stalled within two timeouts before the election. A node reports a stall only
+   * when it runs again, so the times decide, and not the order of the events.
+   */
+  private static boolean stalledBefore(Event e, String leader, Event election, ClusterView view) {
+    if (!e.hasNodeStalled() || !e.getNode().equals(leader)) {
+      return false;
+    }
+    long timeout = view.node(new NodeId(leader)).map(NodeView::electionTimeoutMillis).orElse(0L);
+    long endedAfter = TimeUnit.NANOSECONDS.toMillis(e.getNanos() - election.getNanos());
+    return endedAfter < e.getNodeStalled().getMillis() && endedAfter > -2 * timeout;
   }
 
   private static boolean silences(Event e, String leader, String node) {

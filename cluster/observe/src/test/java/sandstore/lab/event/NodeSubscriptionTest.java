@@ -88,12 +88,12 @@ final class NodeSubscriptionTest {
 
   @Test
   void waitsForTheEventsThatTheNodeHasReported() throws Exception {
-    CompletableFuture<Void> heard = nodeSubscription.caughtUp(LONG);
+    CompletableFuture<Void> heard = nodeSubscription.caughtUp(LONG, Duration.ZERO);
     tell(1);
     tell(2);
     assertThat(answered.await(60, TimeUnit.SECONDS)).isTrue();
     position = 2;
-    nodeSubscription.caughtUp(LONG).get(60, TimeUnit.SECONDS);
+    nodeSubscription.caughtUp(LONG, Duration.ZERO).get(60, TimeUnit.SECONDS);
     assertThat(heard).isNotDone();
     tell(3);
     heard.get(60, TimeUnit.SECONDS);
@@ -106,8 +106,8 @@ final class NodeSubscriptionTest {
   @Test
   void doesNotWaitForASilentOrRestartedNode() throws Exception {
     incarnation = 2;
-    nodeSubscription.caughtUp(LONG).get(60, TimeUnit.SECONDS);
+    nodeSubscription.caughtUp(LONG, Duration.ZERO).get(60, TimeUnit.SECONDS);
     server.shutdownNow().awaitTermination();
-    nodeSubscription.caughtUp(LONG).get(60, TimeUnit.SECONDS);
+    nodeSubscription.caughtUp(LONG, Duration.ZERO).get(60, TimeUnit.SECONDS);
   }
 }

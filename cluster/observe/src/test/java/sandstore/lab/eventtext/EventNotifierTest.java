@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.Trace;
 import sandstore.proto.Event;
+import sandstore.proto.NodeStalled;
 import sandstore.proto.PeerSuspected;
 import sandstore.proto.Role;
 
@@ -75,6 +76,23 @@ class EventNotifierTest {
     waits(2_000);
 
     assertThat(printed).hasSize(1);
+  }
+
+  @Test
+  void aBusyMachineIsNamedOnce() {
+    Trace trace = known(new Trace().up("raft", 3));
+    NodeStalled stall = NodeStalled.newBuilder().setMillis(1300).setBusy(true).build();
+    happens(
+        trace,
+        t -> t.node(3, Event.newBuilder().setNodeStalled(stall.toBuilder().setPaused(true))));
+    happens(trace, t -> t.node(1, Event.newBuilder().setNodeStalled(stall)));
+    happens(trace, t -> t.node(2, Event.newBuilder().setNodeStalled(stall)));
+    waits(2_000);
+
+    assertThat(printed)
+        .singleElement()
+        .asString()
+        .contains("node1 did not run for 1.3 s: the machine was busy", "--pace slow");
   }
 
   @Test

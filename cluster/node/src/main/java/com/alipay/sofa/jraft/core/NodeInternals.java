@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,9 @@ public final class NodeInternals {
 
   /** About twelve days. */
   private static final int NEVER_MILLIS = 1 << 30;
+
+  /** Far below the size of the state machine's queue. */
+  private static final int MAX_UNAPPLIED = 256;
 
   private final NodeImpl node;
 
@@ -88,6 +92,40 @@ public final class NodeInternals {
       }
     }
     return list;
+  }
+
+  /**
+   * Whether an AppendEntries needs neither the disk nor a wait: it continues the log of a follower
+   * in its term, the node's lock is free, and the state machine keeps up.
+   */
+  public boolean canAppendAtOnce(long term, long previousIndex) {
+    if (!node.readLock.tryLock()) {
+      return false;
+    }
+    try {
+      return isFollower()
+          && term == (long) get(TERM)
+          && !((PeerId) get(LEADER)).isEmpty()
+          && previousIndex == lastLogIndex()
+          && previousIndex - node.getLastAppliedLogIndex() < MAX_UNAPPLIED;
+    } finally {
+      node.readLock.unlock();
+    }
+  }
+
+  /**
+   * Makes the replicators of these peers retry now. After a failure they wait for a heartbeat
+   * interval.
+   */
+  public void retryNow(Predicate<PeerId> peers) {
+    ((ReplicatorGroupImpl) get(REPLICATORS))
+        .getReplicatorMap()
+        .forEach(
+            (peer, id) -> {
+              if (peers.test(peer)) {
+                Replicator.unBlockAndSendNow(id);
+              }
+            });
   }
 
   /** The index of the newest entry, durable or not. */

@@ -1,0 +1,71 @@
+package sandstore.node.membership;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import sandstore.node.disk.SystemDisk;
+import sandstore.node.observe.EventReporter;
+import sandstore.proto.Event;
+
+/**
+ * Reports that this process did not run, from a timer that fires late. For its peers, a stalled
+ * node looks dead. Only the timer's thread calls it.
+ */
+final class StallDetector {
+  private static final Path SCHEDULER_STATISTICS = Path.of("/proc/thread-self/schedstat");
+
+  /** The run-queue time is read again after this many ticks, so that old waits do not count. */
+  private static final int TICKS_PER_SAMPLE = 16;
+
+  private final long periodMillis;
+  private final LongSupplier runQueueMillis;
+  private final EventReporter events;
+  private long ticks;
+  private long lastMillis;
+  private long waitedMillis;
+
+  /**
+   * @param periodMillis of the timer; a tick that is one period late is a stall
+   * @param runQueueMillis how long this thread has waited for a processor since its start
+   */
+  StallDetector(long periodMillis, LongSupplier runQueueMillis, EventReporter events) {
+    this.periodMillis = periodMillis;
+    this.runQueueMillis = runQueueMillis;
+    this.events = events;
+  }
+
+  void tick(long nowMillis) {
+    long late = ticks == 0 ? 0 : nowMillis - lastMillis - periodMillis;
+
+    long waitedBefore = waitedMillis;
+    if (ticks++ % TICKS_PER_SAMPLE == 0 || late >= periodMillis) {
+      waitedMillis = runQueueMillis.getAsLong();
+    }
+    if (late >= periodMillis) {
+      Event.Builder event = Event.newBuilder();
+      event
+          .getNodeStalledBuilder()
+          .setMillis(late)
+          .setBusy(waitedMillis - waitedBefore >= late / 2);
+      events.report(event);
+    }
+  }
+
+  /** The timer begins to wait for its next tick. Its own work is no stall. */
+  void sleep(long nowMillis) {
+    lastMillis = nowMillis;
+  }
+
+  /** Reads the second number of Linux's scheduler statistics; 0 on other systems. */
+  static long runQueueMillis() {
+    try {
+      String line =
+          new String(new SystemDisk().readAll(SCHEDULER_STATISTICS), StandardCharsets.US_ASCII);
+      return TimeUnit.NANOSECONDS.toMillis(Long.parseLong(line.split(" ", -1)[1]));
+    } catch (IOException | RuntimeException unknown) {
+      return 0;
+    }
+  }
+}

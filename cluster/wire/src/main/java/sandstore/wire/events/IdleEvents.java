@@ -1,0 +1,23 @@
+package sandstore.wire.events;
+
+import sandstore.proto.EventOrBuilder;
+
+/** The events that an idle cluster repeats: heartbeats, timer resets, and the count of replicas. */
+public final class IdleEvents {
+  private IdleEvents() {}
+
+  /** Whether the event is one of them. */
+  public static boolean includes(EventOrBuilder event) {
+    return switch (event.getKindCase()) {
+      case ELECTION_TIMER_RESET, REPLICATION_COUNTED -> true;
+      case RPC_SENT -> isHeartbeat(event.getRpcSent().getKind());
+      case RPC_RECEIVED -> isHeartbeat(event.getRpcReceived().getKind());
+      case RPC_ANSWERED -> isHeartbeat(event.getRpcAnswered().getKind());
+      default -> false;
+    };
+  }
+
+  private static boolean isHeartbeat(String kind) {
+    return kind.equals("Heartbeat") || kind.equals("MemberHeartbeat");
+  }
+}
