@@ -46,6 +46,7 @@ import sandstore.shell.reply.JsonPrinter;
 import sandstore.shell.reply.PlainPrinter;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.view.command.ReplayCommand;
+import sandstore.shell.warmup.FirstWrite;
 import sandstore.shell.warmup.WarmUp;
 import sandstore.wire.error.ErrorText;
 
@@ -304,6 +305,9 @@ public final class Main {
         prompt.invite(FIRST_HOUR);
       }
       unfinishedLesson(home).ifPresent(prompt::showReminder);
+      if (lab instanceof Lab own) {
+        FirstWrite.prepareIn(own);
+      }
       prompt.run(plainPrinter, !arguments.json);
       return 0;
     }

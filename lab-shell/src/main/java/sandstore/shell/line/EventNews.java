@@ -20,7 +20,8 @@ final class EventNews implements AutoCloseable {
     this.output = output;
     this.notifier = new EventNotifier(lab.view());
     String task = "the news of the cluster";
-    this.subscription = lab.listen((e, after) -> failures.attempt(task, () -> onEvent(e, after)));
+    this.subscription =
+        lab.listenDeferrable((e, after) -> failures.attempt(task, () -> onEvent(e, after)));
   }
 
   private synchronized void onEvent(LabEvent event, ClusterView after) {

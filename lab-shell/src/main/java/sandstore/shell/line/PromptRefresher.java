@@ -1,6 +1,7 @@
 package sandstore.shell.line;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ final class PromptRefresher implements AutoCloseable {
   private final FailureReporter failures;
   private String shown = "";
   private int ticks;
+  private List<Object> inputs = List.of();
 
   /**
    * @param onTick also runs at each tick
@@ -56,6 +58,11 @@ final class PromptRefresher implements AutoCloseable {
       shown = "";
     }
     ClusterView now = lab.view();
+    List<Object> before = inputs;
+    inputs = List.of(now.order(), now.topology(), lab.position(), lab.sidePanel().suggestion());
+    if (!shown.isEmpty() && inputs.equals(before)) {
+      return;
+    }
     String prompt = PromptText.of(lab.position(), now);
     var line = StatusText.of(now, output.columns());
     String looks = prompt + line.toAnsi() + lab.sidePanel().suggestion();

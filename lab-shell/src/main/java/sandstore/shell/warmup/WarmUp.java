@@ -46,6 +46,12 @@ public final class WarmUp {
       status --json
       put --text warm-up /warm-up
       cat /warm-up
+      sample 9MiB large
+      put large /large
+      get /large large.copy
+      put large /large --json
+      mkdir /folder
+      stat /large
       ls /
       elect node2
       expect leader == 'node2' within 10s
@@ -57,6 +63,8 @@ public final class WarmUp {
       kill node2
       expect leader != '' && leader != 'node2' within 20s
       rm /warm-up
+      why leader
+      events --all
       kill node3
       """;
 
@@ -124,7 +132,7 @@ public final class WarmUp {
     ReplyPrinter json = new JsonPrinter(nowhere, nowhere);
     try (Lab lab = new LocalLab(withNodeArchives())) {
       for (String line : COMMANDS.lines().toList()) {
-        CommandResult outcome = lab.run(line, plain);
+        CommandResult outcome = lab.runConfined(line, settings.home(), plain);
         plain.ended(outcome);
         json.ended(outcome);
         if (outcome.status() != 0) {
