@@ -7,6 +7,8 @@
  * and one of its nodes each write an archive. {@code OneJar} joins the class path into one jar,
  * which is faster, too.
  *
+ * <p>{@code FirstWrite} runs later, at a prompt: it prepares the client after {@code up}.
+ *
  * <p>If a part of the session fails, later starts are only slower. The launcher saves the error in
  * its build log.
  */

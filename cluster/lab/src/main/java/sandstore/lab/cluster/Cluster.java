@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
@@ -317,14 +318,13 @@ public final class Cluster implements AutoCloseable {
     return clients.own();
   }
 
-  /**
-   * Prepares {@link #client} for its first write, unless a fault could hold or drop its messages.
-   */
+  /** Prepares {@link #client} for its first write, unless there is a fault or a node is down. */
   public void prepareFirstWrite() {
     Orders config = faults.config();
     try {
-      if (config.getRulesCount() + config.getHoldsCount() + config.getNodeRulesCount() == 0) {
-        clients.own().prepare(Call.DEFAULT);
+      int rules = config.getRulesCount() + config.getHoldsCount() + config.getNodeRulesCount();
+      if (rules == 0 && view().running().size() == nodes().size()) {
+        clients.own().prepare(new Call(Optional.empty(), SETTLE_TIMEOUT, false));
       }
     } catch (StoreException e) {
       LOG.info("the first write is not prepared: {}", e.getMessage());

@@ -11,6 +11,10 @@
  * <p><b>Election timer.</b> In Raft, a heartbeat resets the timer. In JRaft it does not, so {@code
  * ElectionTimer} replaces that timer.
  *
+ * <p><b>Threads.</b> A thread switch costs more than a small append. So the network thread handles
+ * an AppendEntries and its reply if it needs no disk for that ({@code RecentEntries}). JRaft's log
+ * thread writes and forces.
+ *
  * <p><b>Durability.</b> A peer must never forget an acknowledged entry or a vote, even after {@code
  * kill -9} or disk corruption. All files have checksums, and a start compares them. The durable
  * index file gives the minimum length of the log and the minimum version of term and vote. The

@@ -152,11 +152,11 @@ class RpcReporterTest {
   }
 
   @Test
-  void ofMemberHeartbeatsOneASecondIsReported() {
+  void everyMemberHeartbeatIsReportedSoThatNoCountNeedsATimer() {
     for (int i = 0; i < 50; i++) {
       rpcs.sent(rpc(i, "MemberHeartbeat"), REQUEST, 0);
       pass(100);
     }
-    assertThat(count(Event.KindCase.RPC_SENT)).isBetween(4L, 6L);
+    assertThat(count(Event.KindCase.RPC_SENT)).isEqualTo(50);
   }
 }

@@ -48,7 +48,7 @@ final class LeadershipPeriod {
    * when it runs again, so the times decide, and not the order of the events.
    */
   private static boolean stalledBefore(Event e, String leader, Event election, ClusterView view) {
-    if (!e.hasNodeStalled() || !e.getNode().equals(leader)) {
+    if (!e.hasNodeStalled() || e.getNodeStalled().getPaused() || !e.getNode().equals(leader)) {
       return false;
     }
     long timeout = view.node(new NodeId(leader)).map(NodeView::electionTimeoutMillis).orElse(0L);
