@@ -18,6 +18,7 @@ import sandstore.node.journal.Journal;
 import sandstore.node.journal.UnsafeJournal;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.SlowNodeTracker;
+import sandstore.node.membership.StallDetector;
 import sandstore.node.metrics.CallMeter;
 import sandstore.node.metrics.Metrics;
 import sandstore.node.observe.EventPublisher;
@@ -145,6 +146,7 @@ public final class Node implements AutoCloseable {
     port = new NodeServer(settings, network, handlers).start(journal, services(), parts);
     parts.add(journal); // closed before the server, so that it can answer its last requests
     metadata.membership().start();
+    parts.add(StallDetector.start(settings.suspicionTimeout(), new EventTextLog(publisher)));
     parts.add(scheduler).start();
     publisher.onActivity(scheduler::wake);
     if (journal.group().isPresent() && !settings.manual()) {

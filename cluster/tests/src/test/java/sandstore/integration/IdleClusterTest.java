@@ -30,14 +30,14 @@ import sandstore.wire.events.IdleEvents;
 final class IdleClusterTest {
   private static final int HEARTBEATS = 100;
   private static final int MAX_MESSAGES = 3 * HEARTBEATS;
-  private static final int MAX_WAKE_UPS = 30 * HEARTBEATS;
+  private static final int MAX_WAKE_UPS = 45 * HEARTBEATS;
 
   @TempDir Path folder;
 
   @Test
   void anIdleLeaderSendsLittleWakesSeldomAndWritesNothing() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
-      lab.ok("up raft --pace fast; put --text a /a; cat /a");
+      lab.ok("up raft; put --text a /a; cat /a");
       // Registrations and elections are no idle time, so the count begins again after them.
       await().atMost(Duration.ofMinutes(5)).until(() -> countsIdlePeriod(lab));
     }
@@ -55,7 +55,8 @@ final class IdleClusterTest {
                 .map(LabEvent::event)
                 .filter(e -> e.getNode().equals(leader.id().name()))
                 .toList();
-    BooleanSupplier idle = () -> events.get().stream().allMatch(IdleEvents::includes);
+    BooleanSupplier idle =
+        () -> events.get().stream().allMatch(e -> IdleEvents.includes(e) || e.hasNodeStalled());
     await()
         .atMost(Duration.ofMinutes(2))
         .until(() -> !idle.getAsBoolean() || rounds(events.get()) >= HEARTBEATS);

@@ -27,6 +27,13 @@ final class LearnerHeartbeatsTest {
       lab.ok("kill node6; wait health['node7']['node6'] == 'dead' within 60s");
       lab.ok("start node6; wait health['node7']['node6'] == 'alive' within 60s");
 
+      String leader = lab.leader();
+      lab.ok("cut node6 -> " + leader);
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> recentPeersOfNode7(lab).contains("node6") || !lab.leader().equals(leader));
+      lab.ok("wait health['node7']['node6'] == 'alive' within 60s; heal");
+
       lab.ok("partition node1,node2,node3,node4,node5 | node6,node7");
       lab.ok(
           "wait health['node7']['node4'] == 'dead' && health['node7']['node5'] == 'dead' && health['node7']['node6'] == 'alive' within 60s");

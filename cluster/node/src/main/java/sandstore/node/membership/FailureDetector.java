@@ -93,6 +93,11 @@ final class FailureDetector {
     return List.of(change);
   }
 
+  boolean wasEverAlive(NodeId id) {
+    Peer peer = peers.get(id);
+    return peer != null && peer.everAlive;
+  }
+
   Health of(NodeId id) {
     Peer peer = peers.get(id);
     return peer == null ? Health.HEALTH_UNKNOWN : peer.health;

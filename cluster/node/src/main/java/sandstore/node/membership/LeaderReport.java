@@ -9,8 +9,8 @@ import sandstore.wire.NodeId;
 /**
  * The members as the leader sees them. Fifteen nodes have 105 pairs, so learners exchange
  * heartbeats only with the leader. For the other pairs with a learner, both nodes rely on this
- * report. It outlasts an election. When it expires, for example in a minority, all pairs exchange
- * heartbeats again.
+ * report. It outlasts an election, so a learner that is cut off suspects these peers some seconds
+ * later. When it expires, for example in a minority, all pairs exchange heartbeats again.
  *
  * @param state from a heartbeat of the leader, or from its reply to one
  */

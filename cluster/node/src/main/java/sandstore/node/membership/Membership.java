@@ -56,7 +56,7 @@ public final class Membership implements AutoCloseable {
   private final Map<NodeId, Long> stateMillis = new ConcurrentHashMap<>();
   private final HeartbeatTurns turns;
   private final RaftTraffic raftTraffic;
-  private final StallDetector stalls;
+
   private final AtomicBoolean healthChanged = new AtomicBoolean();
   private volatile LeaderReport leaderReport = LeaderReport.NONE;
   private final Object reportLock = new Object();
@@ -81,7 +81,7 @@ public final class Membership implements AutoCloseable {
     long timeout = settings.suspicionTimeout().toMillis();
     this.intervalMillis = Math.max(25, timeout / BEATS_PER_TIMEOUT);
     this.raftTraffic = new RaftTraffic(intervalMillis);
-    this.stalls = new StallDetector(intervalMillis, StallDetector::runQueueMillis, events);
+
     this.turns = new HeartbeatTurns(intervalMillis);
     this.firstMillis = Math.max(intervalMillis, schedule.first().toMillis());
     this.mutual = schedule.mutual();
@@ -104,16 +104,8 @@ public final class Membership implements AutoCloseable {
     synchronized (detector) {
       detector.begin(now() + firstMillis);
     }
-    long first = now() + firstMillis;
-    Runnable tick =
-        () -> {
-          stalls.tick(now());
-          if (now() >= first - intervalMillis / 2) {
-            beat();
-          }
-          stalls.sleep(now());
-        };
-    var unused = beat.scheduleWithFixedDelay(tick, 0, intervalMillis, TimeUnit.MILLISECONDS);
+    var unused =
+        beat.scheduleAtFixedRate(this::beat, firstMillis, intervalMillis, TimeUnit.MILLISECONDS);
   }
 
   private static long now() {
@@ -132,7 +124,7 @@ public final class Membership implements AutoCloseable {
     boolean news = healthChanged.getAndSet(false) && reports;
     LeaderReport report = leaderReport;
     for (NodeId peer : knownNodes.others(settings.node())) {
-      if (report.about(settings.node(), peer, now).isEmpty()
+      if (!reliesOn(report, peer, now)
           && channels.book().of(peer) != null
           && needsHeartbeat(peer, news, now)) {
         send(peer, request.toBuilder().setAnswered(turns.answers(peer)).build());
@@ -140,6 +132,15 @@ public final class Membership implements AutoCloseable {
     }
     adopt(report, now);
     reportChanges(detector -> detector.tick(now()), "");
+  }
+
+  /** If the leader has lost a peer, this node checks it directly: only one link may be cut. */
+  private boolean reliesOn(LeaderReport report, NodeId peer, long now) {
+    Optional<Member> member = report.about(settings.node(), peer, now);
+    synchronized (detector) {
+      return member.isPresent()
+          && (member.get().getHealth() == Health.ALIVE || !detector.wasEverAlive(peer));
+    }
   }
 
   /** Counts the peers that the leader hears as alive. */

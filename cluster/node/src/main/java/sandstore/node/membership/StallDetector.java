@@ -3,17 +3,20 @@ package sandstore.node.membership;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
+import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Reports that this process did not run, from a timer that fires late. For its peers, a stalled
  * node looks dead. Only the timer's thread calls it.
  */
-final class StallDetector {
+public final class StallDetector {
   private static final Path SCHEDULER_STATISTICS = Path.of("/proc/thread-self/schedstat");
 
   /** The run-queue time is read again after this many ticks, so that old waits do not count. */
@@ -36,9 +39,26 @@ final class StallDetector {
     this.events = events;
   }
 
+  /**
+   * Starts a detector on a thread that does nothing else, so that slow work does not look like a
+   * stall.
+   *
+   * @param timeout after which peers suspect this node; stalls of a third of it can be reported
+   * @return stops the thread
+   */
+  public static AutoCloseable start(Duration timeout, EventReporter events) {
+    long period = Math.max(1, timeout.toMillis() / 3);
+    var detector = new StallDetector(period, StallDetector::runQueueMillis, events);
+    var timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("stalls"));
+    Runnable tick = () -> detector.tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    var unused = timer.scheduleWithFixedDelay(tick, 0, period, TimeUnit.MILLISECONDS);
+    return timer::shutdownNow;
+  }
+
   void tick(long nowMillis) {
     long late = ticks == 0 ? 0 : nowMillis - lastMillis - periodMillis;
 
+    lastMillis = nowMillis;
     long waitedBefore = waitedMillis;
     if (ticks++ % TICKS_PER_SAMPLE == 0 || late >= periodMillis) {
       waitedMillis = runQueueMillis.getAsLong();
@@ -53,13 +73,8 @@ final class StallDetector {
     }
   }
 
-  /** The timer begins to wait for its next tick. Its own work is no stall. */
-  void sleep(long nowMillis) {
-    lastMillis = nowMillis;
-  }
-
   /** Reads the second number of Linux's scheduler statistics; 0 on other systems. */
-  static long runQueueMillis() {
+  private static long runQueueMillis() {
     try {
       String line =
           new String(new SystemDisk().readAll(SCHEDULER_STATISTICS), StandardCharsets.US_ASCII);

@@ -32,6 +32,9 @@ import sandstore.wire.NodeId;
 final class PeerClient implements RpcClient {
   private static final long GRACE_MILLIS = 200; // for gRPC to notice a deadline
 
+  /** In this time, a leader appends fewer entries than {@link RecentEntries} holds. */
+  private static final long QUICK_REPLY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   private final PendingProbes probes = new PendingProbes();
   private @Nullable RaftConnections connections;
 
@@ -161,13 +164,14 @@ final class PeerClient implements RpcClient {
     }
 
     /**
-     * The next entries of such a follower are in memory. So the network thread can handle its
-     * reply.
+     * The next entries of such a follower are in memory, or were just written. So the network
+     * thread can handle its reply.
      */
     private boolean isUpToDate(Message reply) {
       return request instanceof AppendEntriesRequest append
           && reply instanceof AppendEntriesResponse answer
           && answer.getSuccess()
+          && System.nanoTime() - sentAt < QUICK_REPLY_NANOS
           && append.getPrevLogIndex() + append.getEntriesCount() >= append.getCommittedIndex();
     }
 

@@ -17,18 +17,13 @@ class StallDetectorTest {
               stalls.add(
                   e.getNodeStalled().getMillis() + (e.getNodeStalled().getBusy() ? " busy" : "")));
 
-  private void tick(long millis) {
-    detector.tick(millis);
-    detector.sleep(millis);
-  }
-
   @Test
   void blamesTheMachineOnlyIfTheThreadWaitedForAProcessor() {
-    tick(10_000);
-    tick(10_599);
-    tick(12_199);
+    detector.tick(10_000);
+    detector.tick(10_599);
+    detector.tick(12_199);
     waited += 900;
-    tick(13_499);
+    detector.tick(13_499);
 
     assertThat(stalls).containsExactly("1300", "1000 busy");
   }

@@ -107,10 +107,7 @@ final class EventQueue {
         && !watched.getAsBoolean();
   }
 
-  /**
-   * Sorts only the idle events before the first other event of each node, so each node keeps its
-   * order.
-   */
+  /** Sorts only the idle events before the first other event. Each node keeps its order. */
   private Batch fetch() throws InterruptedException {
     activity.drainPermits();
     boolean idle = isIdle();
@@ -119,10 +116,16 @@ final class EventQueue {
     List<QueuedEvent> arrived = new ArrayList<>();
     queue.drainTo(arrived);
     Batch batch = new Batch(new ArrayList<>(), new ArrayList<>());
+    long until =
+        arrived.stream()
+            .filter(entry -> !entry.isIdle() && !entry.hidden())
+            .mapToLong(entry -> entry.event().getNanos())
+            .min()
+            .orElse(Long.MAX_VALUE);
     Set<String> active = new HashSet<>();
     for (QueuedEvent entry : arrived) {
       String node = entry.event().getNode();
-      if (!entry.isIdle()) {
+      if (!entry.isIdle() || entry.event().getNanos() > until) {
         active.add(node);
       }
       (active.contains(node) ? batch.live() : batch.deferred()).add(entry);

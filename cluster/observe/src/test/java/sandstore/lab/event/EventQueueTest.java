@@ -42,12 +42,13 @@ class EventQueueTest {
     queue.put(received(1, 60, "Heartbeat"));
     onNodes.addAll(List.of(received(2, 20, "Heartbeat"), received(2, 40, "Heartbeat")));
 
+    onNodes.add(received(2, 61, "Heartbeat"));
     EventQueue.Batch batch = queue.take();
 
     assertThat(batch.deferred())
         .extracting(e -> e.event().getNanos())
         .containsExactly(10L, 20L, 30L, 40L);
-    assertThat(batch.live()).extracting(e -> e.event().getNanos()).containsExactly(50L, 60L);
+    assertThat(batch.live()).extracting(e -> e.event().getNanos()).containsExactly(50L, 60L, 61L);
     assertThat(deferrals).containsExactly(EventQueue.PERIOD.multipliedBy(2), Duration.ZERO);
     assertThat(queue.markActive()).as("still deferring").isFalse();
   }
