@@ -38,8 +38,8 @@ final class Attempt extends ClientStreamTracer.Factory {
   }
 
   /**
-   * Sends the request and waits for the reply. Time in which the lab holds the request counts
-   * neither for the limit nor for the deadline.
+   * Sends the request and waits for the reply. Time in which the lab holds the request or the reply
+   * counts neither for the limit nor for the deadline.
    *
    * @param limit the timeout of this attempt
    * @throws sandstore.wire.StoreException definite if the request was never sent, or if the node

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The deadline of an operation, on the monotonic clock. Time in which the lab holds a request does
- * not count. Thread-safe.
+ * The deadline of an operation, on the monotonic clock. Time in which the lab holds a request or a
+ * reply does not count. Thread-safe.
  */
 final class Deadline {
   private final AtomicLong nanos;

@@ -1,5 +1,6 @@
 package sandstore.wire;
 
+import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
@@ -8,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.transport.Headers;
+import sandstore.wire.transport.HeldTime;
 
 /**
  * Runs the timeout of a call whose reply may be held. The timeout stops when the server reports
@@ -17,25 +19,33 @@ import sandstore.wire.transport.Headers;
  * times out, an empty call flushes the connection.
  */
 final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
+  private final CallOptions options;
   private final long limitNanos;
   private final LinkGate gate;
   private final Consumer<Runnable> flush;
   private final Runnable cancel;
   private @Nullable Future<?> timer;
   private boolean held;
+
+  /** The header that reports a hold can arrive late, so the hold counts from the request on. */
+  private final long heldSinceNanos = System.nanoTime();
+
   private boolean expired;
 
   /**
+   * @param options the time for which the reply is held is added to their {@link HeldTime}
    * @param flush makes the server send its buffered headers, then runs the callback
    * @param cancel cancels the call
    */
   HeldReplyListener(
       ClientCall.Listener<B> listener,
+      CallOptions options,
       long limitNanos,
       LinkGate gate,
       Consumer<Runnable> flush,
       Runnable cancel) {
     super(listener);
+    this.options = options;
     this.limitNanos = limitNanos;
     this.gate = gate;
     this.flush = flush;
@@ -74,8 +84,7 @@ final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
 
   @Override
   public void onMessage(B message) {
-    if (held) {
-      held = false;
+    if (endHold()) {
       startTimer();
     }
     super.onMessage(message);
@@ -84,6 +93,7 @@ final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
   @Override
   public void onClose(Status status, Metadata trailers) {
     stopTimer();
+    endHold();
     boolean inTime;
     synchronized (this) {
       inTime = !expired;
@@ -95,6 +105,16 @@ final class HeldReplyListener<B> extends SimpleForwardingClientCallListener<B> {
     } else {
       timeOut(trailers);
     }
+  }
+
+  /** Returns false if the reply was not held. */
+  private boolean endHold() {
+    if (!held) {
+      return false;
+    }
+    held = false;
+    HeldTime.add(options, System.nanoTime() - heldSinceNanos);
+    return true;
   }
 
   private void timeOut(Metadata trailers) {

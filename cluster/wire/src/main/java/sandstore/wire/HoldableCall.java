@@ -191,7 +191,8 @@ public final class HoldableCall<A, B> extends ClientCall<A, B> implements Messag
     if (pausable) {
       headers.put(Headers.PAUSES_TIMEOUT, "1");
     }
-    var timeout = new HeldReplyListener<>(listener, limitNanos, gate, flush, this::timeOut);
+    var timeout =
+        new HeldReplyListener<>(listener, options, limitNanos, gate, flush, this::timeOut);
     boolean underway =
         pausable
             ? startCall(options.withDeadline(null), timeout)

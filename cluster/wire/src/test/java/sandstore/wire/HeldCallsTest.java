@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.CallOptions;
 import io.grpc.Server;
 import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -25,6 +27,7 @@ import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.ProposeRequest;
 import sandstore.proto.ProposeResponse;
 import sandstore.wire.server.GrpcServers;
+import sandstore.wire.transport.HeldTime;
 
 /** Two processes in one, over a real connection: requests and replies that wait. */
 class HeldCallsTest {
@@ -153,6 +156,21 @@ class HeldCallsTest {
 
     callee.holds().release(List.of(1L), HeldFate.DELIVERED);
     assertThat(index(answer)).isEqualTo(1);
+  }
+
+  @Test
+  void theCallerLearnsHowLongItsReplyWasHeld() throws Exception {
+    obey(REPLIES);
+    HeldTime held = new HeldTime();
+    CallOptions options =
+        held.attachTo(CallOptions.DEFAULT).withDeadlineAfter(20, TimeUnit.SECONDS);
+    var call = channels.to(NODE).newCall(MetadataServiceGrpc.getProposeMethod(), options);
+    var answer = ClientCalls.futureUnaryCall(call, ProposeRequest.getDefaultInstance());
+    assertThat(heard()).isEqualTo("node1 holds 1 reply");
+    callee.holds().release(List.of(1L), HeldFate.DELIVERED);
+
+    assertThat(index(answer)).isEqualTo(1);
+    assertThat(held.total()).isPositive();
   }
 
   @Test

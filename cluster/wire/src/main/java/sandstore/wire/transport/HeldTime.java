@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures how long the lab held a request. The caller's timeout does not count this time.
- * Thread-safe.
+ * Measures how long the lab held a request or its reply. The caller's timeout does not count this
+ * time. Thread-safe.
  */
 public final class HeldTime {
   private static final CallOptions.Key<HeldTime> KEY = CallOptions.Key.create("held-time");
