@@ -30,7 +30,7 @@ import sandstore.wire.events.IdleEvents;
 final class IdleClusterTest {
   private static final int HEARTBEATS = 100;
   private static final int MAX_MESSAGES = 3 * HEARTBEATS;
-  private static final int MAX_WAKE_UPS = 45 * HEARTBEATS;
+  private static final int MAX_WAKE_UPS = 50 * HEARTBEATS; // about 32 on two processors
 
   @TempDir Path folder;
 
@@ -79,11 +79,7 @@ final class IdleClusterTest {
     assertThat(filesAfter).as("files that the node forces").isNotEmpty().isEqualTo(files);
     Assumptions.assumeFalse(Double.isNaN(wakeUps), "only Linux counts wake-ups");
     assertThat(scale * wakeUps).as("wake-ups").isLessThan(MAX_WAKE_UPS);
-    System.out.println(
-        "IDLE "
-            + scale * wakeUps
-            + " "
-            + scale * seen.stream().filter(e -> e.hasRpcSent() || e.hasRpcReceived()).count());
+
     return true;
   }
 

@@ -60,6 +60,7 @@ public final class Membership implements AutoCloseable {
   private final AtomicBoolean healthChanged = new AtomicBoolean();
   private volatile LeaderReport leaderReport = LeaderReport.NONE;
   private final Object reportLock = new Object();
+  private long rounds; // used only by the timer
   private volatile KnownNodes knownNodes;
   private volatile Supplier<MemberTable> table = () -> MemberTable.EMPTY;
   private volatile Consumer<String> refused = reason -> {};
@@ -131,7 +132,10 @@ public final class Membership implements AutoCloseable {
       }
     }
     adopt(report, now);
-    reportChanges(detector -> detector.tick(now()), "");
+    // Before heartbeats begin, silence means nothing. So the first ones get time for their replies.
+    if (mutual || ++rounds >= BEATS_PER_TIMEOUT) {
+      reportChanges(detector -> detector.tick(now()), "");
+    }
   }
 
   /** If the leader has lost a peer, this node checks it directly: only one link may be cut. */
