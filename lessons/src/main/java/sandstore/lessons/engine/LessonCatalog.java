@@ -1,5 +1,6 @@
 package sandstore.lessons.engine;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -22,8 +24,15 @@ import sandstore.lessons.script.LessonReader;
 public record LessonCatalog(List<Lesson> all) {
   private static final int MOST_BYTES = 1 << 20;
 
+  /** Read once: the prompt asks for the next lesson at each key. */
+  private static final Supplier<LessonCatalog> OWN = Suppliers.memoize(LessonCatalog::readOwn);
+
   /** The lessons of the lab. */
   public static LessonCatalog own() {
+    return OWN.get();
+  }
+
+  private static LessonCatalog readOwn() {
     try {
       return of(LessonFiles.own());
     } catch (IOException | LessonException e) {
