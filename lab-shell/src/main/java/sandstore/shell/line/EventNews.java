@@ -40,6 +40,11 @@ final class EventNews implements AutoCloseable {
     notifier.due(nowMillis()).ifPresent(this::print);
   }
 
+  /** Prints a delayed line now, because a command starts or ends. */
+  synchronized void flush() {
+    notifier.flush(nowMillis()).ifPresent(this::print);
+  }
+
   private void print(EventNotifier.Line line) {
     Style style = line.importance() == EventImportance.LOUD ? Style.BAD : Style.DIM;
     if (!output.viewOpen()) { // else the view shows it

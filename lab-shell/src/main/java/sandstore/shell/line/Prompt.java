@@ -206,7 +206,9 @@ public final class Prompt {
               }
               promptPrinter.started(line);
             }
+            news.ifPresent(EventNews::flush);
             CommandResult outcome = running.run(line, printer, resumed);
+            news.ifPresent(EventNews::flush);
             promptPrinter.takeFullScreenResult().ifPresent(result -> show(result, refresher));
             refresher.refresh();
             return outcome;

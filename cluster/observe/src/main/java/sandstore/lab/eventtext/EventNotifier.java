@@ -43,7 +43,7 @@ public final class EventNotifier {
     REPAIR("copy repaired", "copies repaired"),
     STREAM("gap in the stream", "gaps in the stream"),
     RETURN("node heard again", "nodes heard again"),
-    ELECTION("election", "elections"),
+    ELECTION("election began", "elections began"),
     SUSPICION("report of a silent node", "reports of silent nodes"),
     HELD("message waits", "messages wait"),
     OTHER("other event", "other events");
@@ -127,6 +127,14 @@ public final class EventNotifier {
       }
     }
     before = after;
+    return due(nowMillis);
+  }
+
+  /**
+   * Like {@link #due}, without the wait. Below the next command, a line would look like its result.
+   */
+  public Optional<Line> flush(long nowMillis) {
+    nextMillis = Math.min(nextMillis, nowMillis);
     return due(nowMillis);
   }
 

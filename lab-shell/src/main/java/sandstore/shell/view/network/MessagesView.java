@@ -41,7 +41,8 @@ public final class MessagesView implements View {
         new LegendEntry("‖", "held: it waits until deliver or drop names it"),
         new LegendEntry(
             "[A node1.3]", "its name, after a letter for AppendEntries; A' is the reply"),
-        new LegendEntry("A H V P", "AppendEntries, Heartbeat, RequestVote, PreVote"),
+        new LegendEntry("A", "AppendEntries: the leader sends entries of its log"),
+        new LegendEntry("H V P", "Heartbeat, RequestVote, PreVote (could I win?)"),
         new LegendEntry("Report", "a node reports on its chunks, for repair"),
         new LegendEntry("Vouch", "a node that starts asks whether it has lost data"),
         new LegendEntry("t3 5..7", "term 3, entries 5 to 7"),

@@ -21,6 +21,7 @@ import sandstore.lab.reply.Style;
 @AutoService(LabCommand.class)
 @Command(
     name = "help",
+    aliases = "?",
     headerHeading = "Looking",
     description = "Lists the commands, or explains a command with examples.",
     footer = {"  help", "  help kill", "  help network"})

@@ -28,7 +28,7 @@ public final class JobList implements LabCommand {
       Optional<CommandResult> ending = job.result();
       String state =
           ending
-              .map(e -> e.status() == 0 ? "done" : "failed: " + e.message())
+              .map(e -> e.status() == 0 ? "done" : e.outcome() + ": " + e.message())
               .orElse("running, " + Quantities.bytes(job.bytes()) + " so far");
       text.add(job.number() + "  " + job.source() + "  " + state);
       fields.add(
