@@ -6,8 +6,8 @@ import java.util.function.DoubleSupplier;
 /**
  * A follower's election timer. It expires at a random time between 1 and 1.4 election timeouts
  * after the last contact with the leader (Raft, section 5.2). The paper allows up to two timeouts.
- * With pre-votes, the narrower range causes no more split votes, and writes resume sooner. Retries
- * use the wide range.
+ * With the narrower range writes resume sooner, and {@link PreVoteTie} keeps split votes rare.
+ * Retries use the wide range.
  *
  * <p>JRaft has its own timer, but heartbeats do not reset it. It checks for a silent leader only
  * when it fires, which is unpredictable and takes a third of a second longer on average. This timer

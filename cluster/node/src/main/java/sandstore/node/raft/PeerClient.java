@@ -159,7 +159,7 @@ final class PeerClient implements RpcClient {
       if (isUpToDate(reply)) {
         waiting.get().forEach(callback -> callback.complete(reply, null));
       } else {
-        complete(reply, null);
+        complete(connections.listener().afterTieBreak(request, reply), null);
       }
     }
 

@@ -319,7 +319,7 @@ final class RaftMember {
       return id + " has no vote and cannot lead";
     }
     if (node.isLeader(false)) {
-      return id + " leads already";
+      return "it was the leader when the command arrived";
     }
     roles.forceNext();
     return internals.elect() ? "" : id + " cannot stand for election now";

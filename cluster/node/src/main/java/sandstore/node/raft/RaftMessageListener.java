@@ -19,6 +19,7 @@ final class RaftMessageListener {
   private final ReplicationProgress replication;
   private final Runnable preVoteGranted;
   private final Runnable onActivity;
+  private final PreVoteTie tie = new PreVoteTie();
   private final Map<NodeId, Long> fetchedAt = new ConcurrentHashMap<>();
 
   /**
@@ -62,9 +63,20 @@ final class RaftMessageListener {
     noteActivity(request);
     if (request instanceof AppendEntriesRequest append) {
       roles.onLeaderContact(from, append.getTerm());
+    } else if (request instanceof RequestVoteRequest vote) {
+      tie.onRequest(vote, System.nanoTime());
     } else if (request instanceof GetFileRequest) {
       fetchedAt.put(from, System.nanoTime());
     }
+  }
+
+  /** The reply as JRaft must see it: without the pre-vote if this node gives way to another. */
+  Message afterTieBreak(Message request, Message reply) {
+    return request instanceof RequestVoteRequest vote
+            && reply instanceof RequestVoteResponse answer
+            && tie.givesWay(vote, System.nanoTime())
+        ? answer.toBuilder().setGranted(false).build()
+        : reply;
   }
 
   /** Whether the peer has requested a piece of a snapshot since this {@link System#nanoTime}. */

@@ -44,7 +44,7 @@ class RaftJournalTest {
     assertThat(group.member(2).journal.elect()).isEmpty();
     Group.Member leader = group.awaitLeader();
     assertThat(leader.id).isEqualTo(NodeId.of(2));
-    assertThat(leader.journal.elect()).isEqualTo("node2 leads already");
+    assertThat(leader.journal.elect()).contains("was the leader");
 
     long session = Group.openSession(leader);
     Outcome outcome = Group.make(leader, session, 1);
