@@ -29,6 +29,14 @@ final class Diagram {
   private static final int REACH = 6_000;
   private static final int NARROWEST = 6;
 
+  /**
+   * The lab can get the arrival of a message before its departure. The nodes share a monotonic
+   * clock.
+   */
+  static final Comparator<LabEvent> BY_TIME =
+      Comparator.<LabEvent>comparingLong(e -> e.event().getNanos())
+          .thenComparingLong(LabEvent::order);
+
   private final Moment moment;
   private final ViewOptions options;
   private final TreeMap<Long, LabEvent> points = new TreeMap<>();
@@ -126,7 +134,7 @@ final class Diagram {
 
   private Map<Long, Integer> rows(int height) {
     Map<Long, Integer> rowOf = new HashMap<>();
-    List<Long> events = List.copyOf(points.keySet());
+    List<Long> events = points.values().stream().sorted(BY_TIME).map(LabEvent::order).toList();
     int end = Math.max(Math.min(height, events.size()), events.size() - options.down());
     int begin = Math.max(0, end - height);
     for (int i = begin; i < end; i++) {

@@ -2,7 +2,10 @@ package sandstore.shell.view.network;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
@@ -22,29 +25,43 @@ import sandstore.shell.view.events.EventList;
 record LaneLines(Moment moment, Diagram.Grid grid, Map<Long, LabEvent> points) {
 
   void draw(Canvas body) {
-    List<Long> shown = grid.rowOf().keySet().stream().sorted().toList();
+    List<LabEvent> shown =
+        points.values().stream().filter(e -> grid.row(e) != null).sorted(Diagram.BY_TIME).toList();
     if (shown.isEmpty()) {
       return;
     }
     Map<String, NodeSymbol> signs = new HashMap<>();
-    long done = shown.get(0) - 1;
-    var nodes = moment.timeline().viewAt(done).nodes();
+    var orders = shown.stream().mapToLong(LabEvent::order).summaryStatistics();
+    Queue<LabEvent> changes = new PriorityQueue<>(Diagram.BY_TIME);
+    for (long i = orders.getMin(); i <= orders.getMax(); i++) {
+      moment.timeline().event(i).ifPresent(changes::add);
+    }
+    var nodes = moment.timeline().viewAt(orders.getMin() - 1).nodes();
     nodes.forEach((id, n) -> signs.put(id.name(), NodeSymbol.of(n)));
     for (int y = 0; y < body.height(); y++) {
       if (y < shown.size()) {
-        long upTo = shown.get(y);
-        for (long i = done + 1; i <= upTo; i++) {
-          moment.timeline().event(i).ifPresent(e -> change(signs, e.event()));
+        LabEvent e = shown.get(y);
+        while (!changes.isEmpty() && Diagram.BY_TIME.compare(changes.element(), e) <= 0) {
+          change(signs, changes.remove().event());
         }
-        done = upTo;
-        LabEvent e = points.get(upTo);
-        if (e != null) {
-          body.text(0, y, EventList.clock(moment, e), Ink.DIM);
-        }
+        body.text(0, y, clock(e), Ink.DIM);
       }
       int row = y;
       grid.laneX().forEach((name, x) -> lane(body, x, row, signs.get(name)));
     }
+  }
+
+  /** When the event happened; when it arrived if it has no time of its own. */
+  private String clock(LabEvent e) {
+    long zero =
+        moment
+            .timeline()
+            .event(moment.timeline().first())
+            .map(first -> first.event().getNanos())
+            .orElse(0L);
+    return zero == 0
+        ? EventList.clock(moment, e)
+        : String.format(Locale.ROOT, "%8.3f", (e.event().getNanos() - zero) / 1e9);
   }
 
   private static void lane(Canvas body, int x, int y, @Nullable NodeSymbol symbol) {

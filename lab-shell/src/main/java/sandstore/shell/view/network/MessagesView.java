@@ -43,6 +43,12 @@ public final class MessagesView implements View {
             "[A node1.3]", "its name, after a letter for AppendEntries; A' is the reply"),
         new LegendEntry("A", "AppendEntries: the leader sends entries of its log"),
         new LegendEntry("H V P", "Heartbeat, RequestVote, PreVote (could I win?)"),
+        new LegendEntry("Propose", "a client asks for a change; CommitFile, for a new version"),
+        new LegendEntry("PlanUpload", "a client asks which nodes get its chunks"),
+        new LegendEntry(
+            "Stat, Manifest", "a client asks for a file's size, for its list of chunks"),
+        new LegendEntry("StatChunks", "the leader checks that a node has the chunks"),
+        new LegendEntry("ReportLatencies", "a client reports how fast nodes answered"),
         new LegendEntry("Report", "a node reports on its chunks, for repair"),
         new LegendEntry("Vouch", "a node that starts asks whether it has lost data"),
         new LegendEntry("t3 5..7", "term 3, entries 5 to 7"),
