@@ -67,7 +67,7 @@ record LessonText(IntSupplier columns, Audience audience) {
           right + " of " + EventSentence.count(predictions.size(), "prediction") + " came true");
     }
     text.add("concepts: " + String.join(", ", lesson.concepts()));
-    text.add("further reading: " + String.join(", ", lesson.sources()));
+    text.add("papers to read, with section numbers:  " + String.join(", ", lesson.sources()));
     Course.next(LessonCatalog.lessons(), progress)
         .ifPresent(l -> text.add("next lesson: `lesson start " + l.id() + "` (" + l.title() + ")"));
     if (lesson.setup().up().isPresent()) {

@@ -1,14 +1,14 @@
 package sandstore.lab.eventtext;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
@@ -33,32 +33,19 @@ public final class EventNotifier {
   private static final String BUSY_HINT =
       ". That can cause elections. Fewer nodes or up --pace slow help";
 
-  /** Kinds of notes, the most important first, with singular and plural. */
+  /** Kinds of notes, the most important first. */
   private enum Topic {
-    LEADERSHIP("change of leader", "changes of leader"),
-    STEP_DOWN("leader stepped down", "leaders stepped down"),
-    LOST("log truncated", "logs truncated"),
-
-    DEATH("node considered dead", "nodes considered dead"),
-    REPAIR("copy repaired", "copies repaired"),
-    STREAM("gap in the stream", "gaps in the stream"),
-    RETURN("node heard again", "nodes heard again"),
-    ELECTION("election began", "elections began"),
-    SUSPICION("report of a silent node", "reports of silent nodes"),
-    HELD("message waits", "messages wait"),
-    OTHER("other event", "other events");
-
-    private final String one;
-    private final String many;
-
-    Topic(String one, String many) {
-      this.one = one;
-      this.many = many;
-    }
-
-    String counted(int n) {
-      return n == 1 ? "1 " + one : n + " " + many;
-    }
+    LEADERSHIP,
+    STEP_DOWN,
+    LOST,
+    DEATH,
+    REPAIR,
+    STREAM,
+    RETURN,
+    ELECTION,
+    SUSPICION,
+    HELD,
+    OTHER;
 
     static Topic of(KindCase kind) {
       return switch (kind) {
@@ -84,6 +71,10 @@ public final class EventNotifier {
   private final Map<Topic, Set<String>> counted = new EnumMap<>(Topic.class);
 
   private final Map<Topic, String> latest = new EnumMap<>(Topic.class);
+
+  /** When each node finished its start, on the monotonic clock of the machine. */
+  private final Map<String, Long> startedNanos = new HashMap<>();
+
   private ClusterView before;
   private long nextMillis = Long.MIN_VALUE;
   private int droppedAlarms;
@@ -111,6 +102,9 @@ public final class EventNotifier {
   }
 
   private Optional<Line> take(Event event, ClusterView after, long nowMillis, boolean notify) {
+    if (event.hasNodeState()) {
+      startedNanos.put(event.getNode(), event.getNanos());
+    }
     Alarm.of(before, event, after).forEach(this::alarm);
     if (event.hasFaultCleared() || event.hasNodeResumed() || event.hasNodeSpawned()) {
       // Below the reply of heal, an earlier note would look like the result of heal.
@@ -155,6 +149,7 @@ public final class EventNotifier {
     return EventImportance.of(event) != EventImportance.ROUTINE
         && !event.hasOperationUnknown() // its command or job reports it
         && !(event.hasNodeStalled() && stallPrinted)
+        && !event.getElectionStarted().getForced() // elect reports it
         && !foundDeadBefore(event)
         && !isAboutStartingNode(event)
         && (!before.nodes().equals(after.nodes())
@@ -163,6 +158,10 @@ public final class EventNotifier {
 
   private boolean isAboutStartingNode(Event event) {
     String peer = event.hasPeerAlive() ? subject(event) : event.getPeerSuspected().getPeer();
+    long silence = TimeUnit.MILLISECONDS.toNanos(event.getPeerSuspected().getSilentMillis());
+    if (event.getNanos() - silence < startedNanos.getOrDefault(peer, Long.MIN_VALUE)) {
+      return true;
+    }
     return !peer.isEmpty()
         && before.hasNode(new NodeId(peer), n -> n.process() == NodeView.Process.STARTING);
   }
@@ -212,20 +211,10 @@ public final class EventNotifier {
   }
 
   private String notes() {
-    List<String> others = new ArrayList<>();
-    String headline = "";
-    for (Topic topic : counted.keySet()) {
-      int count = counted.getOrDefault(topic, Set.of()).size();
-      if (headline.isEmpty()) {
-        headline = latest.getOrDefault(topic, "");
-        count--;
-      }
-      if (count > 0) {
-        others.add(topic.counted(count));
-      }
-    }
+    String headline = latest.getOrDefault(counted.keySet().iterator().next(), "");
+    int others = counted.values().stream().mapToInt(Set::size).sum() - 1;
     counted.clear();
     latest.clear();
-    return others.isEmpty() ? headline : headline + " (also " + String.join(", ", others) + ")";
+    return others == 0 ? headline : headline + " (the command events shows " + others + " more)";
   }
 }

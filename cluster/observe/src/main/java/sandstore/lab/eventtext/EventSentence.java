@@ -60,7 +60,8 @@ public final class EventSentence {
       case VOTE_CAST -> RaftSentences.vote(event);
       case ROLE_CHANGED -> RaftSentences.role(event);
       case LEADER_ELECTED -> RaftSentences.elected(event);
-      case LEADER_STEPPED -> fillTemplate("{self} stepped down in term {term}[: {reason}]");
+      case LEADER_STEPPED ->
+          fillTemplate("{self} stepped down (stopped leading) in term {term}[: {reason}]");
       case PRE_VOTE_STARTED ->
           fillTemplate("{self} asked whether it would be elected in term {term}");
       case ELECTION_STARTED ->

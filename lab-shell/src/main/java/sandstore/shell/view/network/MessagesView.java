@@ -39,8 +39,7 @@ public final class MessagesView implements View {
         new LegendEntry("··▸", "its reply"),
         new LegendEntry("╳", "lost on the way"),
         new LegendEntry("‖", "held: it waits until deliver or drop names it"),
-        new LegendEntry(
-            "[A node1.3]", "its name, after a letter for AppendEntries; A' is the reply"),
+        new LegendEntry("[A node1.3]", "its kind and its name; A' is the reply to A"),
         new LegendEntry("A", "AppendEntries: the leader sends entries of its log"),
         new LegendEntry("H V P", "Heartbeat, RequestVote, PreVote (could I win?)"),
         new LegendEntry("Propose", "a client asks for a change; CommitFile, for a new version"),

@@ -61,6 +61,9 @@ public final class Elect implements LabCommand {
   }
 
   private static String describe(NodeId node, String refusal) {
-    return node + (refusal.isEmpty() ? " started an election" : " started none: " + refusal);
+    if (refusal.isEmpty()) {
+      return node + " became a candidate at your command";
+    }
+    return node + " started no election: " + refusal;
   }
 }
