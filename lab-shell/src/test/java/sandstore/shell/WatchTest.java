@@ -143,7 +143,7 @@ class WatchTest {
     types(":");
     sees("Esc closes");
     types("a\r");
-    sees("You said a, and so it was:");
+    sees("You said a. That is right:");
     sees(": next");
     types("\t\r");
     sees("Do something.");

@@ -1,5 +1,6 @@
 package sandstore.shell.line;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
 import sandstore.lab.event.LabEvent;
@@ -7,13 +8,24 @@ import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.eventtext.EventNotifier;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
+import sandstore.wire.NodeId;
 
 /** Prints important events above the prompt. {@link EventNotifier} chooses and words them. */
 final class EventNews implements AutoCloseable {
+  private static final long BLOCKED_MILLIS = 2_000;
+  private static final String BLOCKED =
+      "a message of the client is held, and you cannot type while a command runs. Ctrl-C stops"
+          + " the command. With & at its end, it runs in the background";
+
   private final LabSession lab;
   private final TerminalOutput output;
   private final AutoCloseable subscription;
   private EventNotifier notifier;
+
+  /** A command runs, and {@link #BLOCKED} was not printed for it. */
+  private boolean mayBlock;
+
+  private long unblockedMillis;
 
   EventNews(LabSession lab, TerminalOutput output, FailureReporter failures) {
     this.lab = lab;
@@ -38,10 +50,24 @@ final class EventNews implements AutoCloseable {
   /** Prints lines that were delayed. */
   synchronized void tick() {
     notifier.due(nowMillis()).ifPresent(this::print);
+    if (!mayBlock || !holdsClient(lab.view())) {
+      unblockedMillis = nowMillis();
+    } else if (nowMillis() - unblockedMillis >= BLOCKED_MILLIS) {
+      mayBlock = false;
+      output.printAbove(Style.WARN.of(BLOCKED));
+    }
+  }
+
+  private static boolean holdsClient(ClusterView view) {
+    return view.heldMessages().held().stream()
+        .anyMatch(
+            h ->
+                List.of(h.message().getFrom(), h.message().getTo()).contains(NodeId.CLIENT.name()));
   }
 
   /** Prints a delayed line now, because a command starts or ends. */
-  synchronized void flush() {
+  synchronized void onCommand(boolean running) {
+    mayBlock = running;
     notifier.flush(nowMillis()).ifPresent(this::print);
   }
 

@@ -206,9 +206,9 @@ public final class Prompt {
               }
               promptPrinter.started(line);
             }
-            news.ifPresent(EventNews::flush);
+            news.ifPresent(n -> n.onCommand(true));
             CommandResult outcome = running.run(line, printer, resumed);
-            news.ifPresent(EventNews::flush);
+            news.ifPresent(n -> n.onCommand(false));
             promptPrinter.takeFullScreenResult().ifPresent(result -> show(result, refresher));
             refresher.refresh();
             return outcome;

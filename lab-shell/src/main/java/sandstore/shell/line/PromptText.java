@@ -28,8 +28,8 @@ final class PromptText {
     }
     StringBuilder text = new StringBuilder(name);
     text.append(' ').append(leaders(view));
-    if (view.term() > 0) {
-      text.append(" t").append(view.term());
+    if (view.leaderTerm() > 0) {
+      text.append(" t").append(view.leaderTerm());
     }
     String wrong = StatusText.wrong(view);
     if (!wrong.isEmpty()) {

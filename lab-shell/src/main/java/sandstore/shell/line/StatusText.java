@@ -66,8 +66,8 @@ final class StatusText {
           .styled(DEFAULT.foreground(colour(status)), String.valueOf(status.glyph()))
           .append(' ');
     }
-    if (view.term() > 0) {
-      line.append("  term ").append(Long.toString(view.term()));
+    if (view.leaderTerm() > 0) {
+      line.append("  term ").append(Long.toString(view.leaderTerm()));
     }
     long commit = view.nodes().values().stream().mapToLong(NodeView::commitIndex).max().orElse(0);
     if (commit > 0) {

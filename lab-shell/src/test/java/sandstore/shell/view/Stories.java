@@ -90,7 +90,7 @@ public final class Stories {
             new Piece(Kind.TYPED, "`elect node1`"),
             new Piece(Kind.LOOK, "The bar beside each follower is how long it heard nothing."),
             new Piece(Kind.QUESTION, "How many votes will the next leader have?"),
-            new Piece(Kind.GRADED, "You said c, and so it was.\n\nDead or cut off: who can tell?"),
+            new Piece(Kind.GRADED, "You said c. That is right.\n\nDead or cut off: who can tell?"),
             new Piece(Kind.TASK, "Kill node1 and node2. Then take your hands off the keys."),
             new Piece(Kind.TICKED, "two dead"),
             new Piece(Kind.OPEN, "new leader"),

@@ -150,8 +150,8 @@ public final class LessonSession implements SessionExtension {
       goOn(context);
     } else if (task.get().byLearner()) {
       throw new UsageException(
-          "this task is not done yet; still open: " + missing(task.get()),
-          "task shows it again; hint helps");
+          "this task is not done yet; it waits for: " + missing(task.get()),
+          "task shows it again; hint helps; lesson reset starts the screen again");
     } else {
       player.playToNextInput(context); // checks again
     }

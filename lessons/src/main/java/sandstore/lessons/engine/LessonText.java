@@ -183,7 +183,7 @@ record LessonText(IntSupplier columns, Audience audience) {
     }
     String said = graded.answer().map(a -> "You said " + a).orElse("You skipped the question");
     return said
-        + (graded.answer().equals(Optional.of(right)) ? ", and so it was: " : ". It was ")
+        + (graded.answer().equals(Optional.of(right)) ? ". That is right: " : ". It was ")
         + was;
   }
 

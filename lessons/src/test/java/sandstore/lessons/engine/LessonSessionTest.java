@@ -132,7 +132,7 @@ class LessonSessionTest {
   void anAnswerIsUnderstoodAsItIsCopied(String typed) {
     types("lesson start sums.md");
 
-    assertThat(types(typed)).contains("You said a, and so it was: a) Two");
+    assertThat(types(typed)).contains("You said a. That is right: a) Two");
   }
 
   @Test
@@ -178,7 +178,7 @@ class LessonSessionTest {
   void helpComesInStepsAndWhatIsMissingIsSaid() {
     types("lesson start sums.md; a; next; a");
 
-    assertThat(types("next")).isEqualTo("this task is not done yet; still open: led");
+    assertThat(types("next")).isEqualTo("this task is not done yet; it waits for: led");
     assertThat(types("hint")).contains("hint 1 of 2", "Think.");
     assertThat(types("hint")).contains("hint 2 of 2", "kill leader");
     assertThat(types("hint")).contains("hint 2 of 2");

@@ -153,6 +153,7 @@ public final class EventNotifier {
         && !foundDeadBefore(event)
         && !isAboutStartingNode(event)
         && (!before.nodes().equals(after.nodes())
+            || !before.heldMessages().equals(after.heldMessages())
             || !before.invariants().equals(after.invariants()));
   }
 

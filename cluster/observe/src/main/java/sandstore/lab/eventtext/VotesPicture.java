@@ -26,7 +26,12 @@ public final class VotesPicture {
     }
     for (NodeView n : view.nodes().values()) {
       String vote = n.votedFor().map(c -> ", voted for " + c).orElse(", has not voted in it");
-      lines.add(n.id() + " term " + n.term() + vote);
+      lines.add(
+          n.id()
+              + " term "
+              + n.term()
+              + vote
+              + (n.process() == NodeView.Process.EXITED ? " (dead)" : ""));
     }
     return List.copyOf(lines);
   }

@@ -111,6 +111,15 @@ public record ClusterView(
     return nodes.values().stream().filter(n -> n.alive() && n.leads()).toList();
   }
 
+  /**
+   * The term to show beside the leader: its own, even if a candidate has a later one. Otherwise
+   * {@link #term}.
+   */
+  public long leaderTerm() {
+    List<NodeView> all = leaders();
+    return all.size() == 1 ? all.get(0).term() : term();
+  }
+
   public Optional<NodeView> node(NodeId id) {
     return Optional.ofNullable(nodes.get(id));
   }

@@ -54,7 +54,7 @@ public final class MessagesView implements View {
         new LegendEntry("┃ ┆ ┊", "the node leads, is a candidate, is paused"),
         new LegendEntry("for node3", "the node votes for node3"),
         new LegendEntry("yes no", "a vote that was given, refused"),
-        new LegendEntry("ok refused", "entries fit the follower's log, do not fit"));
+        new LegendEntry("ok refused", "the call succeeded; entries do not fit the follower's log"));
   }
 
   @Override

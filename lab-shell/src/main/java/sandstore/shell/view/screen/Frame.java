@@ -104,7 +104,7 @@ public final class Frame {
       String nodes = bar.width() < ROOMY ? String.valueOf(size) : EventSentence.count(size, "node");
       x = left.text(x + 1, 0, nodes, Ink.BAR);
       x = leaders(left, x + 2, view);
-      x = view.term() > 0 ? left.text(x + 2, 0, "term " + view.term(), Ink.BAR) : x;
+      x = view.leaderTerm() > 0 ? left.text(x + 2, 0, "term " + view.leaderTerm(), Ink.BAR) : x;
       x = quorum(left, x, view);
       InvariantSummary invariants = InvariantSummary.of(view);
       if (!invariants.text().isEmpty()) {

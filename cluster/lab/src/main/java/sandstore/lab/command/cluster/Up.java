@@ -155,7 +155,7 @@ public final class Up implements LabCommand {
   /** {@code node1 is leader in term 1}. */
   private static String leader(NodeView leader, ClusterView view) {
     String role = Status.roleWord(leader.role()).replace("single", "the only node");
-    return Style.NODE.of(leader.id()) + " is " + role + " in term " + view.term();
+    return Style.NODE.of(leader.id()) + " is " + role + " in term " + view.leaderTerm();
   }
 
   /** The nodes that were started and do not take part. */

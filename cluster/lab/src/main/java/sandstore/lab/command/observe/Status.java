@@ -106,7 +106,7 @@ public final class Status implements LabCommand {
     String leader =
         view.leader().map(n -> "leader " + Style.NODE.of(n.id())).orElse(Style.BAD.of("no leader"));
     String topology = Style.STRONG.of(view.topology());
-    String line = String.join("   ", topology, nodes, leader, "term " + view.term());
+    String line = String.join("   ", topology, nodes, leader, "term " + view.leaderTerm());
     String warning = Style.BAD.of("   " + leaders + " nodes believe that they lead");
     return leaders < 2 ? line : line + warning;
   }
