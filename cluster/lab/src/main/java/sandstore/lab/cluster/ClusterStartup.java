@@ -24,7 +24,8 @@ import sandstore.wire.transport.DaemonThreads;
  *
  * <p>A Raft group needs only a majority. With fewer processors than nodes, a majority starts first,
  * and the others start after its first entry is applied. The total time is the same, and the
- * election does not compete for processors.
+ * election does not compete for processors. They start a few at a time, so that the leader keeps
+ * running.
  */
 final class ClusterStartup {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterStartup.class);
@@ -122,13 +123,17 @@ final class ClusterStartup {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     long restAt = System.nanoTime() + MAJORITY_TIMEOUT.toNanos();
     int shown = -1;
+    boolean restMayStart = spawned == nodes.size();
     while (true) {
       ClusterView view = feed.view();
       requireNoneExited(view);
       int up = up(view);
       boolean settled = FirstElection.settled(view);
       if (settled || System.nanoTime() >= restAt) {
-        spawn(nodes.size());
+        restMayStart = true;
+      }
+      if (restMayStart) {
+        spawn(Math.min(nodes.size(), up + Runtime.getRuntime().availableProcessors() + 1));
       }
       if (up != shown) {
         shown = up;
@@ -138,13 +143,12 @@ final class ClusterStartup {
       if (up == nodes.size() && settled) {
         return;
       }
-      boolean whole = spawned == nodes.size();
-      Duration left = Duration.ofNanos((whole ? deadline : restAt) - System.nanoTime());
-      boolean needsLeader = !whole || up == nodes.size();
+      Duration left = Duration.ofNanos((restMayStart ? deadline : restAt) - System.nanoTime());
+      boolean needsLeader = !restMayStart || up == nodes.size();
       Predicate<ClusterView> changed =
           v -> anyExited(v) || up(v) != up || (needsLeader && FirstElection.settled(v));
       Duration used = startingCpuTime(view);
-      if (!feed.await(changed, left) && whole) {
+      if (!feed.await(changed, left) && restMayStart) {
         if (startingCpuTime(view).minus(used).compareTo(MIN_CPU_TIME) >= 0
             && used.compareTo(MAX_CPU_TIME.multipliedBy(nodes.size() - up)) < 0) {
           progress.onProgress(up, nodes.size(), waitingFor(view) + "; the machine is busy");

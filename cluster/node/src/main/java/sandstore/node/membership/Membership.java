@@ -3,9 +3,11 @@ package sandstore.node.membership;
 import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.MoreExecutors;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -60,6 +62,7 @@ public final class Membership implements AutoCloseable {
   private final AtomicBoolean healthChanged = new AtomicBoolean();
   private volatile LeaderReport leaderReport = LeaderReport.NONE;
   private final Object reportLock = new Object();
+  private final Set<NodeId> contacted = new HashSet<>(); // used only by the timer
   private long rounds; // used only by the timer
   private volatile KnownNodes knownNodes;
   private volatile Supplier<MemberTable> table = () -> MemberTable.EMPTY;
@@ -124,10 +127,14 @@ public final class Membership implements AutoCloseable {
     }
     boolean news = healthChanged.getAndSet(false) && reports;
     LeaderReport report = leaderReport;
+    // A hundred new connections at once would starve the election that they follow.
+    int newPeers = reports || knownNodes.zones().size() <= MAX_FULL_MESH ? Integer.MAX_VALUE : 1;
     for (NodeId peer : knownNodes.others(settings.node())) {
       if (!reliesOn(report, peer, now)
           && channels.book().of(peer) != null
-          && needsHeartbeat(peer, news, now)) {
+          && needsHeartbeat(peer, news, now)
+          && (contacted.contains(peer) || newPeers-- > 0)) {
+        contacted.add(peer);
         send(peer, request.toBuilder().setAnswered(turns.answers(peer)).build());
       }
     }
