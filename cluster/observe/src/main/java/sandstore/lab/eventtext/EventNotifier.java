@@ -216,6 +216,6 @@ public final class EventNotifier {
     int others = counted.values().stream().mapToInt(Set::size).sum() - 1;
     counted.clear();
     latest.clear();
-    return others == 0 ? headline : headline + " (the command events shows " + others + " more)";
+    return others == 0 ? headline : headline + " (type events to see " + others + " more)";
   }
 }

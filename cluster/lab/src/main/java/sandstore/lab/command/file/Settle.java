@@ -15,6 +15,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.OperationText;
 import sandstore.lab.reply.Style;
+import sandstore.proto.Failure;
 import sandstore.proto.Operation;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.UnknownOutcome;
@@ -50,7 +51,9 @@ public final class Settle implements LabCommand {
         text.add(operation + ": it has happened, once");
       } catch (DefiniteFailure e) {
         outcome = "failed";
-        text.add(operation + ": it did not happen, and will not: " + e.getMessage());
+        boolean changed = e.code() == Failure.Code.ETAG_MISMATCH;
+        String reason = changed ? "the file has changed" : e.getMessage();
+        text.add(operation + ": it did not happen, and will not: " + reason);
       } catch (UnknownOutcome e) {
         outcome = "unknown";
         text.add(Style.WARN.of(operation + ": still unknown: " + e.getMessage()));
