@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
-import sandstore.wire.data.DataConnection;
 import sandstore.wire.error.ErrorText;
 
 /**
@@ -84,17 +82,6 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
     }
     stored.stream().mapToInt(ChunkRef::getReplicasCount).min().ifPresent(progress::stored);
     return new Stored(List.copyOf(stored), total, size, ByteString.copyFrom(sha.digest()));
-  }
-
-  /** Gets a plan, and connects to the nodes of its first chain. */
-  void prepare() throws InterruptedException {
-    String upload = HexFormat.of().toHexDigits(RANDOM.nextLong());
-    for (NodeId node : new UploadPlan(client.loop(), path, upload, call).chain(0)) {
-      DataConnection connection = client.channels().conduit(node);
-      if (connection != null) {
-        connection.release(true);
-      }
-    }
   }
 
   /** Doubles the chunk size until the file has few enough chunks, up to 64 MiB. */

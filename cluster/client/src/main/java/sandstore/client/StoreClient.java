@@ -124,7 +124,7 @@ public final class StoreClient implements AutoCloseable {
     openSession(call);
     CallContext context = CallContext.start(call);
     var unused = reads.stat("/", context);
-    new ChunkedUpload(resources, context, "/").prepare();
+    new DryRunUpload(resources, context).run();
     Sha256.warmUp();
   }
 

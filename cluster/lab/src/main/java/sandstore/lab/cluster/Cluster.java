@@ -324,7 +324,7 @@ public final class Cluster implements AutoCloseable {
     try {
       int rules = config.getRulesCount() + config.getHoldsCount() + config.getNodeRulesCount();
       if (rules == 0 && view().running().size() == nodes().size()) {
-        clients.own().prepare(new Call(Optional.empty(), SETTLE_TIMEOUT, false));
+        clients.own().prepare(new Call(Optional.empty(), QUIET_TIMEOUT, false));
       }
     } catch (StoreException e) {
       LOG.info("the first write is not prepared: {}", e.getMessage());

@@ -37,7 +37,12 @@ public final class StartSuite implements BenchmarkSuite {
     List<Double> samples = new ArrayList<>();
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("starting the prompt, " + (i + 1) + " of " + bed.times());
-      PromptStart.seconds(bed.settings().home()).ifPresent(samples::add);
+      long started = System.nanoTime();
+      try (PromptProcess prompt = PromptProcess.start(bed.settings().home()).orElse(null)) {
+        if (prompt != null) {
+          samples.add(TestBed.secondsSince(started));
+        }
+      }
     }
     return new MeasuredFigure("lab: prompt usable", samples, "s", 1.0);
   }

@@ -54,6 +54,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
   private @Nullable DefiniteFailure problem;
   private long received;
   private boolean ended;
+  private boolean dryRun;
 
   IncomingChunk(
       NodeId self,
@@ -108,9 +109,10 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
     check(header.getLength() >= 0, "a negative length");
     length = header.getLength();
     data.use(header.getConduit());
+    dryRun = header.getDryRun();
     ChunkKey key = ChunkEndpoint.key(header.getId());
     try {
-      chunkWriter = store.begin(key, header.getLength());
+      chunkWriter = dryRun ? null : store.begin(key, header.getLength());
     } catch (DefiniteFailure e) {
       check(e.code() != Failure.Code.BAD_REQUEST, String.valueOf(e.getMessage()));
       problem = e;
@@ -120,7 +122,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
       check(!rest.contains(self), "the chain comes back to " + self);
       chain = ReplicaChain.open(channels, rest, header, Context.current().getDeadline());
     }
-    if (chunkWriter == null && chain == null) {
+    if (chunkWriter == null && chain == null && !dryRun) {
       answer(own(), List.of(), 0); // no node can use the data
     }
   }
@@ -211,7 +213,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
   private ReplicaOutcome.Builder own() {
     ReplicaOutcome.Builder own = ReplicaOutcome.newBuilder().setNode(self.name());
     return problem == null
-        ? own.setStored(true)
+        ? own.setStored(!dryRun)
         : own.setProblem(String.valueOf(problem.getMessage())).setCode(problem.code());
   }
 

@@ -9,7 +9,7 @@ import sandstore.lab.reply.Style;
 /** Compares the memory that nodes need with the free memory of this machine. */
 final class MemoryCheck {
   /** Resident memory of an idle node; {@code figures --only idle} measures it. */
-  static final int NODE_MIB = 130;
+  static final int NODE_MIB = 100;
 
   private static final Path MEMINFO = Path.of("/proc/meminfo");
   private static final int KIB_IN_MIB = 1024;

@@ -1,0 +1,49 @@
+package sandstore.client;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import sandstore.proto.WriteHeader;
+import sandstore.wire.NodeId;
+import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkSender;
+
+/**
+ * Sends chunks that the nodes discard. This opens the connections of the chains, and lets each JVM
+ * load and compile the code of a write.
+ */
+record DryRunUpload(ClientResources client, CallContext call) {
+  private static final String UPLOAD = "0000000000000000";
+  private static final int CHUNKS = 8;
+
+  /** The JVM compiles a method after about 200 calls. */
+  private static final int FRAMES = 32;
+
+  private static final int FRAME_BYTES = 4 << 10;
+
+  void run() throws InterruptedException {
+    UploadPlan plan = new UploadPlan(client.loop(), "/", UPLOAD, call);
+    for (int index = 0; index < CHUNKS; index++) {
+      send(index, plan.chain(index));
+    }
+  }
+
+  private void send(int index, List<NodeId> chain) throws InterruptedException {
+    byte[] frame = new byte[FRAME_BYTES];
+    var header = WriteHeader.newBuilder().setId(new ChunkKey(UPLOAD, index, 0).toProto());
+    chain.stream().skip(1).forEach(node -> header.addNext(node.name()));
+    Duration timeout = call.deadline().remaining();
+    ChunkSender to = ChunkSender.open(client.channels(), chain.get(0), timeout);
+    try {
+      to.send(header.setDryRun(true).setLength((long) FRAMES * FRAME_BYTES).build());
+      for (long i = 0; i < FRAMES && to.awaitReady(timeout); i++) {
+        to.send(i * FRAME_BYTES, ByteBuffer.wrap(frame), Crc32c.of(frame), timeout);
+      }
+      to.finish();
+      var unused = to.result(timeout);
+    } finally {
+      to.cancel("the dry run is over");
+    }
+  }
+}
