@@ -11,6 +11,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ElectRequest;
 import sandstore.proto.ElectResponse;
+import sandstore.proto.Health;
 import sandstore.proto.Orders;
 import sandstore.proto.Role;
 import sandstore.proto.TermRun;
@@ -24,6 +25,10 @@ import sandstore.wire.NodeId;
 final class FirstElection {
   private static final Logger LOG = LoggerFactory.getLogger(FirstElection.class);
 
+  /** If a majority needs longer than this to start, the machine is busy. */
+  private static final Duration SLOW_START = Duration.ofSeconds(3);
+
+  private final long createdNanos = System.nanoTime();
   private final ClusterSpec spec;
   private final List<NodeId> voters;
   private final EventFeed feed;
@@ -51,6 +56,14 @@ final class FirstElection {
     Duration round = spec.electionTimeout();
     for (int tries = 0; System.nanoTime() < deadline && !hasLeader(feed.view()); ) {
       boolean ready = feed.await(view -> hasLeader(view) || !candidates(view).isEmpty(), round);
+      if (ready
+          && tries == 0
+          && !spec.manual()
+          && System.nanoTime() - createdNanos > SLOW_START.toNanos()) {
+        // There, the first call between two nodes takes longer than a candidate waits for a vote.
+        round = round.multipliedBy(2);
+        var unused = feed.await(view -> hasLeader(view) || areConnected(candidates(view)), round);
+      }
       List<NodeView> candidates = candidates(feed.view());
       if (ready && !hasLeader(feed.view()) && !candidates.isEmpty()) {
         campaign(candidates.get(tries++ % candidates.size()).id());
@@ -61,6 +74,15 @@ final class FirstElection {
       }
     }
     return hasLeader(feed.view());
+  }
+
+  private static boolean areConnected(List<NodeView> nodes) {
+    return nodes.stream()
+        .allMatch(
+            a ->
+                nodes.stream()
+                    .allMatch(
+                        b -> a.id().equals(b.id()) || a.health().get(b.id()) == Health.ALIVE));
   }
 
   private static boolean hasLeader(ClusterView view) {
