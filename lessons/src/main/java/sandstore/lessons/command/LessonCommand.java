@@ -168,7 +168,7 @@ public final class LessonCommand implements LabCommand {
       default ->
           throw new UsageException(
               "lesson does not know " + Style.sanitize(action),
-              "it knows " + String.join(", ", ACTIONS));
+              "lesson start NAME plays a lesson; the actions are " + String.join(", ", ACTIONS));
     }
   }
 
