@@ -5,9 +5,11 @@ import sandstore.proto.Consistency;
 import sandstore.wire.NodeId;
 
 /** The options of a running operation: a {@link Call} whose timeout has started. */
-record CallContext(Optional<NodeId> at, Deadline deadline, boolean stale, boolean hashed) {
+record CallContext(
+    Optional<NodeId> at, Deadline deadline, boolean stale, boolean hashed, CallTrace trace) {
   static CallContext start(Call call) {
-    return new CallContext(call.at(), new Deadline(call.timeout()), call.stale(), call.hashed());
+    return new CallContext(
+        call.at(), new Deadline(call.timeout()), call.stale(), call.hashed(), new CallTrace());
   }
 
   boolean oneNode() {

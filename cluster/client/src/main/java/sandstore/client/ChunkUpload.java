@@ -59,12 +59,17 @@ record ChunkUpload(
         plan.avoid(notStored.get(0).getNode()); // later nodes may have failed because of this one
       }
       if (stored.size() >= minReplicas && sent.length == length) {
+        call.trace().transferred(length, stored.stream().map(NodeId::new).toList());
+        call.deadline().progressed();
         ChunkRef.Builder ref = ChunkRef.newBuilder().setId(key.toProto()).setLength(length);
         return ref.setCrc32C(sent.crc32c).addAllReplicas(stored).build();
       }
       plan.invalidate();
       meter.moved(-length, index, chain);
       failed.addAll(notStored);
+      notStored.stream()
+          .findFirst()
+          .ifPresent(o -> call.trace().retried(o.getNode(), o.getProblem()));
     }
     throw failure(index, minReplicas, failed);
   }

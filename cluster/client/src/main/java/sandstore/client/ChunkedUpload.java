@@ -63,6 +63,7 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
         }
         byte[] buffer = pipeline.buffer();
         int n = read(from, buffer);
+        call.deadline().progressed();
         if (n == 0) {
           break;
         }

@@ -12,7 +12,17 @@ final class Deadline {
   private final AtomicLong nanos;
   private final Duration timeout;
 
+  private final boolean sliding;
+
   Deadline(Duration timeout) {
+    this(timeout, false);
+  }
+
+  /**
+   * @param sliding whether the timeout begins again after each step of a transfer
+   */
+  Deadline(Duration timeout, boolean sliding) {
+    this.sliding = sliding;
     this.nanos = new AtomicLong(System.nanoTime() + timeout.toNanos());
     this.timeout = timeout;
   }
@@ -20,6 +30,13 @@ final class Deadline {
   /** Moves the deadline by the time for which a request was held. */
   void extend(Duration held) {
     nanos.addAndGet(held.toNanos());
+  }
+
+  /** Reports that a transfer has made a step. */
+  void progressed() {
+    if (sliding) {
+      nanos.set(System.nanoTime() + timeout.toNanos());
+    }
   }
 
   boolean passed() {

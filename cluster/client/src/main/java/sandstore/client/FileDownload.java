@@ -88,6 +88,18 @@ final class FileDownload {
     }
   }
 
+  /**
+   * Reads exactly this version. It fails with VERSION_GONE if its chunks have been deleted or
+   * moved.
+   */
+  void get(Manifest manifest) throws InterruptedException {
+    transfer(
+        manifest,
+        new ReplicaReader(
+            client, Optional.empty(), call, new TransferMeter(Progress.NONE, -1, "from")));
+    var unused = finish(ManifestResponse.newBuilder().setManifest(manifest).build());
+  }
+
   private ManifestResponse reloadManifest(String path, DefiniteFailure gone)
       throws InterruptedException {
     try {
@@ -149,6 +161,7 @@ final class FileDownload {
     }
     written += piece.length();
     piecesWritten++;
+    call.deadline().progressed();
   }
 
   private boolean isHashed(FileInfo info) {

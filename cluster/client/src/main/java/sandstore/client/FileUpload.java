@@ -63,7 +63,7 @@ record FileUpload(
     if (call.oneNode()) {
       return;
     }
-    FileInfo current = new MetadataReads(client.loop()).beforePut(path, length, call);
+    FileInfo current = new MetadataReads(client.loop()).beforePut(path, 0, length, call);
     if (ifEtag != null && ifEtag != current.getEtag()) {
       throw new DefiniteFailure(
           Failure.newBuilder()
@@ -134,15 +134,18 @@ record FileUpload(
     return new ByteArrayInputStream(whole);
   }
 
+  /** Adds the chunks to the commit; packed, if they are many. */
+  static CommitFile.Builder withChunks(CommitFile.Builder commit, List<ChunkRef> chunks) {
+    return chunks.size() > PackedChunkList.MAX_UNPACKED
+        ? commit.setPacked(PackedChunkList.pack(chunks))
+        : commit.addAllChunks(chunks);
+  }
+
   private Written commit(CommitFile.Builder commit, List<ChunkRef> chunks)
       throws InterruptedException {
-    if (chunks.size() > PackedChunkList.MAX_UNPACKED) {
-      commit.setPacked(PackedChunkList.pack(chunks));
-    } else {
-      commit.addAllChunks(chunks);
-    }
     beforeCommit.accept(commit.getSha256());
-    Operation operation = Operation.newBuilder().setCommitFile(commit.setPath(path)).build();
+    Operation operation =
+        Operation.newBuilder().setCommitFile(withChunks(commit, chunks).setPath(path)).build();
     var applied = updates.propose(operation, call);
     return new Written(applied.getResult().getFile(), applied.getIndex(), commit.getSha256());
   }

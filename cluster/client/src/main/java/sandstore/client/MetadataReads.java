@@ -26,9 +26,10 @@ record MetadataReads(RetryLoop loop) {
    *
    * @param length the bytes to put; negative if unknown
    */
-  FileInfo beforePut(String path, long length, CallContext call) throws InterruptedException {
+  FileInfo beforePut(String path, int bucketDepth, long length, CallContext call)
+      throws InterruptedException {
     var request = StatRequest.newBuilder().setPath(path).setConsistency(call.consistency());
-    request.setToPut(true).setLength(Math.max(0, length));
+    request.setToPut(true).setBucketDepth(bucketDepth).setLength(Math.max(0, length));
     StatResponse answer = loop.read(MetadataServiceGrpc.getStatMethod(), request.build(), call);
     if (!answer.getLeader().isEmpty()) {
       loop.finder().setLeader(new NodeId(answer.getLeader())); // the plan and the commit go there
@@ -45,8 +46,20 @@ record MetadataReads(RetryLoop loop) {
 
   /** Returns the manifest with its chunks unpacked. */
   ManifestResponse manifest(String path, CallContext call) throws InterruptedException {
+    return manifest(path, 0, call);
+  }
+
+  /**
+   * @param bucketDepth above 0 for an object
+   */
+  ManifestResponse manifest(String path, int bucketDepth, CallContext call)
+      throws InterruptedException {
     ManifestRequest request =
-        ManifestRequest.newBuilder().setPath(path).setConsistency(call.consistency()).build();
+        ManifestRequest.newBuilder()
+            .setPath(path)
+            .setBucketDepth(bucketDepth)
+            .setConsistency(call.consistency())
+            .build();
     ManifestResponse response = loop.read(FileServiceGrpc.getManifestMethod(), request, call);
     if (!response.getManifest().hasPacked()) {
       return response;

@@ -1,6 +1,7 @@
 package sandstore.client;
 
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
 import sandstore.proto.Operation;
@@ -29,6 +30,15 @@ record MetadataUpdates(
    * @throws StoreException definite only if no attempt can have succeeded
    */
   ProposeResponse propose(Operation operation, CallContext call) throws InterruptedException {
+    return propose(operation, call, unknownOperations::add);
+  }
+
+  /**
+   * @param onUnknown gets the operation with its ids if the outcome is unknown
+   */
+  ProposeResponse propose(
+      Operation operation, CallContext call, BiConsumer<Operation, UnknownOutcome> onUnknown)
+      throws InterruptedException {
     while (true) {
       ClientSessions.RequestId id = sessions.nextId(call);
       Operation stamped = id.stamp(operation);
@@ -38,7 +48,7 @@ record MetadataUpdates(
         return applied;
       } catch (UnknownOutcome unknown) {
         sessions.retire(id);
-        unknownOperations.add(stamped, unknown);
+        onUnknown.accept(stamped, unknown);
         throw unknown;
       } catch (DefiniteFailure failure) {
         id.acknowledge();
@@ -58,10 +68,10 @@ record MetadataUpdates(
    * Resends an operation with its original ids after an unknown outcome. Only a result of the state
    * machine settles it.
    */
-  OperationResult settle(Operation stamped, CallContext call) throws InterruptedException {
+  ProposeResponse settle(Operation stamped, CallContext call) throws InterruptedException {
     AttemptHistory history = new AttemptHistory(true, call.oneNode());
     history.abandoned(true);
-    return send(stamped, call, history).getResult();
+    return send(stamped, call, history);
   }
 
   private ProposeResponse send(Operation operation, CallContext call, AttemptHistory history)

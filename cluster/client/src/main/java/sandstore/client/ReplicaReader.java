@@ -64,10 +64,12 @@ final class ReplicaReader {
         try {
           NodeId from = download(piece, node, buffer, true);
           meter.moved(piece.length(), piece.index(), List.of(from));
+          call.trace().transferred(piece.length(), List.of(from));
           return from;
         } catch (StoreException e) {
           failed.add(node);
           problems.put(node, e);
+          call.trace().retried(node.name(), e.failure().getMessage());
         }
       }
       if (problems.values().stream().noneMatch(ReplicaReader::isTransient)) {

@@ -73,6 +73,9 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
           throw history.finalFailure();
         }
         finder.forget(node);
+        if (next == AttemptHistory.Next.ANOTHER) {
+          call.trace().retried(node.name(), failure.failure().getMessage());
+        }
         if (next == AttemptHistory.Next.FOLLOW) {
           node = new NodeId(failure.failure().getLeader());
           finder.setLeader(node);

@@ -111,6 +111,16 @@ public final class StoreClient implements AutoCloseable {
     resources.verifyChecksums().set(enabled);
   }
 
+  /**
+   * Returns a client for objects that shares this client's session. It is cheap: make one for each
+   * request that you want to trace.
+   *
+   * @param timeout how long an operation may make no progress
+   */
+  public ObjectClient objects(Duration timeout) {
+    return new ObjectClient(resources, updates, timeout);
+  }
+
   /** Opens the session now. Otherwise the first write opens it. */
   public void openSession(Call call) throws InterruptedException {
     updates.sessions().nextId(CallContext.start(call)).acknowledge();
@@ -337,7 +347,7 @@ public final class StoreClient implements AutoCloseable {
         call,
         (context, entry) -> {
           try {
-            OperationResult result = updates.settle(question.operation(), context);
+            OperationResult result = updates.settle(question.operation(), context).getResult();
             unknownOperations.remove(question);
             return result;
           } catch (DefiniteFailure e) {

@@ -49,11 +49,14 @@ final class TransferWindow<R> implements AutoCloseable {
 
   /** A buffer for the next transfer. */
   byte[] buffer() {
-    byte[] reused = free.poll();
-    return reused == null ? new byte[bufferBytes] : reused;
+    if (free.isEmpty()) {
+      free.add(ChunkBuffers.take(bufferBytes));
+    }
+    return free.element();
   }
 
   void begin(byte[] buffer, Callable<R> transfer) {
+    free.remove(buffer);
     running.add(new Running<>(workers.submit(transfer), buffer));
   }
 
@@ -87,5 +90,7 @@ final class TransferWindow<R> implements AutoCloseable {
   public void close() {
     running.forEach(r -> r.result().cancel(true));
     running.clear();
+    free.forEach(ChunkBuffers::release);
+    free.clear();
   }
 }

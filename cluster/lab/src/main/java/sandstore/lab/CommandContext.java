@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
@@ -123,6 +124,16 @@ public final class CommandContext {
     }
   }
 
+  /** Whether the user typed the line, and not a lesson or a client on the network. */
+  public boolean isTrusted() {
+    return source.access() == CommandSource.Access.FULL;
+  }
+
+  /** Runs later lines with the folder and the rights of this one, and discards their replies. */
+  public Function<String, CommandResult> quietRunner() {
+    return line -> lab.runFrom(source.withReplies(reply -> {}), line);
+  }
+
   /** Standard input, if commands may read it. */
   public Optional<InputStream> input() {
     return source.input();
@@ -130,6 +141,18 @@ public final class CommandContext {
 
   /** A bare name means a file of the active lesson, unless the working folder has such a file. */
   private Path resolve(Path path, String typed) {
+    if (source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
+      throw RemoteLimits.readOnly("use a local file");
+    }
+    if (source.access().isRemote()) {
+      if (!path.startsWith(source.workingFolder())) {
+        throw new UsageException(
+            "a line from the network reaches no local file outside of its own folder: "
+                + Style.sanitize(typed),
+            "name it without folders, or send the bytes to /files/PATH");
+      }
+      return path;
+    }
     if (source.access() == CommandSource.Access.CONFINED) {
       if (!path.startsWith(source.workingFolder().normalize())) {
         throw new UsageException(

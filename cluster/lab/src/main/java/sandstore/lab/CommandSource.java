@@ -27,7 +27,15 @@ public record CommandSource(
     /** They may use no local file outside the working folder. */
     CONFINED,
     /** They may change nothing. */
-    READ_ONLY
+    READ_ONLY,
+    /** Like {@link #CONFINED}, with the limits of {@link RemoteLimits}. */
+    REMOTE,
+    /** Like {@link #REMOTE}, and they may write nothing, not even a local file. */
+    REMOTE_READ_ONLY;
+
+    boolean isRemote() {
+      return this == REMOTE || this == REMOTE_READ_ONLY;
+    }
   }
 
   /** A source without standard input. */

@@ -4,7 +4,9 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -27,6 +29,12 @@ public interface Lab extends LabSession {
 
   /** Holds the active lesson, if there is one. */
   ExtensionSlot extension();
+
+  /** Holds the HTTP server while it runs. */
+  AtomicReference<@Nullable LabServer> server();
+
+  /** Counts as use for the idle limit, until the returned action is run. */
+  Runnable beginUse();
 
   /** The absolute path of the folder with all files of the lab. */
   default Path home() {

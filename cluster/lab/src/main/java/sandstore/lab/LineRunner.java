@@ -61,6 +61,9 @@ final class LineRunner {
     if (catalog.find(statement.name()).isEmpty()) {
       return unknownCommand(statement.name());
     }
+    if (source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
+      return CommandOutcomes.refused(RemoteLimits.readOnly("start a job"));
+    }
     Statement foreground = statement.inForeground();
     Function<Consumer<Reply>, CommandResult> work =
         sink -> run(foreground, source.withReplies(sink));
@@ -95,6 +98,9 @@ final class LineRunner {
     CommandOutcomes outcomes = new CommandOutcomes(lab, statement.name());
     try {
       parseArguments(parser, statement);
+      if (source.access().isRemote()) {
+        RemoteLimits.check(parser, source.access());
+      }
       Optional<UsageException> veto =
           lab.extension().active().flatMap(e -> e.veto(parser.getCommandSpec()));
       if (veto.isPresent()) {

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandSource.Access;
 import sandstore.lab.cluster.Cluster;
@@ -37,6 +39,7 @@ public final class LocalLab implements Lab {
   private final AtomicLong lineCount = new AtomicLong();
   private final ExtensionSlot extension = new ExtensionSlot();
   private final List<Consumer<Reply>> replyListeners = new CopyOnWriteArrayList<>();
+  private final AtomicReference<@Nullable LabServer> server = new AtomicReference<>();
   private volatile IntSupplier columns = () -> DEFAULT_COLUMNS;
   private volatile Runnable beforeClose = () -> {};
   private volatile Optional<InputStream> input = Optional.empty();
@@ -70,6 +73,17 @@ public final class LocalLab implements Lab {
   @Override
   public ExtensionSlot extension() {
     return extension;
+  }
+
+  @Override
+  public AtomicReference<@Nullable LabServer> server() {
+    return server;
+  }
+
+  @Override
+  public Runnable beginUse() {
+    idleTimer.commandStarted();
+    return idleTimer::commandEnded;
   }
 
   @Override
@@ -187,6 +201,10 @@ public final class LocalLab implements Lab {
   @Override
   public void close() {
     beforeClose.run();
+    LabServer running = server.getAndSet(null);
+    if (running != null) {
+      running.close();
+    }
     lifecycle.interruptStart();
     try {
       extension.uninstall();

@@ -166,7 +166,7 @@ public final class Node implements AutoCloseable {
         network.tls().isEnabled() // then chunk data is sent in gRPC frames
             ? null
             : parts.add(DataConnectionListener.open(self, network.token()));
-    NamespaceAccess access = new NamespaceAccess(self, journal, clock);
+    NamespaceAccess access = new NamespaceAccess(self, journal, clock, faults::format);
     CallMeter meter = new CallMeter();
     List<BindableService> services =
         List.of(
@@ -181,7 +181,7 @@ public final class Node implements AutoCloseable {
             new MemberEndpoint(settings, access, membership),
             new FaultEndpoint(faults, journal, network.linkGate().holds()),
             new ObserveEndpoint(publisher, this::state, journal),
-            new AdminEndpoint(new Metrics(self, meter, this::state)));
+            new AdminEndpoint(new Metrics(self, meter, nodeDisk.timedDisk(), this::state)));
     return Stream.concat(
             journal.services().stream(), services.stream().map(BindableService::bindService))
         .map(service -> ServerInterceptors.intercept(service, meter))

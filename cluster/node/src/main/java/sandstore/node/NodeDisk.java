@@ -9,6 +9,7 @@ import sandstore.node.disk.NoFsyncDisk;
 import sandstore.node.disk.PowerLossDisk;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.fault.ActiveFaultConfig;
+import sandstore.node.metrics.TimedDisk;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Orders;
 import sandstore.wire.settings.NodeSettings;
@@ -21,7 +22,12 @@ import sandstore.wire.settings.NodeSettings;
  * @param faultConfig the fault configuration that the lab wrote before the start
  * @param incarnation how often the node was started on this folder
  */
-record NodeDisk(FaultyDisk faultyDisk, NoFsyncDisk disk, Orders faultConfig, long incarnation) {
+record NodeDisk(
+    FaultyDisk faultyDisk,
+    TimedDisk timedDisk,
+    NoFsyncDisk disk,
+    Orders faultConfig,
+    long incarnation) {
   /** Locks the folder, applies the disk's faults, and checks whose folder it is. */
   static NodeDisk open(NodeSettings settings, OpenParts parts) throws IOException {
     Path folder = settings.folder();
@@ -32,9 +38,10 @@ record NodeDisk(FaultyDisk faultyDisk, NoFsyncDisk disk, Orders faultConfig, lon
     NodeRule rule = ActiveFaultConfig.ruleFor(faultConfig, settings.node());
     FaultyDisk faultyDisk = new FaultyDisk(systemDisk);
     faultyDisk.setFault(ActiveFaultConfig.diskFault(rule));
-    NoFsyncDisk disk = new NoFsyncDisk(PowerLossDisk.open(faultyDisk, folder));
+    TimedDisk timedDisk = new TimedDisk(faultyDisk);
+    NoFsyncDisk disk = new NoFsyncDisk(PowerLossDisk.open(timedDisk, folder));
     disk.skipForce(rule.getUnsafeFsync());
     long incarnation = NodeIdentity.begin(disk, settings).incarnation();
-    return new NodeDisk(faultyDisk, disk, faultConfig, incarnation);
+    return new NodeDisk(faultyDisk, timedDisk, disk, faultConfig, incarnation);
   }
 }

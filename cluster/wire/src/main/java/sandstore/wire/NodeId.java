@@ -7,6 +7,9 @@ public record NodeId(String name) implements Comparable<NodeId> {
   /** The lab's client, as link rules name it. */
   public static final NodeId CLIENT = new NodeId("client");
 
+  /** The client inside the lab's S3 server. */
+  public static final NodeId S3 = new NodeId("s3");
+
   /** The lab, which observes and sends commands. No fault affects it. */
   public static final NodeId LAB = new NodeId("lab");
 

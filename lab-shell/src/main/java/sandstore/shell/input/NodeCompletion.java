@@ -39,6 +39,7 @@ final class NodeCompletion {
     List<CompletionOffer> ends = new ArrayList<>(all(view));
     if (!ends.isEmpty()) {
       ends.add(CompletionOffer.of(CLIENT));
+      ends.add(CompletionOffer.of("s3", "the S3 server"));
     }
     return next(ends, words);
   }

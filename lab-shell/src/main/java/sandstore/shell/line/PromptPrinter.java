@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
-import sandstore.shell.reply.JsonLines;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.reply.TransferRate;
 

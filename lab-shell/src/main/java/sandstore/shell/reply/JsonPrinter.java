@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 

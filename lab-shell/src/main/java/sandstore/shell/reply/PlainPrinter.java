@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.function.LongSupplier;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 

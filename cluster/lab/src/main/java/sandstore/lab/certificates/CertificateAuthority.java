@@ -1,5 +1,6 @@
 package sandstore.lab.certificates;
 
+import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -7,13 +8,19 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
@@ -22,7 +29,9 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.bc.BcX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -107,6 +116,67 @@ public final class CertificateAuthority {
     Files.deleteIfExists(credentials.key()); // left by an interrupted attempt
     PemFiles.write(credentials.key(), pair.getPrivate());
     PemFiles.write(credentials.certificate(), issued);
+  }
+
+  /**
+   * Makes a key and a certificate for an HTTPS server, in memory. As a client, the context trusts
+   * this authority.
+   *
+   * @param hosts names and addresses; each name also covers its subdomains
+   */
+  public SSLContext serverContext(List<String> hosts) throws IOException {
+    KeyPair pair = pair();
+    X500Name issuer = new X500Name(certificate.getSubjectX500Principal().getName());
+    X509Certificate issued =
+        sign(
+            issuer,
+            key,
+            new X500Name("CN=Sandstore Lab server"),
+            pair,
+            Duration.ofDays(365),
+            builder -> addServerExtensions(builder, hosts));
+    try {
+      KeyStore store = KeyStore.getInstance("JKS");
+      store.load(null, null);
+      store.setKeyEntry(
+          "server", pair.getPrivate(), new char[0], new X509Certificate[] {issued, certificate});
+      store.setCertificateEntry("authority", certificate);
+      var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      keys.init(store, new char[0]);
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IOException("the server's certificate cannot be used: " + e, e);
+    }
+  }
+
+  private void addServerExtensions(X509v3CertificateBuilder builder, List<String> hosts)
+      throws IOException {
+    List<GeneralName> names = new ArrayList<>();
+    for (String host : hosts) {
+      if (InetAddresses.isUriInetAddress(host)) {
+        names.add(
+            new GeneralName(
+                GeneralName.iPAddress, InetAddresses.forUriString(host).getHostAddress()));
+      } else {
+        names.add(new GeneralName(GeneralName.dNSName, host));
+        names.add(new GeneralName(GeneralName.dNSName, "*." + host));
+      }
+    }
+    var signer = SubjectPublicKeyInfo.getInstance(certificate.getPublicKey().getEncoded());
+    builder.addExtension(
+        Extension.authorityKeyIdentifier,
+        false,
+        new BcX509ExtensionUtils().createAuthorityKeyIdentifier(signer));
+    builder.addExtension(
+        Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+    builder.addExtension(
+        Extension.subjectAlternativeName,
+        false,
+        new GeneralNames(names.toArray(GeneralName[]::new)));
   }
 
   private interface Extensions {

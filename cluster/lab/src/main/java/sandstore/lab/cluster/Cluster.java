@@ -10,6 +10,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.client.Call;
@@ -81,6 +83,8 @@ public final class Cluster implements AutoCloseable {
   private final LocalEvents labEvents;
   private final Channels channels;
   private final LabClients clients;
+  private final Supplier<S3Access> s3Factory;
+  private volatile @Nullable S3Access s3;
   private final FaultPublisher faults;
   private final Watchdog watchdog;
   private final NodeProcesses processes;
@@ -110,8 +114,14 @@ public final class Cluster implements AutoCloseable {
     var clientEvents = new ClientEvents(new LocalEvents(NodeId.CLIENT, feed), unknownOutcomes);
     clients =
         new LabClients(
-            token, endpoints.tls(), clientEvents, this::nodes, stateFile.spec().manual());
-    faults = new FaultPublisher(feed, labEvents, this::applyFaults, timer);
+            NodeId.CLIENT,
+            token,
+            endpoints.tls(),
+            clientEvents,
+            this::nodes,
+            stateFile.spec().manual());
+    faults = new FaultPublisher(stateFile.format(), feed, labEvents, this::applyFaults, timer);
+    s3Factory = () -> new S3Access(token, endpoints.tls(), feed, stateFile, faults);
     watchdog = Watchdog.start();
     NodeSpawner spawner = new NodeSpawner(home, config.nodeCommand(), watchdog, reaper);
     processes =
@@ -182,6 +192,9 @@ public final class Cluster implements AutoCloseable {
   private void applyFaults(Orders config) {
     channels.follow(AddressBook.of(config.getAddressesList()));
     clients.apply(config);
+    if (s3 != null) {
+      s3.clients.apply(config);
+    }
     addresses.publish(config.getAddressesList());
   }
 
@@ -247,7 +260,10 @@ public final class Cluster implements AutoCloseable {
 
   /** Delivers, drops and duplicates held messages. */
   public HeldMessages heldMessages() {
-    return new HeldMessages(feed, calls(), clients.messageHolds());
+    return new HeldMessages(
+        feed,
+        calls(),
+        holder -> (holder.equals(NodeId.S3) ? s3().clients : clients).messageHolds());
   }
 
   /** Calls a node directly. */
@@ -333,6 +349,16 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
+  /** The client and the events of the S3 server. The first call creates them. */
+  public S3Access s3() {
+    synchronized (faults) { // so that the client misses no configuration
+      if (s3 == null) {
+        s3 = s3Factory.get();
+      }
+      return s3;
+    }
+  }
+
   /** Opens another client, for load. The caller must close it. */
   public UnrecordedClient openClient(String name) {
     return clients.open(name, faults.config());
@@ -343,6 +369,9 @@ public final class Cluster implements AutoCloseable {
   public void close() {
     resources.close();
     clients.close();
+    if (s3 != null) {
+      s3.clients.close();
+    }
     addresses.close();
     processes.stopAll(STOP_TIMEOUT.toMillis());
     try {

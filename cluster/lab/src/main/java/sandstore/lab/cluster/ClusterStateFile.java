@@ -1,7 +1,9 @@
 package sandstore.lab.cluster;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
@@ -32,13 +34,36 @@ final class ClusterStateFile {
 
   /** Writes the file before it returns. */
   synchronized void change(UnaryOperator<NodeList> change) {
-    StoredCluster next = stored.with(change.apply(stored.nodeList()));
+    write(stored.with(change.apply(stored.nodeList())));
+  }
+
+  int format() {
+    return stored.format();
+  }
+
+  /** Forces the number to disk, so that no older version opens the home after a power loss. */
+  synchronized void raiseFormat(int format) {
+    write(new StoredCluster(stored.cluster(), stored.spec(), stored.nodeList(), format));
+    for (Path path : List.of(file, file.resolveSibling("."))) {
+      try (FileChannel channel = FileChannel.open(path)) {
+        channel.force(true);
+      } catch (IOException e) {
+        throw unwritable(e);
+      }
+    }
+  }
+
+  private void write(StoredCluster next) {
     try {
       next.write(file);
     } catch (IOException e) {
-      throw new DefiniteFailure(
-          Failure.Code.INTERNAL, "the home cannot be written: " + FileErrors.describe(e), e);
+      throw unwritable(e);
     }
     stored = next;
+  }
+
+  private static DefiniteFailure unwritable(IOException e) {
+    return new DefiniteFailure(
+        Failure.Code.INTERNAL, "the home cannot be written: " + FileErrors.describe(e), e);
   }
 }

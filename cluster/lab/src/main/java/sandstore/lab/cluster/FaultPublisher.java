@@ -60,13 +60,16 @@ public final class FaultPublisher {
   private final Map<NodeId, Address> addresses = new TreeMap<>();
   private final Map<NodeId, Sender> senders = new TreeMap<>();
   private RepairSettings repair = RepairSettings.getDefaultInstance();
+  private int format;
   private Orders config = Orders.getDefaultInstance();
 
   FaultPublisher(
+      int format,
       EventFeed feed,
       LocalEvents labEvents,
       Consumer<Orders> applyLocally,
       ScheduledExecutorService timer) {
+    this.format = format;
     this.feed = feed;
     this.labEvents = labEvents;
     this.applyLocally = applyLocally;
@@ -148,6 +151,11 @@ public final class FaultPublisher {
       throws InterruptedException {
     return awaitApplied(
         publish(() -> holds = new LinkedHashSet<>(change.apply(List.copyOf(holds)))));
+  }
+
+  /** Lets the nodes accept the operations of this format of the home. */
+  void setFormat(int newFormat) throws InterruptedException {
+    awaitApplied(publish(() -> format = newFormat));
   }
 
   /** How soon and how fast the leader re-replicates chunks. */
@@ -266,6 +274,7 @@ public final class FaultPublisher {
             .addAllHolds(holds)
             .addAllAddresses(addresses.values())
             .setRepair(repair)
+            .setFormat(format)
             .build();
     applyLocally.accept(config);
     var applied = OrdersObeyed.newBuilder().setVersion(config.getVersion());

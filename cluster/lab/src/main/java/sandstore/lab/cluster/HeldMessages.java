@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -28,12 +29,12 @@ public final class HeldMessages {
 
   private final EventFeed feed;
   private final NodeCalls calls;
-  private final MessageHolds clients;
+  private final Function<NodeId, MessageHolds> clients;
 
   /**
    * @param clients the messages that the lab's own clients hold
    */
-  HeldMessages(EventFeed feed, NodeCalls calls, MessageHolds clients) {
+  HeldMessages(EventFeed feed, NodeCalls calls, Function<NodeId, MessageHolds> clients) {
     this.feed = feed;
     this.calls = calls;
     this.clients = clients;
@@ -104,14 +105,15 @@ public final class HeldMessages {
     NodeId holder = held.get(0).holder();
     List<Long> numbers = held.stream().map(h -> h.message().getHeld()).toList();
     Collection<Long> done =
-        holder.equals(NodeId.CLIENT)
-            ? sendToClient(numbers, request)
+        !holder.isNode()
+            ? sendToClient(clients.apply(holder), numbers, request)
             : sendToNode(holder, request.addAllHeld(numbers).build());
     return held.stream().filter(h -> done.contains(h.message().getHeld())).toList();
   }
 
-  private Collection<Long> sendToClient(List<Long> numbers, ReleaseRequest.Builder request) {
-    return request.getCopy() ? clients.copy(numbers) : clients.release(numbers, request.getFate());
+  private static Collection<Long> sendToClient(
+      MessageHolds holds, List<Long> numbers, ReleaseRequest.Builder request) {
+    return request.getCopy() ? holds.copy(numbers) : holds.release(numbers, request.getFate());
   }
 
   private Collection<Long> sendToNode(NodeId holder, ReleaseRequest request) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import sandstore.client.Listener;
 import sandstore.client.StoreClient;
 import sandstore.lab.event.ClientEvents;
 import sandstore.proto.NodeRule;
@@ -21,7 +22,8 @@ import sandstore.wire.Token;
 
 /**
  * The store clients of this process: the lab's own, whose operations become events, and the
- * unrecorded ones. Link rules apply to all of them under the name {@code client}.
+ * unrecorded ones. Link rules apply to all of them under the name {@code client}. The S3 server has
+ * an instance of its own, named {@code s3}.
  */
 final class LabClients implements AutoCloseable {
   /** The timeout when the user delivers the messages. */
@@ -37,16 +39,22 @@ final class LabClients implements AutoCloseable {
   private final Set<UnrecordedClient> unrecorded = ConcurrentHashMap.newKeySet();
 
   LabClients(
-      Token token, Tls tls, ClientEvents events, Supplier<List<NodeId>> nodes, boolean manual) {
+      NodeId self,
+      Token token,
+      Tls tls,
+      ClientEvents events,
+      Supplier<List<NodeId>> nodes,
+      boolean manual) {
     this.token = token;
     this.tls = tls;
     this.events = events;
     this.nodes = nodes;
-    channels = new Channels(NodeId.CLIENT, token, gate, events, tls);
+    channels = new Channels(self, token, gate, events, tls);
+    Listener listener = self.equals(NodeId.CLIENT) ? events : Listener.NONE;
     own =
         manual
-            ? new StoreClient("client", channels, nodes, events, MANUAL_TIMEOUT)
-            : new StoreClient("client", channels, nodes, events);
+            ? new StoreClient(self.name(), channels, nodes, listener, MANUAL_TIMEOUT)
+            : new StoreClient(self.name(), channels, nodes, listener);
   }
 
   void apply(Orders config) {

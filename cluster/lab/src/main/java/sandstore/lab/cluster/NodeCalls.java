@@ -3,6 +3,8 @@ package sandstore.lab.cluster;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import sandstore.proto.AdminServiceGrpc;
 import sandstore.proto.AdminServiceGrpc.AdminServiceBlockingStub;
@@ -14,6 +16,8 @@ import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.FileServiceGrpc.FileServiceBlockingStub;
 import sandstore.proto.MemberServiceGrpc;
+import sandstore.proto.MetricsRequest;
+import sandstore.proto.MetricsResponse;
 import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc.ObserveServiceBlockingStub;
 import sandstore.proto.RepairServiceGrpc;
@@ -45,6 +49,16 @@ public final class NodeCalls {
   /** The node's log level and metrics. */
   public AdminServiceBlockingStub admin(NodeId node) {
     return withTimeout(AdminServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
+  }
+
+  /** Asks for the node's metrics without waiting. The future fails after the timeout. */
+  public Future<MetricsResponse> metrics(NodeId node, Duration timeout) {
+    try {
+      return withTimeout(AdminServiceGrpc.newFutureStub(channels.free(node)), timeout)
+          .metrics(MetricsRequest.getDefaultInstance());
+    } catch (StatusRuntimeException noAddress) {
+      return CompletableFuture.failedFuture(noAddress);
+    }
   }
 
   /** Its chunk store. */

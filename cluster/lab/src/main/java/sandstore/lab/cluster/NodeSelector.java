@@ -26,7 +26,9 @@ public record NodeSelector(NodeList nodeList, ClusterView view) {
     for (String target : targets) {
       for (String word : target.split("[,\\s]+", -1)) {
         if (!word.isEmpty() && !word.equals("and")) {
-          found.addAll(clientToo && word.equals("client") ? List.of(NodeId.CLIENT) : one(word));
+          NodeId end = new NodeId(word);
+          boolean client = end.equals(NodeId.CLIENT) || end.equals(NodeId.S3);
+          found.addAll(clientToo && client ? List.of(end) : one(word));
         }
       }
     }

@@ -15,6 +15,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
 import sandstore.wire.chunk.PlacementName;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * The content of {@code cluster.properties}: the cluster that the folders of a home belong to. It
@@ -22,15 +23,16 @@ import sandstore.wire.chunk.PlacementName;
  *
  * @param cluster the id, which is also in every node's folder; JRaft requires a letter first
  * @param spec what {@code up} must ask for to use the data
+ * @param format 1 until the log may hold an operation that the first release does not know
  */
-public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList) {
-  private static final String FORMAT = "1";
+public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList, int format) {
+
   private static final int MAX_BYTES = 1 << 20;
 
   public static StoredCluster fresh(ClusterSpec spec) {
     byte[] id = new byte[8];
     new SecureRandom().nextBytes(id);
-    return new StoredCluster("c" + HexFormat.of().formatHex(id), spec, NodeList.of(spec));
+    return new StoredCluster("c" + HexFormat.of().formatHex(id), spec, NodeList.of(spec), 1);
   }
 
   /**
@@ -44,8 +46,10 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList)
     Properties p = new Properties();
     try {
       p.load(new StringReader(TextFile.read(file, MAX_BYTES).text()));
-      if (!FORMAT.equals(p.getProperty("format"))) {
-        throw new IllegalArgumentException("format " + p.getProperty("format"));
+      int format = number(p, "format");
+      if (format < 1 || format > ObjectKeys.FORMAT) {
+        throw new IllegalArgumentException(
+            "format " + format + ", which this version does not know");
       }
       ClusterSpec spec =
           new ClusterSpec(
@@ -57,7 +61,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList)
               number(p, "chunkSizeBytes"),
               p.getProperty("pace", ""));
       return Optional.of(
-          new StoredCluster(p.getProperty("cluster", ""), spec, NodeList.read(p, spec)));
+          new StoredCluster(p.getProperty("cluster", ""), spec, NodeList.read(p, spec), format));
     } catch (IllegalArgumentException | BadTextException | UsageException e) {
       throw new UsageException(
           file + " is damaged: " + e.getMessage(),
@@ -91,7 +95,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList)
 
   public void write(Path file) throws IOException {
     Properties p = new Properties();
-    p.setProperty("format", FORMAT);
+    p.setProperty("format", Integer.toString(format));
     p.setProperty("cluster", cluster);
     p.setProperty("topology", spec.topology());
     p.setProperty("nodes", Integer.toString(spec.nodes()));
@@ -107,12 +111,12 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList)
   }
 
   public StoredCluster withSpec(ClusterSpec newSpec) {
-    return new StoredCluster(cluster, newSpec, nodeList);
+    return new StoredCluster(cluster, newSpec, nodeList, format);
   }
 
   /** Replaces the members, and adjusts the specification to them. */
   StoredCluster with(NodeList members) {
     return new StoredCluster(
-        cluster, spec.resized(members.members().size(), members.zones().size()), members);
+        cluster, spec.resized(members.members().size(), members.zones().size()), members, format);
   }
 }

@@ -40,6 +40,8 @@ import sandstore.wire.settings.NodeSettings;
  * door                the port for lab attach, readable by its owner only
  * cluster.properties  what cluster the folders below belong to
  * addresses           where the running nodes listen, for client programs
+ * serve.properties    the port and the keys of serve, readable by its owner only
+ * remote/             the local files of lines that came over the network
  * pids                processes that were started and have not been seen to end
  * lab.log             the lab's own log
  * attached/lab.log    the log of the terminal that attached last
@@ -187,7 +189,7 @@ public final class LabHome implements AutoCloseable {
   }
 
   /** Like {@link #replace}, and only its owner can read it. */
-  private static void replaceSecret(Path file, String line) throws IOException {
+  public static void replaceSecret(Path file, String line) throws IOException {
     Path temporary = temporary(file);
     Files.deleteIfExists(temporary);
     Files.createFile(temporary, permissions("rw-------"));

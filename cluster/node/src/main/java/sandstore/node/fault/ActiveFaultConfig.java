@@ -28,6 +28,7 @@ public final class ActiveFaultConfig {
   private final EventReporter reporter;
   private final List<Consumer<NodeRule>> listeners = new ArrayList<>();
   private long version = -1;
+  private volatile int format;
   private NodeRule ownRule = NodeRule.getDefaultInstance();
   private volatile RepairSettings repair = RepairSettings.getDefaultInstance();
 
@@ -59,6 +60,7 @@ public final class ActiveFaultConfig {
       linkGate.obey(LinkRules.of(config.getRulesList()));
       linkGate.holds().setRules(HoldRules.of(config.getHoldsList()));
       repair = config.getRepair();
+      format = config.getFormat();
       channels.follow(AddressBook.of(config.getAddressesList()));
       ownRule = ruleFor(config, self);
       faultyDisk.setFault(diskFault(ownRule));
@@ -96,6 +98,11 @@ public final class ActiveFaultConfig {
   /** The rate of repair and the grace period. */
   public RepairSettings repair() {
     return repair;
+  }
+
+  /** The format of the home; 0 means 1. */
+  public int format() {
+    return format;
   }
 
   public synchronized long version() {

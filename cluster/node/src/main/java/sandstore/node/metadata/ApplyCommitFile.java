@@ -10,6 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
+import sandstore.proto.Attribute;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
@@ -28,11 +29,12 @@ import sandstore.wire.chunk.PackedChunkList;
 final class ApplyCommitFile {
   static final int MIN_CHUNK_SIZE = 64 << 10;
   static final int MAX_CHUNK_SIZE = 64 << 20;
+  private static final int MAX_ATTRIBUTE_BYTES = 32 << 10;
 
   private ApplyCommitFile() {}
 
   static OperationResult apply(NamespaceDraft draft, CommitFile request) {
-    CheckedPath path = CheckedPath.parse(request.getPath());
+    CheckedPath path = target(draft, request.getPath(), request.getBucketDepth());
     FileVersion before = current(draft, path);
     checkEtag(request, before, path);
     FileVersion after =
@@ -42,9 +44,10 @@ final class ApplyCommitFile {
             draft.index,
             request.getLength(),
             request.getChunkSize(),
-            draft.nowMillis,
+            before != null && request.getKeepModified() ? before.modifiedMillis() : draft.nowMillis,
             sha256(request),
-            withoutLostReplicas(draft, request, chunks(request)));
+            withoutLostReplicas(draft, request, chunks(request)),
+            attributes(request));
     draft.replaceChunks(before, after);
     draft.put(path, after);
     draft.checkQuotas(path);
@@ -62,10 +65,29 @@ final class ApplyCommitFile {
     FileVersion before = current(draft, path);
     long id = before == null ? draft.newInode() : before.id();
     long now = draft.nowMillis;
-    var file = new FileVersion(id, 1, draft.index, length, 0, now, ByteString.EMPTY, List.of());
+    var file =
+        new FileVersion(id, 1, draft.index, length, 0, now, ByteString.EMPTY, List.of(), List.of());
     draft.put(path, file);
     draft.checkQuotas(path);
     return before;
+  }
+
+  /** The path of the file. For an object, this makes the missing folders. */
+  static CheckedPath target(NamespaceDraft draft, String path, int bucketDepth) {
+    return bucketDepth == 0
+        ? CheckedPath.parse(path)
+        : ObjectLocation.of(draft.tree, path, bucketDepth).makeParents(draft);
+  }
+
+  private static List<Attribute> attributes(CommitFile request) {
+    long bytes = 0;
+    for (Attribute attribute : request.getAttributesList()) {
+      bytes += 2 + attribute.getSerializedSize();
+    }
+    if (bytes > MAX_ATTRIBUTE_BYTES) {
+      throw badRequest("the attributes of a file have at most " + MAX_ATTRIBUTE_BYTES + " bytes");
+    }
+    return request.getAttributesList();
   }
 
   private static List<String> uploads(CommitFile request) {

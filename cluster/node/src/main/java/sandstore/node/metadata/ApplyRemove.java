@@ -13,6 +13,9 @@ final class ApplyRemove {
   private ApplyRemove() {}
 
   static OperationResult apply(NamespaceDraft draft, Remove request) {
+    if (request.getBucketDepth() != 0) {
+      return removeObject(draft, request);
+    }
     CheckedPath path = CheckedPath.parse(request.getPath());
     if (path.isRoot()) {
       throw badRequest("the root folder stays");
@@ -23,8 +26,30 @@ final class ApplyRemove {
       throw new DefiniteFailure(
           Failure.Code.NOT_EMPTY, "folder " + path + " is not empty (rm -r removes it)");
     }
+    remove(draft, path, request);
+    return Results.DONE;
+  }
+
+  private static OperationResult removeObject(NamespaceDraft draft, Remove request) {
+    ObjectLocation object =
+        ObjectLocation.of(draft.tree, request.getPath(), request.getBucketDepth());
+    boolean bucket = object.path().depth() == object.bucketDepth();
+    CheckedPath path = bucket ? object.path() : object.existingFile(draft.tree);
+    Inode inode = draft.tree.require(path);
+    if (bucket && inode.files() > 0) {
+      throw new DefiniteFailure(Failure.Code.NOT_EMPTY, "bucket " + path + " is not empty");
+    }
+
+    remove(draft, path, request);
+    object.removeParents(draft, path);
+    return Results.DONE;
+  }
+
+  private static void remove(NamespaceDraft draft, CheckedPath path, Remove request) {
+    if (request.hasIfEtag() && request.getIfEtag() != draft.tree.require(path).info("").getEtag()) {
+      throw new DefiniteFailure(Failure.Code.ETAG_MISMATCH, path + " has another etag");
+    }
     long files = draft.remove(path);
     draft.effects.add(new Namespace.Effect.Removed(path.toString(), files, draft.index));
-    return Results.DONE;
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * A validated path: the names from the root down. The root has no names.
@@ -68,7 +69,7 @@ record CheckedPath(List<String> names) {
     if (name.equals(".") || name.equals("..")) {
       throw badPath("a path has no . or ..", path);
     }
-    if (!name.codePoints().allMatch(CheckedPath::isAllowed)) {
+    if (!name.codePoints().allMatch(ObjectKeys::isAllowedInName)) {
       throw badPath("a name has no control characters", path);
     }
     int bytes = utf8Bytes(name);
@@ -76,15 +77,6 @@ record CheckedPath(List<String> names) {
       throw badPath("a name has at most " + MAX_NAME_BYTES + " bytes", path);
     }
     return bytes;
-  }
-
-  private static boolean isAllowed(int c) {
-    return !Character.isISOControl(c)
-        // Half of a surrogate pair has no UTF-8.
-        && (c < 0xD800 || c > 0xDFFF)
-        // Line and paragraph separators, and bidirectional controls.
-        && (c < 0x2028 || c > 0x202E)
-        && (c < 0x2066 || c > 0x2069);
   }
 
   private static DefiniteFailure badPath(String rule, String path) {
@@ -96,7 +88,10 @@ record CheckedPath(List<String> names) {
     StringBuilder out = new StringBuilder();
     path.codePoints()
         .limit(60)
-        .forEach(c -> out.appendCodePoint(isAllowed(c) && Character.isDefined(c) ? c : '?'));
+        .forEach(
+            c ->
+                out.appendCodePoint(
+                    ObjectKeys.isAllowedInName(c) && Character.isDefined(c) ? c : '?'));
     return path.codePointCount(0, path.length()) > 60 ? out + ".." : out.toString();
   }
 

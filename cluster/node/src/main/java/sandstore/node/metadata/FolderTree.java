@@ -112,7 +112,7 @@ record FolderTree(Folder root, long folders, long hash) {
   }
 
   /**
-   * Adds a file or an empty folder, or replaces a file by its next version. The parent must exist.
+   * Adds a file or an empty folder in place of whatever has that path. The parent must exist.
    *
    * @throws DefiniteFailure NO_SPACE when the folder is full
    */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.Attribute;
 import sandstore.proto.FileInfo;
 import sandstore.proto.StoredFile;
 
@@ -93,11 +94,13 @@ sealed interface Inode {
       int chunkSize,
       long modifiedMillis,
       ByteString sha256,
-      List<PlacedChunk> chunks)
+      List<PlacedChunk> chunks,
+      List<Attribute> attributes)
       implements Inode {
     /** The same version, its chunks on other nodes. */
     FileVersion on(List<PlacedChunk> placed) {
-      return new FileVersion(id, version, etag, length, chunkSize, modifiedMillis, sha256, placed);
+      return new FileVersion(
+          id, version, etag, length, chunkSize, modifiedMillis, sha256, placed, attributes);
     }
 
     /** A {@link StoredFile}: some hundred bytes for a file of one chunk. */
@@ -111,6 +114,7 @@ sealed interface Inode {
           .setModifiedMillis(modifiedMillis)
           .setSha256(sha256)
           .setChunks(PlacedChunks.pack(chunks))
+          .addAllAttributes(attributes)
           .build()
           .toByteArray();
     }
@@ -136,7 +140,8 @@ sealed interface Inode {
           stored.getChunkSize(),
           stored.getModifiedMillis(),
           stored.getSha256(),
-          new PlacedChunks(stored.getChunks(), stored.getChunkSize(), stored.getLength()));
+          new PlacedChunks(stored.getChunks(), stored.getChunkSize(), stored.getLength()),
+          stored.getAttributesList());
     }
 
     @Override
@@ -158,6 +163,7 @@ sealed interface Inode {
           .setVersion(version)
           .setModifiedMillis(modifiedMillis)
           .setChunkCount(chunks.size())
+          .addAllAttributes(attributes)
           .setSha256(sha256)
           .setChunkSize(chunkSize)
           .build();

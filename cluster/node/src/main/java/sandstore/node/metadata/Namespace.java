@@ -12,12 +12,15 @@ import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
+import sandstore.proto.ListObjectsRequest;
+import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.Manifest;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * The replicated state machine: immutable and deterministic, without I/O or a clock. Any thread may
@@ -124,7 +127,29 @@ public final class Namespace {
   /** Describes a file or folder. */
   public FileInfo stat(String path) {
     CheckedPath parsed = CheckedPath.parse(path);
-    return tree.require(parsed).info(parsed.toString());
+    Inode inode = parsed.isRoot() ? visibleRoot() : tree.require(parsed);
+    return inode.info(parsed.toString());
+  }
+
+  /** The root without the unfinished uploads. */
+  private Folder visibleRoot() {
+    return tree.root().without(ObjectKeys.UPLOADS.substring(1));
+  }
+
+  /**
+   * Returns the path of an object's file.
+   *
+   * @param bucketDepth how many names of the path are the bucket; 0 returns the path as it is
+   */
+  public String resolve(String path, int bucketDepth) {
+    return bucketDepth == 0
+        ? path
+        : ObjectLocation.of(tree, path, bucketDepth).existingFile(tree).toString();
+  }
+
+  /** Lists one page of the files below a folder, in the order of their keys. */
+  public ListObjectsResponse listObjects(ListObjectsRequest request) {
+    return new ObjectListing(request).in(tree);
   }
 
   /**
@@ -134,13 +159,13 @@ public final class Namespace {
    * @param length the file's bytes; 0 if not known
    * @return the file that the put would replace; the default instance if there is none
    */
-  public FileInfo beforePut(String path, long length) {
-    CheckedPath parsed = CheckedPath.parse(path);
+  public FileInfo beforePut(String path, int bucketDepth, long length) {
     if (length < 0) {
       throw badRequest("no file has " + Long.toUnsignedString(length) + " bytes");
     }
     NamespaceDraft draft =
         new NamespaceDraft(tree, chunks, members, nextInode, lastIndex + 1, lastAtMillis);
+    CheckedPath parsed = ApplyCommitFile.target(draft, path, bucketDepth);
     FileVersion before = ApplyCommitFile.dryRun(draft, parsed, length);
     return before == null ? FileInfo.getDefaultInstance() : before.info(parsed.toString());
   }
@@ -173,13 +198,14 @@ public final class Namespace {
    */
   public List<FileInfo> list(String folder, @Nullable String after, int limit) {
     CheckedPath path = CheckedPath.parse(folder);
-    Folder found = tree.requireFolder(path);
+    Folder found = path.isRoot() ? visibleRoot() : tree.requireFolder(path);
     var entries = found.entries().after(after);
     List<FileInfo> infos = new ArrayList<>();
     int most = limit <= 0 ? DEFAULT_LIST_LIMIT : limit;
     while (entries.hasNext() && infos.size() < most) {
       var entry = entries.next();
-      infos.add(entry.getValue().info(path.child(entry.getKey())));
+      FileInfo info = entry.getValue().info(path.child(entry.getKey()));
+      infos.add(info.toBuilder().clearAttributes().build()); // a page must fit into a message
     }
     return infos;
   }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
+import sandstore.proto.Attribute;
 import sandstore.proto.MemberEntry;
 import sandstore.proto.OperationResult;
 import sandstore.wire.NodeId;
@@ -50,6 +51,9 @@ final class StateHash {
     long h = fold(fold(fold(start(FILE), file.id()), file.version()), file.etag());
     h = fold(fold(fold(h, file.length()), file.chunkSize()), file.modifiedMillis());
     h = fold(h, file.sha256());
+    for (Attribute attribute : file.attributes()) {
+      h = fold(fold(h, attribute.getName()), attribute.getValue());
+    }
     h = fold(h, file.chunks().size());
     for (PlacedChunk chunk : file.chunks()) {
       h = fold(h, chunk.name());

@@ -1,6 +1,7 @@
 package sandstore.node.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
+import sandstore.wire.transport.DurationHistogram;
 
 /** Counters of one gRPC method since the node's start. Thread-safe. */
 final class CallCounts {
@@ -13,6 +14,7 @@ final class CallCounts {
   final LongAdder bytesIn = new LongAdder();
   final LongAdder bytesOut = new LongAdder();
   final CallLatencies latencies = new CallLatencies();
+  final DurationHistogram durations = new DurationHistogram();
 
   CallCounts(String service, String method) {
     this.service = service;
@@ -23,6 +25,7 @@ final class CallCounts {
     ended.increment();
     nanos.add(tookNanos);
     latencies.add(tookNanos);
+    durations.add(tookNanos);
     if (!ok) {
       failed.increment();
     }

@@ -13,7 +13,7 @@ import sandstore.proto.NodeState;
 import sandstore.wire.NodeId;
 
 /** The metrics of this node, for the command {@code metrics}. Thread-safe. */
-public record Metrics(NodeId self, CallMeter meter, Supplier<NodeState> state) {
+public record Metrics(NodeId self, CallMeter meter, TimedDisk disk, Supplier<NodeState> state) {
   private static final double[] QUANTILES = {0.5, 0.99, 0.999};
 
   /** All metrics as of now, sorted by name and tags. */
@@ -21,7 +21,16 @@ public record Metrics(NodeId self, CallMeter meter, Supplier<NodeState> state) {
     List<Metric> metrics = new ArrayList<>(ofNode(state.get()));
     meter.counts().forEach(counts -> metrics.addAll(ofCalls(counts)));
     metrics.sort(Comparator.comparing(Metric::getName).thenComparing(Metrics::tags));
-    return MetricsResponse.newBuilder().setNanos(System.nanoTime()).addAllMetrics(metrics).build();
+    var response = MetricsResponse.newBuilder().addHistograms(disk.fsyncs.snapshot("fsync"));
+    for (CallCounts calls : meter.counts()) {
+      response.addHistograms(
+          calls
+              .durations
+              .snapshot("rpc")
+              .addTags(tag("method", calls.method))
+              .addTags(tag("service", calls.service)));
+    }
+    return response.setNanos(System.nanoTime()).addAllMetrics(metrics).build();
   }
 
   private static String tags(Metric metric) {

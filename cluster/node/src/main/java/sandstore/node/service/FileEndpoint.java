@@ -196,7 +196,8 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         to,
         request.getConsistency(),
         (namespace, stamp) -> {
-          var manifest = namespace.manifest(request.getPath());
+          var manifest =
+              namespace.manifest(namespace.resolve(request.getPath(), request.getBucketDepth()));
           return ManifestResponse.newBuilder().setManifest(manifest).setStamp(stamp).build();
         });
   }

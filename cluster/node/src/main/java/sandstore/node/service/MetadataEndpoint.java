@@ -2,7 +2,10 @@ package sandstore.node.service;
 
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import sandstore.proto.Consistency;
 import sandstore.proto.FileInfo;
+import sandstore.proto.ListObjectsRequest;
+import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.ListRequest;
 import sandstore.proto.ListResponse;
 import sandstore.proto.MetadataServiceGrpc;
@@ -42,9 +45,24 @@ public final class MetadataEndpoint extends MetadataServiceGrpc.MetadataServiceI
         to,
         request.getConsistency(),
         (namespace, stamp) -> {
-          var info = toPut ? namespace.beforePut(path, request.getLength()) : namespace.stat(path);
+          int depth = request.getBucketDepth();
+          var info =
+              toPut
+                  ? namespace.beforePut(path, depth, request.getLength())
+                  : namespace.stat(namespace.resolve(path, depth));
           return StatResponse.newBuilder().setInfo(info).setStamp(stamp).setLeader(leader).build();
         });
+  }
+
+  /** Lists on another thread, because a page can skip many keys. */
+  @Override
+  public void listObjects(ListObjectsRequest request, StreamObserver<ListObjectsResponse> to) {
+    UnaryReply.replyAsync(
+        to,
+        () ->
+            access
+                .read(Consistency.LINEARIZABLE)
+                .thenApplyAsync(now -> now.namespace().listObjects(request)));
   }
 
   @Override

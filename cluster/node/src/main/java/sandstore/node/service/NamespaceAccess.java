@@ -3,9 +3,11 @@ package sandstore.node.service;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.Namespace;
+import sandstore.proto.CommitFile;
 import sandstore.proto.Consistency;
 import sandstore.proto.Failure;
 import sandstore.proto.Operation;
@@ -13,15 +15,23 @@ import sandstore.proto.ProposeResponse;
 import sandstore.proto.ReadStamp;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * Reads and changes the namespace through the journal, for the gRPC services.
  *
  * @param clock the node's wall clock, in milliseconds since 1970
+ * @param format the format that the lab has recorded in the home
  */
-public record NamespaceAccess(NodeId self, Journal journal, LongSupplier clock) {
+public record NamespaceAccess(
+    NodeId self, Journal journal, LongSupplier clock, IntSupplier format) {
   /** Proposes an operation, stamped with the time of this node. */
   CompletableFuture<ProposeResponse> propose(Operation operation) {
+    if (usesObjects(operation) && format.getAsInt() < ObjectKeys.FORMAT) {
+      throw new DefiniteFailure(
+          Failure.Code.UNSUPPORTED,
+          "objects need format 2 of the home; the first S3 write through serve sets it");
+    }
     return journal
         .propose(operation.toBuilder().setAtMillis(clock.getAsLong()).build())
         .thenApply(
@@ -43,6 +53,16 @@ public record NamespaceAccess(NodeId self, Journal journal, LongSupplier clock) 
           Failure.Code.BAD_REQUEST, operation.getKindCase() + " is not for " + service);
     }
     return propose(operation);
+  }
+
+  /** Whether the first release would apply the operation in another way. */
+  private static boolean usesObjects(Operation operation) {
+    CommitFile commit = operation.getCommitFile();
+    return commit.getBucketDepth() != 0
+        || commit.getAttributesCount() > 0
+        || commit.getKeepModified()
+        || operation.getRemove().getBucketDepth() != 0
+        || operation.getRemove().hasIfEtag();
   }
 
   CompletableFuture<Journal.Reading> read(Consistency consistency) {

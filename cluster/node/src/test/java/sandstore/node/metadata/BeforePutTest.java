@@ -27,17 +27,17 @@ class BeforePutTest {
 
   private void refused(String path, long length, String why) {
     Namespace before = trace.namespace;
-    assertThatThrownBy(() -> before.beforePut(path, length))
+    assertThatThrownBy(() -> before.beforePut(path, 0, length))
         .isInstanceOf(DefiniteFailure.class)
         .hasMessageContaining(why);
   }
 
   @Test
   void nothingIsThereOrTheVersionThatWouldGo() {
-    assertThat(trace.namespace.beforePut("/new", 5).getPath()).isEmpty();
-    assertThat(trace.namespace.beforePut("/f", 1L << 40).getPath()).isEqualTo("/f");
-    assertThat(trace.namespace.beforePut("/q/below/b", 50_000).getPath()).isEmpty();
-    assertThat(trace.namespace.beforePut("/q/a", 100_000).getEtag()).isPositive();
+    assertThat(trace.namespace.beforePut("/new", 0, 5).getPath()).isEmpty();
+    assertThat(trace.namespace.beforePut("/f", 0, 1L << 40).getPath()).isEqualTo("/f");
+    assertThat(trace.namespace.beforePut("/q/below/b", 0, 50_000).getPath()).isEmpty();
+    assertThat(trace.namespace.beforePut("/q/a", 0, 100_000).getEtag()).isPositive();
   }
 
   @Test
@@ -55,7 +55,7 @@ class BeforePutTest {
   @Test
   void aLookChangesNothing() {
     long hash = trace.namespace.stateHash();
-    assertThat(trace.namespace.beforePut("/new", 5).getPath()).isEmpty();
+    assertThat(trace.namespace.beforePut("/new", 0, 5).getPath()).isEmpty();
     assertThat(trace.namespace.stateHash()).isEqualTo(hash);
     assertThat(trace.namespace.files()).isEqualTo(2);
   }

@@ -21,6 +21,7 @@ public final class EventLog implements EventTimeline {
   private ClusterView newest;
   private long begin = 1;
   private long last;
+  private @Nullable RetainedEvents retained;
 
   /** When {@link #awaitAfter} was last called. */
   private long followedNanos = System.nanoTime() - EventQueue.PERIOD.toNanos();
@@ -40,14 +41,25 @@ public final class EventLog implements EventTimeline {
     if (event.order() != last + 1) {
       begin = event.order();
       start = ClusterView.EMPTY;
+      retained = null;
     }
     last = event.order();
+    LabEvent dropped = ring[slot(last)];
+    if (dropped != null && last - ring.length >= begin) {
+      retained = retained == null ? new RetainedEvents() : retained;
+      retained.offer(dropped);
+    }
     ring[slot(last)] = event;
     newest = after;
     if (last % EVENTS_PER_VIEW == 0 || last == begin) {
       views[viewSlot(last)] = after;
     }
     notifyAll();
+  }
+
+  @Override
+  public synchronized List<LabEvent> retained() {
+    return retained == null ? List.of() : retained.all();
   }
 
   private int slot(long order) {

@@ -1,5 +1,6 @@
 package sandstore.lab.event;
 
+import java.util.List;
 import java.util.Optional;
 import sandstore.lab.view.ClusterView;
 
@@ -22,4 +23,9 @@ public interface EventTimeline {
    * gives the empty view.
    */
   ClusterView viewAt(long order);
+
+  /** Some events from before {@link #first}, oldest first; see {@link RetainedEvents}. */
+  default List<LabEvent> retained() {
+    return List.of();
+  }
 }

@@ -19,6 +19,10 @@ public enum EventImportance {
       case INVARIANT_JUDGED -> event.getInvariantJudged().getBroken() ? LOUD : ROUTINE;
       case ROLE_CHANGED -> leads(event.getRoleChanged().getRole()) ? NOTE : ROUTINE;
       case REPAIR_PROGRESS -> event.getRepairProgress().getWork().getFinished() ? NOTE : ROUTINE;
+      case REQUEST_SERVED ->
+          event.getRequestServed().getStatus() >= 500 || event.getRequestServed().getSlow()
+              ? NOTE
+              : ROUTINE;
       case NODE_STALLED -> event.getNodeStalled().getPaused() ? ROUTINE : NOTE;
       case PEER_ALIVE -> event.getPeerAlive().getAgain() ? NOTE : ROUTINE;
       case LEADER_STEPPED,

@@ -6,6 +6,7 @@ import sandstore.proto.Event;
 import sandstore.proto.NodeJudged;
 import sandstore.proto.NodeStalled;
 import sandstore.proto.RepairAwaits;
+import sandstore.proto.RequestServed;
 import sandstore.proto.RpcAnswered;
 import sandstore.proto.Work;
 
@@ -177,6 +178,12 @@ public final class EventSentence {
       case OPERATION_FAILED -> operation("did not happen[: {failure.message}]");
       case OPERATION_UNKNOWN -> operation("may have happened[: {failure.message}]");
 
+      // The S3 server
+      case REQUEST_SERVED -> request(event.getRequestServed());
+      case REQUESTS_COUNTED ->
+          fillTemplate(
+              "the S3 server answered more requests: {ok} succeeded[, {refused} were refused]");
+
       // Observation
       case INVARIANT_JUDGED ->
           event.getInvariantJudged().getBroken()
@@ -195,6 +202,13 @@ public final class EventSentence {
   private String operation(String outcome) {
     String kind = fillTemplate("{kind}").replace("makeFolder", "mkdir");
     return kind + fillTemplate("[ {path}] (operation {id}) " + outcome);
+  }
+
+  private String request(RequestServed request) {
+    return fillTemplate(
+            "request {id}, {operation}[ {key}], got {status}[ {error}] after {took_millis} ms")
+        + fillTemplate("[; {chunks:chunk} on {nodes_list}]")
+        + (request.getUnknown() ? "; it may have happened" : "");
   }
 
   private String answered(RpcAnswered rpc) {

@@ -1,4 +1,4 @@
-package sandstore.shell.reply;
+package sandstore.lab.reply;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import sandstore.lab.reply.Reply;
 
 /**
  * Formats replies for programs. Each reply is one line with one JSON object, which begins with
@@ -44,7 +43,7 @@ public final class JsonLines {
         : value;
   }
 
-  static String line(String kind, Map<String, ?> fields) {
+  public static String line(String kind, Map<String, ?> fields) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("v", VERSION);
     all.put("kind", kind);

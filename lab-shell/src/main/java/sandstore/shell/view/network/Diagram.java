@@ -109,10 +109,14 @@ final class Diagram {
 
   private Grid lanes(Canvas canvas, Map<Long, Integer> rowOf) {
     Map<String, Integer> laneX = new LinkedHashMap<>();
-    Set<String> names = new TreeSet<>(Comparator.comparingInt(Diagram::rank));
+    Set<String> names =
+        new TreeSet<>(Comparator.comparingInt(Diagram::rank).thenComparing(name -> name));
     moment.view().nodes().keySet().forEach(n -> names.add(n.name()));
     for (RpcCall call : calls) {
       names.addAll(List.of(call.from, call.to));
+    }
+    if (points.values().stream().anyMatch(e -> e.event().hasRequestServed())) {
+      names.add(NodeId.S3.name());
     }
     int gap = Math.max(NARROWEST, (canvas.width() - Grid.CLOCK) / Math.max(1, names.size()));
     int x = Grid.CLOCK + gap / 2;
@@ -128,8 +132,8 @@ final class Diagram {
   }
 
   private static int rank(String name) {
-    String digits = name.replaceAll("\\D", "");
-    return digits.isEmpty() ? -name.hashCode() & 0xff | 0x1000 : Integer.parseInt(digits);
+    NodeId id = new NodeId(name);
+    return id.isNode() ? id.number() : Integer.MAX_VALUE;
   }
 
   private Map<Long, Integer> rows(int height) {

@@ -29,6 +29,11 @@ final class DiagramEvents {
         yield new Label(node, "for " + (candidate.equals(node) ? "itself" : candidate));
       }
       case ELECTION_STARTED -> new Label(node, "◇ term " + e.getElectionStarted().getTerm());
+      case REQUEST_SERVED -> {
+        var request = e.getRequestServed();
+        yield new Label(
+            node, request.getId() + " " + request.getStatus() + " " + request.getOperation());
+      }
       case LEADER_STEPPED -> new Label(node, "stepped down");
       case ENTRIES_TRUNCATED -> {
         var entries = e.getEntriesTruncated();

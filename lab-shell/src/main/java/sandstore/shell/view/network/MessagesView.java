@@ -50,6 +50,7 @@ public final class MessagesView implements View {
         new LegendEntry("ReportLatencies", "a client reports how fast nodes answered"),
         new LegendEntry("Report", "a node reports on its chunks, for repair"),
         new LegendEntry("Vouch", "a node that starts asks whether it has lost data"),
+        new LegendEntry("r7 200", "the S3 server answered request r7; see why request r7"),
         new LegendEntry("t3 5..7", "term 3, entries 5 to 7"),
         new LegendEntry("┃ ┆ ┊", "the node leads, is a candidate, is paused"),
         new LegendEntry("for node3", "the node votes for node3"),

@@ -25,7 +25,7 @@ import sandstore.lab.syntax.UsageException;
  *   <li>Folders, devices and sockets are refused.
  * </ul>
  */
-interface LocalSource extends AutoCloseable {
+public interface LocalSource extends AutoCloseable {
   /** Generated files, as in {@code /proc} and {@code /sys}, report 0 bytes or one page as size. */
   int PAGE_BYTES = 4096;
 

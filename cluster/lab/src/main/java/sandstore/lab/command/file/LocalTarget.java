@@ -21,7 +21,7 @@ import sandstore.wire.error.ErrorText;
  * A local file that a command writes. It appears whole or not at all: the bytes go into a temporary
  * file in the same folder, which is renamed at the end. A pipe or a device is written directly.
  */
-final class LocalTarget implements AutoCloseable {
+public final class LocalTarget implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final Path file;
@@ -37,7 +37,7 @@ final class LocalTarget implements AutoCloseable {
   /**
    * @throws UsageException if no file can be written there; nothing has changed then
    */
-  static LocalTarget open(Path path, CommandContext context)
+  public static LocalTarget open(Path path, CommandContext context)
       throws IOException, InterruptedException {
     try {
       return switch (LocalFileKind.of(path)) {
@@ -86,7 +86,7 @@ final class LocalTarget implements AutoCloseable {
     }
   }
 
-  OutputStream stream() {
+  public OutputStream stream() {
     return out;
   }
 
@@ -95,7 +95,7 @@ final class LocalTarget implements AutoCloseable {
    *
    * @throws DefiniteFailure if that fails; a file that was there before is unchanged then
    */
-  void finish() {
+  public void finish() {
     try {
       out.close();
       if (temporary != null) {

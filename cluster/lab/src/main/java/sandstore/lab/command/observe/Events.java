@@ -89,19 +89,21 @@ public final class Events implements LabCommand {
         && (grep.isEmpty() || EventSentence.of(e.event()).contains(grep));
   }
 
+  /** An event as {@code --json} shows it. */
+  public static Map<String, Object> fields(LabEvent e) {
+    return Map.of(
+        "order", e.order(),
+        "node", e.event().getNode(),
+        "incarnation", e.event().getIncarnation(),
+        "sequence", e.event().getSequence(),
+        "atMillis", e.event().getAtMillis(),
+        "event", e.event().getKindCase().name(),
+        "sentence", EventSentence.of(e.event()));
+  }
+
   private static void show(CommandContext context, LabEvent e) {
     String sentence = EventSentence.of(e.event());
     String time = CLOCK.format(Instant.ofEpochMilli(e.event().getAtMillis()));
-    context.result(
-        "event",
-        Map.of(
-            "order", e.order(),
-            "node", e.event().getNode(),
-            "incarnation", e.event().getIncarnation(),
-            "sequence", e.event().getSequence(),
-            "atMillis", e.event().getAtMillis(),
-            "event", e.event().getKindCase().name(),
-            "sentence", sentence),
-        Style.DIM.of(time + "  e" + e.order()) + "  " + sentence);
+    context.result("event", fields(e), Style.DIM.of(time + "  e" + e.order()) + "  " + sentence);
   }
 }

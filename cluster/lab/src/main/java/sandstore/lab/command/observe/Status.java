@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.LabServer;
 import sandstore.lab.command.network.FaultRules;
 import sandstore.lab.command.network.HeldMessageNames;
 import sandstore.lab.command.shared.NodeText;
@@ -35,7 +36,7 @@ import sandstore.wire.NodeId;
     footer = {"  status", "  status --json"})
 public final class Status implements LabCommand {
   @Override
-  public void run(CommandContext context) {
+  public void run(CommandContext context) throws InterruptedException {
     ClusterView view = context.view();
     Map<String, @Nullable Object> fields = StatusDocument.of(view);
     List<String> text = new ArrayList<>();
@@ -62,6 +63,11 @@ public final class Status implements LabCommand {
       RepairText.obstacle(view, context.cluster().spec(), System.nanoTime())
           .ifPresent(obstacle -> text.add(Style.WARN.of(obstacle)));
       repair.drained().forEach(n -> text.add(Style.GOOD.of(n + " is drained; you may remove it")));
+    }
+    LabServer server = context.lab().server().get();
+    if (server != null) {
+      fields.put("serving", server.addresses());
+      text.addAll(server.status());
     }
     context.result("status", fields, text);
   }

@@ -1,0 +1,50 @@
+package sandstore.client;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import sandstore.proto.RequestServed;
+import sandstore.wire.NodeId;
+
+/** What the operations of one {@link ObjectClient} went through. Thread-safe. */
+public final class CallTrace {
+  private static final int MAX_PROBLEMS = 6;
+
+  private final Set<String> problems = new LinkedHashSet<>();
+  private final Set<NodeId> nodes = new TreeSet<>();
+  private int retries;
+  private int chunks;
+  private long bytes;
+  private long index;
+
+  CallTrace() {}
+
+  synchronized void retried(String node, String problem) {
+    retries++;
+    if (problems.size() < MAX_PROBLEMS) {
+      problems.add(node + ": " + problem);
+    }
+  }
+
+  synchronized void transferred(long length, List<NodeId> replicas) {
+    chunks++;
+    bytes += length;
+    nodes.addAll(replicas);
+  }
+
+  synchronized void committed(long logIndex) {
+    index = logIndex;
+  }
+
+  /** Adds bytes, chunks, nodes, retries and the log index to an event. */
+  public synchronized void describe(RequestServed.Builder event) {
+    event
+        .setBytes(bytes)
+        .setChunks(chunks)
+        .setIndex(index)
+        .setRetries(retries)
+        .addAllProblems(problems);
+    nodes.forEach(node -> event.addNodes(node.name()));
+  }
+}

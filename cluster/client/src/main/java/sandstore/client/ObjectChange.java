@@ -1,0 +1,99 @@
+package sandstore.client;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import sandstore.proto.Attribute;
+import sandstore.proto.CommitFile;
+import sandstore.proto.FileInfo;
+import sandstore.proto.Manifest;
+import sandstore.proto.Operation;
+import sandstore.proto.ProposeResponse;
+import sandstore.proto.Remove;
+
+/**
+ * A change that takes effect at most once, however often {@link ObjectClient#send} sends it. Not
+ * thread-safe.
+ */
+public final class ObjectChange {
+  private Operation operation;
+  private @Nullable ProposeResponse applied;
+
+  private ObjectChange(Operation.Builder operation) {
+    this.operation = operation.build();
+  }
+
+  /**
+   * Makes an upload visible, and makes its missing folders.
+   *
+   * @param upload from {@link ObjectClient#upload}
+   * @param attributes at most 32 KiB
+   * @param ifEtag the etag that the object must have; 0 if it must not exist; null for no condition
+   */
+  public static ObjectChange put(
+      CommitFile upload, Map<String, String> attributes, @Nullable Long ifEtag) {
+    CommitFile.Builder commit = upload.toBuilder();
+    attributes.forEach(
+        (name, value) ->
+            commit.addAttributes(Attribute.newBuilder().setName(name).setValue(value)));
+    if (ifEtag != null) {
+      commit.setIfEtag(ifEtag);
+    }
+    return new ObjectChange(Operation.newBuilder().setCommitFile(commit));
+  }
+
+  /**
+   * Replaces the attributes if the object still has this version. No chunk moves.
+   *
+   * @param touch whether the time of the last change becomes now
+   */
+  public static ObjectChange setAttributes(
+      ObjectName name, Manifest version, Map<String, String> attributes, boolean touch) {
+    FileInfo info = version.getInfo();
+    var same =
+        new ChunkedUpload.Stored(
+            version.getChunksList(), info.getLength(), info.getChunkSize(), info.getSha256());
+    return put(commitOf(name, same).setKeepModified(!touch).build(), attributes, info.getEtag());
+  }
+
+  static CommitFile.Builder commitOf(ObjectName name, ChunkedUpload.Stored stored) {
+    var commit = CommitFile.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
+    commit.setLength(stored.length()).setChunkSize(stored.chunkSize()).setSha256(stored.sha256());
+    return FileUpload.withChunks(commit, stored.chunks());
+  }
+
+  /**
+   * Removes an object and the folders that it leaves empty.
+   *
+   * @param ifEtag the etag that the object must have; null for no condition
+   */
+  public static ObjectChange remove(ObjectName name, @Nullable Long ifEtag) {
+    var remove = Remove.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
+    return new ObjectChange(
+        Operation.newBuilder().setRemove(ifEtag == null ? remove : remove.setIfEtag(ifEtag)));
+  }
+
+  /** Removes the file at a path if it has this etag. Its folder stays. */
+  public static ObjectChange removeFile(String path, long ifEtag) {
+    return new ObjectChange(
+        Operation.newBuilder().setRemove(Remove.newBuilder().setPath(path).setIfEtag(ifEtag)));
+  }
+
+  /** Removes a folder. It fails with NOT_EMPTY if there is a file anywhere below it. */
+  public static ObjectChange removeBucket(String bucket) {
+    var remove =
+        Remove.newBuilder()
+            .setPath(bucket)
+            .setBucketDepth(new ObjectName(bucket, "").bucketDepth());
+    return new ObjectChange(Operation.newBuilder().setRemove(remove));
+  }
+
+  ProposeResponse send(MetadataUpdates updates, CallContext call) throws InterruptedException {
+    if (applied == null) {
+      applied =
+          operation.getSession() == 0
+              ? updates.propose(operation, call, (stamped, why) -> operation = stamped)
+              : updates.settle(operation, call);
+    }
+    return applied;
+  }
+}

@@ -1,0 +1,151 @@
+package sandstore.client;
+
+import com.google.protobuf.ByteString;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import sandstore.proto.CommitFile;
+import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.ListObjectsRequest;
+import sandstore.proto.ListObjectsResponse;
+import sandstore.proto.Manifest;
+import sandstore.proto.MetadataServiceGrpc;
+import sandstore.proto.ProposeResponse;
+import sandstore.proto.StatRequest;
+import sandstore.wire.DefiniteFailure;
+
+/**
+ * Stores files by bucket and key, as an object store does. An upload and its commit are separate
+ * steps, so the caller can verify the bytes before they are visible. All reads are linearizable.
+ *
+ * <p>Operations fail as those of {@link StoreClient} do. NOT_A_FOLDER means that the bucket does
+ * not exist, NOT_FOUND that the key does not. Changes need format 2 of the home. The listener of
+ * the client sees none of these operations.
+ */
+public final class ObjectClient {
+  private final ClientResources client;
+  private final MetadataUpdates updates;
+  private final Duration timeout;
+  private final CallTrace trace = new CallTrace();
+
+  ObjectClient(ClientResources client, MetadataUpdates updates, Duration timeout) {
+    this.client = client;
+    this.updates = updates;
+    this.timeout = timeout;
+  }
+
+  public CallTrace trace() {
+    return trace;
+  }
+
+  private CallContext call() {
+    return new CallContext(Optional.empty(), new Deadline(timeout, true), false, false, trace);
+  }
+
+  /** Returns the metadata and the attributes. */
+  public FileInfo stat(ObjectName name) throws InterruptedException {
+    var request = StatRequest.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
+    return client
+        .loop()
+        .read(MetadataServiceGrpc.getStatMethod(), request.build(), call())
+        .getInfo();
+  }
+
+  /** Returns the current version, for {@link #read} and {@link #stream}. */
+  public Manifest open(ObjectName name) throws InterruptedException {
+    return new MetadataReads(client.loop())
+        .manifest(name.path(), name.bucketDepth(), call())
+        .getManifest();
+  }
+
+  /**
+   * Writes verified bytes of exactly this version. It fails with VERSION_GONE if they were deleted
+   * meanwhile.
+   */
+  public void read(Manifest version, Range range, OutputStream to) throws InterruptedException {
+    FileDownload download = new FileDownload(client, range, to, call());
+    try {
+      download.get(version);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.VERSION_GONE) {
+        throw e;
+      }
+      download.get(relocate(version.getInfo(), e));
+    }
+  }
+
+  /** Repair may have moved the chunks of a version that is still current. */
+  private Manifest relocate(FileInfo version, DefiniteFailure gone) throws InterruptedException {
+    try {
+      Manifest now =
+          new MetadataReads(client.loop()).manifest(version.getPath(), call()).getManifest();
+      if (now.getInfo().getEtag() == version.getEtag()) {
+        return now;
+      }
+    } catch (DefiniteFailure e) {
+      gone.addSuppressed(e);
+    }
+    throw gone;
+  }
+
+  /**
+   * Like {@link #read}, as a stream that buffers one chunk. Its reads can throw {@code
+   * StoreException}.
+   */
+  public InputStream stream(Manifest version, Range range) {
+    return new VersionStream(client, call(), version, range);
+  }
+
+  /**
+   * Checks bucket, key and quota for a put of this many bytes, and returns the object that it would
+   * replace; etag 0 if there is none.
+   */
+  public FileInfo beforePut(ObjectName name, long length) throws InterruptedException {
+    return new MetadataReads(client.loop())
+        .beforePut(name.path(), name.bucketDepth(), length, call());
+  }
+
+  /**
+   * Stores the chunks, and reads the stream to its end. Nothing is visible before {@link
+   * ObjectChange#put}; without that, the chunks become garbage.
+   *
+   * @param length the bytes in the stream; -1 if unknown
+   */
+  public CommitFile upload(ObjectName name, InputStream from, long length)
+      throws InterruptedException {
+    ChunkedUpload.Stored stored;
+    if (length == 0) {
+      ChunkedUpload.requireEmpty(from);
+      stored =
+          new ChunkedUpload.Stored(List.of(), 0, 0, ByteString.copyFrom(Sha256.begin().digest()));
+    } else {
+      stored =
+          new ChunkedUpload(client, call(), name.path()).store(from, length, 0, 0, Progress.NONE);
+    }
+    return ObjectChange.commitOf(name, stored).build();
+  }
+
+  /** Like {@link StoreClient#put}, but the timeout limits each step and not the whole transfer. */
+  public FileInfo putFile(InputStream from, long length, String path, @Nullable Long ifEtag)
+      throws InterruptedException {
+    return new FileUpload(client, updates, path, call(), Progress.NONE, sha256 -> {})
+        .put(from, length, ifEtag)
+        .info();
+  }
+
+  /** Sends a change. After an unknown outcome, send the same change again to settle it. */
+  public FileInfo send(ObjectChange change) throws InterruptedException {
+    ProposeResponse applied = change.send(updates, call());
+    trace.committed(applied.getIndex());
+    return applied.getResult().getFile();
+  }
+
+  /** Returns one page of keys, with one call of the store. */
+  public ListObjectsResponse list(ListObjectsRequest request) throws InterruptedException {
+    return client.loop().read(MetadataServiceGrpc.getListObjectsMethod(), request, call());
+  }
+}

@@ -1,0 +1,60 @@
+package sandstore.lab.cluster;
+
+import java.util.concurrent.atomic.AtomicLong;
+import sandstore.client.StoreClient;
+import sandstore.lab.event.ClientEvents;
+import sandstore.lab.event.EventFeed;
+import sandstore.lab.event.LocalEvents;
+import sandstore.wire.NodeId;
+import sandstore.wire.Tls;
+import sandstore.wire.Token;
+import sandstore.wire.object.ObjectKeys;
+
+/**
+ * What the S3 server needs of a cluster. Its client has the name {@code s3} in faults, holds and
+ * views.
+ */
+public final class S3Access {
+  final LabClients clients;
+  private final LocalEvents events;
+  private final ClusterStateFile stateFile;
+  private final FaultPublisher faults;
+  private boolean objectsAllowed;
+
+  S3Access(
+      Token token, Tls tls, EventFeed feed, ClusterStateFile stateFile, FaultPublisher faults) {
+    this.stateFile = stateFile;
+    this.faults = faults;
+    events = new LocalEvents(NodeId.S3, feed);
+    clients =
+        new LabClients(
+            NodeId.S3,
+            token,
+            tls,
+            new ClientEvents(events, new AtomicLong()),
+            () -> stateFile.nodeList().nodes(),
+            stateFile.spec().manual());
+    clients.apply(faults.config());
+    objectsAllowed = stateFile.format() >= ObjectKeys.FORMAT;
+  }
+
+  public StoreClient client() {
+    return clients.own();
+  }
+
+  public LocalEvents events() {
+    return events;
+  }
+
+  /**
+   * Gives the home format 2, which the first release refuses to open. Then the nodes accept
+   * objects.
+   */
+  public synchronized void allowObjects() throws InterruptedException {
+    if (!objectsAllowed) {
+      stateFile.raiseFormat(ObjectKeys.FORMAT);
+      faults.setFormat(ObjectKeys.FORMAT);
+      objectsAllowed = true;
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package sandstore.node.metadata;
+
+import static sandstore.node.metadata.FolderEntries.byCodePoints;
+
+import org.jspecify.annotations.Nullable;
+import sandstore.node.metadata.Inode.Folder;
+import sandstore.proto.Attribute;
+import sandstore.proto.FileInfo;
+import sandstore.proto.ListObjectsRequest;
+import sandstore.proto.ListObjectsResponse;
+import sandstore.proto.ListedObject;
+
+/**
+ * Collects one page of keys. It does not enter folders that lie before the page, or inside a group.
+ */
+final class ObjectListing {
+  private static final int MAX_KEYS = 1000;
+
+  /** Half the limit of a message. */
+  private static final int MAX_BYTES = 2 << 20;
+
+  private final ListObjectsRequest request;
+  private final String start;
+  private final ListObjectsResponse.Builder page = ListObjectsResponse.newBuilder();
+  private String last;
+  private int bytes;
+  private boolean finished;
+
+  ObjectListing(ListObjectsRequest request) {
+    this.request = request;
+    last = request.getAfter();
+    start = byCodePoints(last, request.getPrefix()) > 0 ? last : request.getPrefix();
+  }
+
+  ListObjectsResponse in(FolderTree tree) {
+    walk(ObjectLocation.requireBucket(tree, CheckedPath.parse(request.getBucket())), "");
+    return page.build();
+  }
+
+  private void walk(Folder folder, String base) {
+    String from = start.startsWith(base) ? start.substring(base.length()).split("/", 2)[0] : "";
+    for (KeyOrder entries = new KeyOrder(folder.entries(), from);
+        !finished && entries.hasNext(); ) {
+      var entry = entries.next();
+      visit(base + entry.getKey(), entry.getValue());
+    }
+  }
+
+  private void visit(String key, Inode inode) {
+    String prefix = request.getPrefix();
+    String delimiter = request.getDelimiter();
+    boolean matches = key.startsWith(prefix);
+    int cut = matches && !delimiter.isEmpty() ? key.indexOf(delimiter, prefix.length()) : -1;
+    if (!matches && byCodePoints(key, prefix) > 0) {
+      finished = true;
+    } else if (cut >= 0) {
+      add(key.substring(0, cut + delimiter.length()), null);
+    } else if (inode instanceof Folder folder) {
+      if (start.startsWith(key) || byCodePoints(key, start) > 0) {
+        walk(folder, key);
+      }
+    } else if (matches) {
+      add(key, inode);
+    }
+  }
+
+  private void add(String key, @Nullable Inode file) {
+    if (byCodePoints(key, last) <= 0) {
+      return;
+    }
+    if (page.getObjectsCount() >= Math.min(request.getLimit(), MAX_KEYS) || bytes > MAX_BYTES) {
+      page.setMore(true);
+      finished = true;
+      return;
+    }
+    ListedObject.Builder object = ListedObject.newBuilder().setKey(key);
+    if (file != null) {
+      FileInfo whole = file.info("");
+      FileInfo.Builder info = whole.toBuilder().clearAttributes();
+      for (Attribute attribute : whole.getAttributesList()) {
+        if (request.getAttributesList().contains(attribute.getName())) {
+          info.addAttributes(attribute);
+        }
+      }
+      object.setInfo(info);
+    }
+    ListedObject listed = object.build();
+    bytes += listed.getSerializedSize();
+    page.addObjects(listed);
+    last = key;
+  }
+}

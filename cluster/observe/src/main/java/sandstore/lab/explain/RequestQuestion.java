@@ -1,0 +1,146 @@
+package sandstore.lab.explain;
+
+import com.google.auto.service.AutoService;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import sandstore.lab.event.EventTimeline;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.event.RetainedEvents;
+import sandstore.lab.eventtext.EventImportance;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Event;
+import sandstore.proto.FaultCleared;
+import sandstore.proto.FaultSet;
+import sandstore.proto.HoldRule;
+import sandstore.proto.LinkRule;
+import sandstore.proto.NodeRule;
+import sandstore.proto.RequestServed;
+
+/**
+ * Explains what a request to the S3 server went through. Without an id: the last one that was slow
+ * or that the store failed, or else the last one.
+ */
+@AutoService(Question.class)
+public final class RequestQuestion implements Question {
+  private static final int MAX_CITED = 12;
+
+  @Override
+  public String name() {
+    return "request";
+  }
+
+  @Override
+  public String example() {
+    return "request r17";
+  }
+
+  @Override
+  public Explanation answer(List<String> words, EventTimeline timeline) {
+    EventStory story = new EventStory(timeline);
+    List<LabEvent> recent = story.all(e -> e.hasRequestServed() || RetainedEvents.isCause(e));
+    List<LabEvent> events = Stream.concat(timeline.retained().stream(), recent.stream()).toList();
+    LabEvent end = find(String.join(" ", words), events);
+    RequestServed request = end.event().getRequestServed();
+    long ended = end.event().getNanos();
+    long began = ended - TimeUnit.MILLISECONDS.toNanos(request.getTookMillis() + 1);
+    List<LabEvent> causes =
+        events.stream()
+            .filter(e -> RetainedEvents.isCause(e.event()) && e.event().getNanos() <= ended)
+            .toList();
+    if (hadTrouble(end)) {
+      citeEarlierFaults(story, causes.stream().filter(e -> e.event().getNanos() < began).toList());
+    }
+    causes.stream()
+        .filter(e -> e.event().getNanos() >= began)
+        .limit(MAX_CITED)
+        .forEach(story::cite);
+    if (request.getIndex() > 0) {
+      citeChange(story, request);
+    }
+    story.cite(end);
+    return story.answer(EventSentence.of(end.event()) + Style.sanitize(details(request)));
+  }
+
+  private static boolean hadTrouble(LabEvent request) {
+    return EventImportance.of(request.event()) != EventImportance.ROUTINE
+        || request.event().getRequestServed().getRetries() > 0;
+  }
+
+  private static LabEvent find(String word, List<LabEvent> events) {
+    String id = word.matches("[0-9]+") ? "r" + word : word;
+    return events.stream()
+        .filter(
+            e ->
+                e.event().hasRequestServed()
+                    && (id.isEmpty() || e.event().getRequestServed().getId().equals(id)))
+        .max(Comparator.comparing(RequestQuestion::hadTrouble).thenComparingLong(LabEvent::order))
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "the lab has no event of "
+                        + (id.isEmpty() ? "a request" : "request " + Style.sanitize(id)),
+                    "under load, quick requests are only counted; events --all --node s3 lists the others"));
+  }
+
+  /**
+   * Cites the rules that were still set when the request began, and the nodes that were down or
+   * paused.
+   */
+  private static void citeEarlierFaults(EventStory story, List<LabEvent> before) {
+    Map<Object, LabEvent> active = new LinkedHashMap<>();
+    for (LabEvent cause : before) {
+      Event e = cause.event();
+      FaultSet set = e.getFaultSet();
+      FaultCleared cleared = e.getFaultCleared();
+      switch (e.getKindCase()) {
+        case FAULT_SET ->
+            active.put(subject(set.getRule(), set.getNodeRule(), set.getHoldRule()), cause);
+        case FAULT_CLEARED ->
+            active.remove(subject(cleared.getRule(), cleared.getNodeRule(), cleared.getHoldRule()));
+        case NODE_EXITED -> active.put(e.getNodeExited().getNode(), cause);
+        case NODE_PAUSED -> active.put(e.getNodePaused().getNode(), cause);
+        case NODE_SPAWNED -> active.remove(e.getNodeSpawned().getNode());
+        case NODE_RESUMED -> active.remove(e.getNodeResumed().getNode());
+        default -> {}
+      }
+    }
+    active.values().stream().limit(MAX_CITED).forEach(story::cite);
+  }
+
+  private static List<Object> subject(LinkRule link, NodeRule node, HoldRule hold) {
+    return List.of(link.getFrom(), link.getTo(), node.getNode(), hold);
+  }
+
+  private static void citeChange(EventStory story, RequestServed request) {
+    long index = request.getIndex();
+    story
+        .all(
+            e -> e.getFileCommitted().getIndex() == index || e.getFileRemoved().getIndex() == index)
+        .stream()
+        .findFirst()
+        .ifPresent(
+            change -> {
+              story.cite(change);
+              List<String> uploads = change.event().getFileCommitted().getUploadsList();
+              story.all(e -> uploads.contains(e.getChunkStored().getId().getUpload())).stream()
+                  .limit(MAX_CITED)
+                  .forEach(story::cite);
+            });
+  }
+
+  private static String details(RequestServed request) {
+    String text = request.getRepeated() ? "; the client had sent it before" : "";
+    if (request.getRetries() > 0) {
+      text += "; the S3 server made " + EventSentence.count(request.getRetries(), "retry");
+    }
+    return request.getProblemsCount() == 0
+        ? text
+        : text + " (" + String.join("; ", request.getProblemsList()) + ")";
+  }
+}
