@@ -55,6 +55,7 @@
     <metrics.version>4.2.40</metrics.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <!-- JRaft's old generated code runs on protobuf 4.36; on 4.32 and on 3.25 it does not. -->
     <protobuf.version>4.36.2</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -64,6 +65,7 @@
     <assertj.version>3.27.7</assertj.version>
     <auto-service.version>1.1.1</auto-service.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <!-- The newest that run on Java 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -80,7 +82,7 @@
     <test.forks>1</test.forks>
     <!-- What takes too long for every build, by JUnit's tags: see the profile `prove`. -->
     <test.groups/>
-    <test.excluded.groups>prove</test.excluded.groups>
+    <test.excluded.groups>prove,faces</test.excluded.groups>
   </properties>
 
   <dependencyManagement>
@@ -134,6 +136,16 @@
       <dependency>
         <groupId>org.sandstore</groupId>
         <artifactId>sandstore-chaos</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-gateway</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-serve</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -319,6 +331,12 @@
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
       </dependency>
+      <!-- the text formats of /metrics -->
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
+      </dependency>
       <!-- the prompt -->
       <dependency>
         <groupId>org.jline</groupId>
@@ -368,6 +386,19 @@
         <artifactId>awaitility</artifactId>
         <version>${awaitility.version}</version>
         <scope>test</scope>
+      </dependency>
+      <!-- the client with which tests call the S3 server -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <scope>test</scope>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- who may import whom -->
       <dependency>
@@ -670,6 +701,15 @@
       <id>prove</id>
       <properties>
         <test.groups>prove</test.groups>
+        <test.excluded.groups/>
+      </properties>
+    </profile>
+
+    <!-- Only the long tests with other S3 clients: mvn -Pfaces verify -->
+    <profile>
+      <id>faces</id>
+      <properties>
+        <test.groups>faces</test.groups>
         <test.excluded.groups/>
       </properties>
     </profile>

@@ -20,12 +20,14 @@
     <module>log</module>
     <module>wire</module>
     <module>client</module>
+    <module>gateway</module>
     <module>node</module>
     <module>text</module>
     <module>checker</module>
     <module>observe</module>
     <module>lab</module>
     <module>chaos</module>
+    <module>serve</module>
     <module>tests</module>
   </modules>
 

@@ -15,6 +15,12 @@
   <description>Lessons, and the engine that plays and checks them</description>
 
   <dependencies>
+    <!-- two lessons type serve and s3 -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-serve</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- the cluster that a lesson acts on -->
     <dependency>
       <groupId>org.sandstore</groupId>

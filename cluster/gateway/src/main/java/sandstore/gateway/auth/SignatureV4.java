@@ -1,0 +1,148 @@
+package sandstore.gateway.auth;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Joiner;
+import com.google.common.base.Strings;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import sandstore.gateway.http.UriText;
+import sandstore.gateway.protocol.ChecksumAlgorithm;
+
+/** Computes the signatures of one request. Not thread-safe. */
+public final class SignatureV4 {
+  public static final String UNSIGNED = "UNSIGNED-PAYLOAD";
+  public static final String REGION = "us-east-1";
+  static final String ALGORITHM = "AWS4-HMAC-SHA256";
+  static final String EMPTY_HASH = hash("");
+  static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final String HMAC = "HmacSHA256";
+
+  private final Mac mac;
+  private final String time;
+  private final String scope;
+
+  /**
+   * @param scope {@code DAY/REGION/s3/aws4_request}
+   */
+  SignatureV4(String secret, String time, String scope) {
+    this.time = time;
+    this.scope = scope;
+    try {
+      mac = Mac.getInstance(HMAC);
+      mac.init(new SecretKeySpec(bytes("AWS4" + secret), HMAC));
+      for (String part : scope.split("/", -1)) {
+        mac.init(new SecretKeySpec(mac.doFinal(bytes(part)), HMAC));
+      }
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java has no " + HMAC, e);
+    }
+  }
+
+  /**
+   * Signs a request as a client does, and returns all its headers. The payload is unsigned unless
+   * {@code x-amz-content-sha256} is given.
+   *
+   * @param given headers with names in lower case
+   */
+  public static Map<String, String> signedHeaders(
+      AccessKey key, String method, URI address, Map<String, String> given, Instant now) {
+    String time = TIME.format(now);
+    String scope = time.substring(0, 8) + "/" + REGION + "/s3/aws4_request";
+    Map<String, String> headers = new TreeMap<>(given);
+    headers.put("host", address.getRawAuthority());
+    headers.put("x-amz-date", time);
+    String payload = headers.computeIfAbsent("x-amz-content-sha256", name -> UNSIGNED);
+    List<String> names = List.copyOf(headers.keySet());
+    String target =
+        address.getRawPath()
+            + "\n"
+            + canonicalQuery(UriText.query(Strings.nullToEmpty(address.getRawQuery())));
+    String signature =
+        new SignatureV4(key.secret(), time, scope)
+            .ofRequest(method, target, names, headers, payload);
+    headers.put(
+        "authorization",
+        ALGORITHM
+            + " Credential="
+            + key.id()
+            + "/"
+            + scope
+            + ", SignedHeaders="
+            + String.join(";", names)
+            + ", Signature="
+            + signature);
+    return headers;
+  }
+
+  static String canonicalQuery(Map<String, String> query) {
+    Map<String, String> sorted = new TreeMap<>();
+    query.forEach((name, value) -> sorted.put(UriText.encode(name), UriText.encode(value)));
+    sorted.remove("X-Amz-Signature");
+    return Joiner.on('&').withKeyValueSeparator('=').join(sorted);
+  }
+
+  /**
+   * @param target the path, a line break, and the query
+   */
+  String ofRequest(
+      String method,
+      String target,
+      List<String> signed,
+      Map<String, String> headers,
+      String payloadHash) {
+    StringBuilder lines = new StringBuilder();
+    for (String name : signed) {
+      lines
+          .append(name)
+          .append(':')
+          .append(CharMatcher.anyOf(" \t").trimAndCollapseFrom(headers.getOrDefault(name, ""), ' '))
+          .append('\n');
+    }
+    return sign(
+        "", hash(String.join("\n", method, target, lines, String.join(";", signed), payloadHash)));
+  }
+
+  String ofChunk(String previous, byte[] sha256) {
+    return sign("-PAYLOAD", previous + "\n" + EMPTY_HASH + "\n" + HexFormat.of().formatHex(sha256));
+  }
+
+  String ofTrailer(String previous, String trailer) {
+    return sign("-TRAILER", previous + "\n" + hash(trailer));
+  }
+
+  private String sign(String kind, String text) {
+    return HexFormat.of()
+        .formatHex(mac.doFinal(bytes(String.join("\n", ALGORITHM + kind, time, scope, text))));
+  }
+
+  /** Compares secrets in a time that does not depend on where they differ. */
+  public static boolean same(String expected, String given) {
+    return MessageDigest.isEqual(bytes(expected), bytes(given));
+  }
+
+  private static String hash(String text) {
+    return hash(bytes(text));
+  }
+
+  /** SHA-256 in hexadecimal. */
+  public static String hash(byte[] bytes) {
+    return HexFormat.of().formatHex(ChecksumAlgorithm.SHA256.begin().digest(bytes));
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.ISO_8859_1);
+  }
+}

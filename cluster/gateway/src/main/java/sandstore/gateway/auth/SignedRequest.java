@@ -1,0 +1,105 @@
+package sandstore.gateway.auth;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import sandstore.gateway.http.Exchange;
+import sandstore.gateway.http.UriText;
+import sandstore.gateway.protocol.S3Error;
+
+/** A request whose signature is right. Its body is not verified yet: see {@link Payload}. */
+public final class SignedRequest {
+  private static final int MAX_UNANNOUNCED_BYTES = 1 << 20;
+
+  final Exchange exchange;
+  final Credential credential;
+  final SignatureV4 signer;
+  final String payloadHash;
+  InputStream body;
+  private final AccessKey key;
+  private final String canonicalTarget;
+
+  /**
+   * Verifies the signature. Any region is accepted.
+   *
+   * @throws sandstore.gateway.protocol.S3Exception with the reason for the refusal
+   */
+  public SignedRequest(
+      Exchange exchange, Map<String, String> query, List<AccessKey> keys, Instant now)
+      throws IOException {
+    this.exchange = exchange;
+    credential = Credential.of(exchange, query, now);
+    key =
+        keys.stream()
+            .filter(k -> k.id().equals(credential.keyId()))
+            .findFirst()
+            .orElseThrow(
+                () -> S3Error.INVALID_ACCESS_KEY_ID.because("This lab has no such access key."));
+    signer = new SignatureV4(key.secret(), credential.time(), credential.scope());
+    canonicalTarget =
+        UriText.encodePath(UriText.decode(exchange.rawPath()))
+            + "\n"
+            + SignatureV4.canonicalQuery(query);
+    body = exchange.body();
+    String announced =
+        exchange
+            .headers()
+            .getOrDefault("x-amz-content-sha256", query.getOrDefault("X-Amz-Content-Sha256", ""));
+    payloadHash = announced.isEmpty() ? SignatureV4.UNSIGNED : announced;
+    boolean right =
+        signs(payloadHash)
+            || (credential.presigned()
+                ? signs(SignatureV4.UNSIGNED)
+                : announced.isEmpty() && signsLikeCurl());
+    S3Error.SIGNATURE_DOES_NOT_MATCH.unless(right, "The signature is wrong. Check the secret key.");
+    for (String name : exchange.headers().keySet()) {
+      if (name.startsWith("x-amz-")
+          && !name.equals("x-amz-content-sha256")
+          && !credential.signedHeaders().contains(name)) {
+        throw S3Error.ACCESS_DENIED.because("The header " + name + " is not signed.");
+      }
+    }
+  }
+
+  /** Some clients sign the target as they send it, and not its canonical form. */
+  private boolean signs(String hash) {
+    String query = canonicalTarget.substring(canonicalTarget.indexOf('\n'));
+    return Stream.of(
+            canonicalTarget,
+            exchange.rawPath() + query,
+            exchange.rawPath() + "\n" + exchange.rawQuery())
+        .map(
+            target ->
+                signer.ofRequest(
+                    exchange.method(),
+                    target,
+                    credential.signedHeaders(),
+                    exchange.headers(),
+                    hash))
+        .anyMatch(expected -> SignatureV4.same(expected, credential.signature()));
+  }
+
+  /**
+   * curl 7 announces no hash. It signs the hash of --data, and for --upload-file the hash of
+   * nothing.
+   */
+  private boolean signsLikeCurl() throws IOException {
+    if (signs(SignatureV4.EMPTY_HASH)) {
+      return true;
+    }
+    if (exchange.length() < 0 || exchange.length() > MAX_UNANNOUNCED_BYTES) {
+      return false;
+    }
+    byte[] bytes = body.readAllBytes();
+    body = new ByteArrayInputStream(bytes);
+    return signs(SignatureV4.hash(bytes));
+  }
+
+  public AccessKey key() {
+    return key;
+  }
+}

@@ -1,0 +1,45 @@
+package sandstore.gateway.http;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The names under which a server answers. Any web page can send requests to loopback, so the server
+ * refuses other names and other origins.
+ *
+ * @param names in lower case; the first is for addresses that the lab prints
+ */
+public record HostNames(String scheme, List<String> names, int port) {
+  /** Such as {@code http://127.0.0.1:9000}. */
+  public String address() {
+    return address(names.get(0));
+  }
+
+  private String address(String name) {
+    return scheme + "://" + name + ":" + port;
+  }
+
+  /**
+   * The text before one of the names in {@code Host}, or "" for the name itself. Empty if the
+   * request must be refused. The port may differ, because containers map ports.
+   */
+  public Optional<String> subdomain(Exchange exchange) {
+    String origin = exchange.header("origin");
+    if (!origin.isEmpty()
+        && names.stream().map(this::address).noneMatch(origin::equalsIgnoreCase)) {
+      return Optional.empty();
+    }
+    String authority = exchange.header("host").toLowerCase(Locale.ROOT);
+    int colon = authority.lastIndexOf(':');
+    String host = colon < 0 || authority.endsWith("]") ? authority : authority.substring(0, colon);
+    if (names.contains(host)) {
+      return Optional.of("");
+    }
+    return names.stream()
+        .filter(name -> host.endsWith("." + name))
+        .map(name -> host.substring(0, host.length() - name.length() - 1))
+        .min(Comparator.comparingInt(String::length));
+  }
+}

@@ -1,0 +1,112 @@
+package sandstore.gateway.protocol;
+
+import com.google.common.primitives.Longs;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
+
+/** The checksums that a client can send, by their names in S3. */
+public enum ChecksumAlgorithm {
+  CRC32,
+  CRC32C,
+  CRC64NVME,
+  SHA1,
+  SHA256,
+  MD5;
+
+  private static final String PREFIX = "x-amz-checksum-";
+
+  /** Finds an algorithm by its name or its header, in any case; empty for "". */
+  public static Optional<ChecksumAlgorithm> named(String name) {
+    var found =
+        Stream.of(values())
+            .filter(a -> a.name().equalsIgnoreCase(name) || a.header().equalsIgnoreCase(name))
+            .findFirst();
+    S3Error.INVALID_REQUEST.unless(
+        name.isEmpty() || found.isPresent(),
+        "The checksums are CRC32, CRC32C, CRC64NVME, SHA1, SHA256 and MD5.");
+    return found;
+  }
+
+  /** The algorithm whose header is among these names. */
+  public static Optional<ChecksumAlgorithm> in(Map<String, String> headers) {
+    List<String> names =
+        headers.keySet().stream()
+            .filter(
+                name ->
+                    name.startsWith(PREFIX)
+                        && !List.of("type", "mode", "algorithm")
+                            .contains(name.substring(PREFIX.length())))
+            .toList();
+    S3Error.INVALID_REQUEST.unless(names.size() <= 1, "Send only one x-amz-checksum header.");
+    return names.stream().findFirst().flatMap(ChecksumAlgorithm::named);
+  }
+
+  public String header() {
+    return PREFIX + name().toLowerCase(Locale.ROOT);
+  }
+
+  public String element() {
+    return "Checksum" + name();
+  }
+
+  public MessageDigest begin() {
+    try {
+      return switch (this) {
+        case CRC32 -> new CrcDigest(new CRC32(), Integer.BYTES);
+        case CRC32C -> new CrcDigest(new CRC32C(), Integer.BYTES);
+        case CRC64NVME -> new CrcDigest(new Crc64Nvme(), Long.BYTES);
+        case SHA1, SHA256, MD5 -> MessageDigest.getInstance(name().replace("SHA", "SHA-"));
+      };
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("this Java has no " + this, e);
+    }
+  }
+
+  /** Ends a digest, and returns it as headers have it. */
+  public static String base64(MessageDigest digest) {
+    return Base64.getEncoder().encodeToString(digest.digest());
+  }
+
+  private static final class CrcDigest extends MessageDigest {
+    private final Checksum crc;
+    private final int bytes;
+
+    CrcDigest(Checksum crc, int bytes) {
+      super("CRC");
+      this.crc = crc;
+      this.bytes = bytes;
+    }
+
+    @Override
+    protected void engineUpdate(byte b) {
+      crc.update(b);
+    }
+
+    @Override
+    protected void engineUpdate(byte[] from, int offset, int length) {
+      crc.update(from, offset, length);
+    }
+
+    @Override
+    protected byte[] engineDigest() {
+      byte[] value = Longs.toByteArray(crc.getValue());
+      crc.reset();
+      return Arrays.copyOfRange(value, Long.BYTES - bytes, Long.BYTES);
+    }
+
+    @Override
+    protected void engineReset() {
+      crc.reset();
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package sandstore.gateway.protocol;
+
+import sandstore.wire.StoreException;
+import sandstore.wire.UnknownOutcome;
+
+/** An error answer. The request changed nothing, unless the message says that it may have. */
+public final class S3Exception extends RuntimeException {
+  private final int status;
+  private final String code;
+
+  public S3Exception(int status, String code, String sentence) {
+    super(sentence, null, false, false);
+    this.status = status;
+    this.code = code;
+  }
+
+  /** Translates a failure of the store. */
+  public static S3Exception of(StoreException e) {
+    String reason = e.failure().getMessage();
+    if (e instanceof UnknownOutcome) {
+      return S3Error.SERVICE_UNAVAILABLE.because("The request may have happened: " + reason);
+    }
+    String failed = "The request did not happen: " + reason;
+    return switch (e.code()) {
+      case NOT_FOUND -> S3Error.NO_SUCH_KEY.because("The bucket has no such key.");
+      case NOT_A_FOLDER -> S3Error.NO_SUCH_BUCKET.because("There is no such bucket.");
+      case NOT_EMPTY -> S3Error.BUCKET_NOT_EMPTY.because("The bucket still has objects.");
+      case ETAG_MISMATCH -> conditionFailed();
+      case BAD_PATH -> S3Error.KEY_TOO_LONG_ERROR.because(failed);
+      case NO_SPACE -> S3Error.INSUFFICIENT_STORAGE.because(failed);
+      case QUOTA_EXCEEDED -> S3Error.QUOTA_EXCEEDED.because(failed);
+      case DATA_LOSS, CHUNK_CORRUPT, INTERNAL, BAD_REQUEST, IS_A_FOLDER ->
+          S3Error.INTERNAL_ERROR.because(failed);
+      default -> S3Error.SERVICE_UNAVAILABLE.because(failed);
+    };
+  }
+
+  /** The answer to a conditional write whose condition is false. */
+  public static S3Exception conditionFailed() {
+    return S3Error.PRECONDITION_FAILED.because(
+        "The condition is false, so this request changed nothing. If it is a retry without the"
+            + " same amz-sdk-invocation-id, your own first attempt may have succeeded.");
+  }
+
+  public int status() {
+    return status;
+  }
+
+  public String code() {
+    return code;
+  }
+
+  public String sentence() {
+    return String.valueOf(getMessage());
+  }
+
+  public XmlWriter document(String requestId) {
+    return XmlWriter.error()
+        .add("Code", code)
+        .add("Message", sentence())
+        .add("RequestId", requestId);
+  }
+}

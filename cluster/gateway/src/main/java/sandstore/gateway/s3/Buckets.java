@@ -1,0 +1,114 @@
+package sandstore.gateway.s3;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import sandstore.client.ObjectChange;
+import sandstore.gateway.auth.Payload;
+import sandstore.gateway.auth.SignatureV4;
+import sandstore.gateway.http.UriText;
+import sandstore.gateway.protocol.S3Error;
+import sandstore.gateway.protocol.XmlElement;
+import sandstore.gateway.protocol.XmlWriter;
+import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.ListResponse;
+import sandstore.wire.DefiniteFailure;
+
+/** Operations on buckets, which are the top-level folders. */
+final class Buckets {
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?!.*(\\.\\.|\\.-|-\\.))(?!([0-9]+\\.){3}[0-9]+$)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
+  private static final int MAX_PAGE = 10_000;
+
+  private Buckets() {}
+
+  static S3Response list(S3Request request) throws InterruptedException {
+    S3Target target = request.target;
+    int left = target.number("max-buckets", MAX_PAGE);
+    S3Error.INVALID_ARGUMENT.unless(
+        left >= 1 && left <= MAX_PAGE, "max-buckets must be 1 to 10000.");
+    XmlWriter xml =
+        XmlWriter.of("ListAllMyBucketsResult")
+            .addAccount("Owner")
+            .add("Prefix", target.query().get("prefix"))
+            .begin("Buckets");
+    String after = target.parameter("continuation-token");
+    ListResponse page;
+    do {
+      page = request.store.list("/", after, 0, S3Request.CALL);
+      for (FileInfo entry : page.getEntriesList()) {
+        String name = entry.getPath().substring(1);
+        if (entry.getFolder()
+            && S3Target.isBucket(name)
+            && name.startsWith(target.parameter("prefix"))) {
+          if (left-- == 0) {
+            return S3Response.of(xml.end().add("ContinuationToken", after));
+          }
+          xml.begin("Bucket")
+              .add("Name", name)
+              .addTime("CreationDate", entry.getModifiedMillis())
+              .end();
+        }
+        after = name;
+      }
+    } while (page.getMore());
+    return S3Response.of(xml);
+  }
+
+  /** As in S3's region us-east-1, the owner may create an existing bucket again. */
+  static S3Response create(S3Request request) throws IOException, InterruptedException {
+    String folder = request.target.folder();
+    byte[] body = new Payload(request.signed, true, Optional.empty()).document();
+    if (body.length > 0
+        && !XmlElement.parse(body, "CreateBucketConfiguration").children().stream()
+            .allMatch(c -> c.name().equals("LocationConstraint"))) {
+      throw MissingFeatures.missing("settings of buckets");
+    }
+    try {
+      request.requireBucket();
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_A_FOLDER) {
+        throw e;
+      }
+      make(request);
+    }
+    return S3Response.of(200, Map.of("location", UriText.encodePath(folder)));
+  }
+
+  private static void make(S3Request request) throws InterruptedException {
+    S3Error.INVALID_BUCKET_NAME.unless(
+        NAME.matcher(request.target.bucket()).matches(),
+        "A bucket name has 3 to 63 small letters, digits, dots and hyphens.");
+    try {
+      request.store.makeFolder(request.target.folder(), true, S3Request.CALL);
+    } catch (DefiniteFailure e) {
+      S3Error.BUCKET_ALREADY_EXISTS.unless(
+          e.code() != Failure.Code.NOT_A_FOLDER, "A file of the store has this name.");
+      throw e;
+    }
+  }
+
+  static S3Response head(S3Request request) throws InterruptedException {
+    request.requireBucket();
+    return S3Response.of(200, Map.of("x-amz-bucket-region", SignatureV4.REGION));
+  }
+
+  static S3Response delete(S3Request request) throws IOException, InterruptedException {
+    ObjectChange change = ObjectChange.removeBucket(request.target.folder());
+    return request.commit(
+        r -> {
+          r.objects.send(change);
+          UploadFolders.tidy(r.store, UploadFolders.of(r.target.bucket()));
+          return S3Response.NO_CONTENT;
+        });
+  }
+
+  /** A setting that has its default value. */
+  static S3Response empty(S3Request request, String root) throws InterruptedException {
+    request.requireBucket();
+    return S3Response.of(XmlWriter.of(root));
+  }
+}

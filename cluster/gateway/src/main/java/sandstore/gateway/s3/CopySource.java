@@ -1,0 +1,89 @@
+package sandstore.gateway.s3;
+
+import java.io.IOException;
+import java.security.DigestInputStream;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sandstore.client.ObjectChange;
+import sandstore.client.ObjectName;
+import sandstore.client.Range;
+import sandstore.gateway.protocol.ChecksumAlgorithm;
+import sandstore.gateway.protocol.S3Error;
+import sandstore.gateway.protocol.XmlWriter;
+import sandstore.proto.CommitFile;
+import sandstore.proto.FileInfo;
+import sandstore.proto.Manifest;
+
+/** The version that a copy reads. */
+record CopySource(ObjectName name, Manifest version) {
+  static final String HEADER = "x-amz-copy-source";
+  private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{1,18})-([0-9]{1,18})");
+
+  /** Opens the source, and checks the conditions on it. */
+  static CopySource of(S3Request request) throws InterruptedException {
+    String[] parts = request.header(HEADER).split("\\?", 2);
+    S3Target source = S3Target.parse("", parts[0], parts.length > 1 ? parts[1] : "");
+    S3Error.INVALID_ARGUMENT.unless(!source.key().isEmpty(), "The source must be BUCKET/KEY.");
+    MissingFeatures.refuseVersion(source.parameter("versionId"));
+    Manifest version = request.objects.open(source.object());
+    int status =
+        ObjectMetadata.validators(version.getInfo())
+            .status(name -> request.header(HEADER + "-" + name));
+    S3Error.PRECONDITION_FAILED.unless(status == 200, "The condition on the source is false.");
+    return new CopySource(source.object(), version);
+  }
+
+  /** The bytes that a header names; all for "". */
+  Range range(String header) {
+    long length = version.getInfo().getLength();
+    if (header.isEmpty()) {
+      return new Range(0, length);
+    }
+    Matcher range = RANGE.matcher(header);
+    S3Error.INVALID_ARGUMENT.unless(
+        range.matches() && Long.parseLong(range.group(1)) <= Long.parseLong(range.group(2)),
+        "The range must be bytes=FIRST-LAST.");
+    long first = Long.parseLong(range.group(1));
+    long last = Long.parseLong(range.group(2));
+    S3Error.INVALID_RANGE.unless(last < length, "The source has only " + length + " bytes.");
+    return new Range(first, last - first + 1);
+  }
+
+  /** Uploads a copy of the bytes, and adds their ETag and checksum to the attributes. */
+  CommitFile upload(
+      S3Request request,
+      Range range,
+      ObjectName to,
+      Optional<ChecksumAlgorithm> algorithm,
+      Map<String, String> attributes)
+      throws InterruptedException {
+    request.sender.keepAlive();
+    var md5 =
+        new DigestInputStream(
+            request.objects.stream(version, range), ChecksumAlgorithm.MD5.begin());
+    var bytes = algorithm.map(a -> new DigestInputStream(md5, a.begin())).orElse(md5);
+    CommitFile upload = request.objects.upload(to, bytes, range.length());
+    attributes.put(
+        ObjectMetadata.ETAG, '"' + HexFormat.of().formatHex(md5.getMessageDigest().digest()) + '"');
+    algorithm.ifPresent(
+        a -> attributes.put(a.header(), ChecksumAlgorithm.base64(bytes.getMessageDigest())));
+    return upload;
+  }
+
+  /** Commits a copy, and describes it in a document with this root. */
+  static S3Response commit(S3Request request, ObjectChange change, String root)
+      throws IOException, InterruptedException {
+    return request.commit(
+        r -> {
+          FileInfo info = r.objects.send(change);
+          XmlWriter xml =
+              XmlWriter.of(root)
+                  .addTime("LastModified", info.getModifiedMillis())
+                  .add("ETag", ObjectMetadata.etag(info));
+          return S3Response.of(ObjectMetadata.addChecksum(xml, ObjectMetadata.of(info)));
+        });
+  }
+}

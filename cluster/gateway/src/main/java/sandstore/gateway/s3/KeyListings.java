@@ -1,0 +1,121 @@
+package sandstore.gateway.s3;
+
+import com.google.common.base.Strings;
+import com.google.common.io.BaseEncoding;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import sandstore.gateway.protocol.S3Error;
+import sandstore.gateway.protocol.XmlWriter;
+import sandstore.proto.FileInfo;
+import sandstore.proto.ListObjectsRequest;
+import sandstore.proto.ListObjectsResponse;
+import sandstore.proto.ListedObject;
+
+/** The three forms of a listing. Each is one call of the store. */
+final class KeyListings {
+  private static final BaseEncoding TOKEN = BaseEncoding.base64Url().omitPadding();
+
+  private KeyListings() {}
+
+  static S3Response objects(S3Request request) throws InterruptedException {
+    S3Target target = request.target;
+    XmlWriter xml = XmlWriter.of("ListBucketResult");
+    if (!target.parameter("list-type").equals("2")) {
+      String marker = target.parameter("marker");
+      ListObjectsResponse page = page(request, marker, xml.add("Marker", target.listed(marker)));
+      if (!target.parameter("delimiter").isEmpty()) {
+        xml.add("NextMarker", target.listed(next(page)));
+      }
+      return entries(target, page, xml, "Contents", true);
+    }
+    String token = target.parameter("continuation-token");
+    S3Error.INVALID_ARGUMENT.unless(TOKEN.canDecode(token), "The continuation token is invalid.");
+    String after =
+        token.isEmpty()
+            ? target.parameter("start-after")
+            : new String(TOKEN.decode(token), StandardCharsets.UTF_8);
+    ListObjectsResponse page = page(request, after, xml);
+    String next = next(page);
+    xml.add("KeyCount", page.getObjectsCount())
+        .add("StartAfter", target.listed(target.query().get("start-after")))
+        .add("ContinuationToken", target.query().get("continuation-token"));
+    xml.add(
+        "NextContinuationToken",
+        next == null ? null : TOKEN.encode(next.getBytes(StandardCharsets.UTF_8)));
+    return entries(
+        target, page, xml, "Contents", Boolean.parseBoolean(target.parameter("fetch-owner")));
+  }
+
+  /** Each object has one version. */
+  static S3Response versions(S3Request request) throws InterruptedException {
+    S3Target target = request.target;
+    String marker = target.parameter("key-marker");
+    XmlWriter xml =
+        XmlWriter.of("ListVersionsResult")
+            .add("KeyMarker", target.listed(marker))
+            .add("VersionIdMarker", target.parameter("version-id-marker"));
+    ListObjectsResponse page = page(request, marker, xml);
+    if (next(page) != null) {
+      xml.add("NextKeyMarker", target.listed(next(page))).add("NextVersionIdMarker", "null");
+    }
+    return entries(target, page, xml, "Version", true);
+  }
+
+  private static ListObjectsResponse page(S3Request request, String after, XmlWriter xml)
+      throws InterruptedException {
+    S3Target target = request.target;
+    var query =
+        ListObjectsRequest.newBuilder()
+            .setBucket(target.folder())
+            .setAfter(after)
+            .addAttributes(ObjectMetadata.ETAG);
+    query
+        .setPrefix(target.parameter("prefix"))
+        .setDelimiter(target.parameter("delimiter"))
+        .setLimit(target.limit("max-keys"));
+    ListObjectsResponse page = request.objects.list(query.build());
+    echo(target, xml.add("Name", target.bucket()))
+        .add("MaxKeys", query.getLimit())
+        .add("IsTruncated", next(page) != null);
+    return page;
+  }
+
+  /** Repeats the parameters that all listings have. */
+  static XmlWriter echo(S3Target target, XmlWriter xml) {
+    return xml.add("Prefix", target.listed(target.parameter("prefix")))
+        .add("Delimiter", target.listed(Strings.emptyToNull(target.parameter("delimiter"))))
+        .add("EncodingType", target.query().get("encoding-type"));
+  }
+
+  /** Where the next page begins; null after the last. */
+  static @Nullable String next(ListObjectsResponse page) {
+    return page.getMore() && page.getObjectsCount() > 0
+        ? page.getObjects(page.getObjectsCount() - 1).getKey()
+        : null;
+  }
+
+  private static S3Response entries(
+      S3Target target, ListObjectsResponse page, XmlWriter xml, String element, boolean owner) {
+    for (ListedObject object : page.getObjectsList()) {
+      if (object.hasInfo()) {
+        FileInfo info = object.getInfo();
+        xml.begin(element)
+            .add("Key", target.listed(object.getKey()))
+            .addTime("LastModified", info.getModifiedMillis());
+        xml.add("ETag", ObjectMetadata.etag(info))
+            .add("Size", info.getLength())
+            .add("StorageClass", "STANDARD");
+        if (element.equals("Version")) {
+          xml.add("VersionId", "null").add("IsLatest", true);
+        }
+        (owner ? xml.addAccount("Owner") : xml).end();
+      }
+    }
+    for (ListedObject group : page.getObjectsList()) {
+      if (!group.hasInfo()) {
+        xml.begin("CommonPrefixes").add("Prefix", target.listed(group.getKey())).end();
+      }
+    }
+    return S3Response.of(xml);
+  }
+}

@@ -1,0 +1,111 @@
+package sandstore.gateway.s3;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import sandstore.gateway.http.UriText;
+import sandstore.gateway.protocol.S3Error;
+import sandstore.gateway.protocol.S3Exception;
+import sandstore.gateway.protocol.XmlWriter;
+
+/** Answers requests for features that the store does not have. */
+final class MissingFeatures {
+  /** S3's code for a bucket on which the subresource is not set. */
+  private static final Map<String, String> NOT_SET =
+      Map.of(
+          "policy",
+          "NoSuchBucketPolicy",
+          "cors",
+          "NoSuchCORSConfiguration",
+          "lifecycle",
+          "NoSuchLifecycleConfiguration",
+          "encryption",
+          "ServerSideEncryptionConfigurationNotFoundError",
+          "object-lock",
+          "ObjectLockConfigurationNotFoundError",
+          "tagging",
+          "NoSuchTagSet",
+          "website",
+          "NoSuchWebsiteConfiguration",
+          "replication",
+          "ReplicationConfigurationNotFoundError",
+          "publicAccessBlock",
+          "NoSuchPublicAccessBlockConfiguration",
+          "ownershipControls",
+          "OwnershipControlsNotFoundError");
+
+  private static final Pattern REFUSED_HEADER =
+      Pattern.compile(
+          "x-amz-(.*server-side-encryption|grant-|object-lock-|website-|write-offset|if-match-).*");
+
+  /** Headers that are accepted only with a value that is true of every object. */
+  private static final Map<String, List<String>> ONLY =
+      Map.of(
+          "x-amz-acl",
+          List.of("", "private", "bucket-owner-full-control"),
+          "x-amz-storage-class",
+          List.of("STANDARD"),
+          "x-amz-bucket-object-lock-enabled",
+          List.of("false"),
+          "x-amz-object-ownership",
+          List.of("BucketOwnerEnforced"));
+
+  private MissingFeatures() {}
+
+  static void refuseOptions(S3Request request) {
+    request.headers.forEach(
+        (name, value) -> {
+          if (REFUSED_HEADER.matcher(name).matches()
+              || (ONLY.containsKey(name)
+                  && ONLY.get(name).stream().noneMatch(value::equalsIgnoreCase))) {
+            throw missing("this use of " + name);
+          }
+        });
+    refuseVersion(request.target.parameter("versionId"));
+  }
+
+  /** Without versioning, the only version of an object has the id "null". */
+  static void refuseVersion(String id) {
+    if (!id.isEmpty() && !id.equals("null")) {
+      throw missing("versions");
+    }
+  }
+
+  static S3Response refuse(S3Request request, String subresource) throws InterruptedException {
+    String code = NOT_SET.get(subresource);
+    if (code != null && request.exchange.onlyReads()) {
+      request.requireBucket();
+      throw new S3Exception(404, code, "This store has no such setting.");
+    }
+    S3Error.METHOD_NOT_ALLOWED.unless(
+        !subresource.isEmpty() || request.exchange.method().equals("POST"),
+        "This method does not apply to this address.");
+    throw missing(
+        subresource.isEmpty()
+            ? "uploads from forms"
+            : request.exchange.method() + " ?" + UriText.encode(subresource));
+  }
+
+  static S3Exception missing(String what) {
+    return S3Error.NOT_IMPLEMENTED.because(
+        "This store does not support " + what + ". Nothing changed.");
+  }
+
+  /** The one access list there is: the owner may do everything. */
+  static S3Response acl(S3Request request) throws InterruptedException {
+    if (request.target.key().isEmpty()) {
+      request.requireBucket();
+    } else {
+      request.objects.stat(request.target.object());
+    }
+    XmlWriter xml =
+        XmlWriter.of("AccessControlPolicy")
+            .addAccount("Owner")
+            .begin("AccessControlList")
+            .begin("Grant");
+    xml.begin(
+        "Grantee",
+        " xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:type=\"CanonicalUser\"");
+    return S3Response.of(xml.account().end().add("Permission", "FULL_CONTROL"));
+  }
+}

@@ -1,0 +1,141 @@
+package sandstore.gateway.s3;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Maps;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sandstore.client.Range;
+import sandstore.gateway.http.HttpRange;
+import sandstore.gateway.http.UriText;
+import sandstore.gateway.http.Validators;
+import sandstore.gateway.protocol.S3Error;
+import sandstore.gateway.protocol.S3Exception;
+import sandstore.gateway.protocol.XmlWriter;
+import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.Manifest;
+import sandstore.wire.DefiniteFailure;
+
+/** Reads objects. The headers and all bytes of an answer are from one version. */
+final class ObjectReads {
+  private static final int TRIES = 5;
+
+  private ObjectReads() {}
+
+  static S3Response get(S3Request request) throws IOException, InterruptedException {
+    for (int tries = 1; ; tries++) {
+      try {
+        return send(request, request.objects.open(request.target.object()));
+      } catch (DefiniteFailure e) {
+        if (e.code() == Failure.Code.BAD_REQUEST && e.getCause() instanceof IOException) {
+          throw new S3Exception(499, "ClientClosedRequest", "The client stopped reading.");
+        }
+        if (e.code() != Failure.Code.VERSION_GONE
+            || request.exchange.hasBegun()
+            || tries == TRIES) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static S3Response send(S3Request request, Manifest version)
+      throws IOException, InterruptedException {
+    FileInfo info = version.getInfo();
+    Validators validators = ObjectMetadata.validators(info);
+    int condition = validators.status(request::header);
+    S3Error.PRECONDITION_FAILED.unless(condition != 412, "The condition is false.");
+    Map<String, String> headers = validators.headers();
+    if (condition == 304) {
+      return S3Response.of(304, headers);
+    }
+    Map<String, String> attributes = ObjectMetadata.of(info);
+    addMetadata(request, attributes, headers);
+    Optional<HttpRange> range =
+        request.target.query().containsKey("partNumber")
+            ? part(request, info, headers)
+            : validators.range(request.exchange, info.getLength());
+    if (range.isPresent() && range.get().length() == 0) {
+      request.exchange.set("content-range", range.get().header());
+      throw S3Error.INVALID_RANGE.because("The object has only " + info.getLength() + " bytes.");
+    }
+    range.ifPresent(r -> headers.put("content-range", r.header()));
+    if (range.isEmpty() && request.header("x-amz-checksum-mode").equalsIgnoreCase("ENABLED")) {
+      headers.putAll(Maps.filterKeys(attributes, ObjectMetadata::isChecksum));
+    }
+    int status = range.isPresent() ? 206 : 200;
+    OutputStream out =
+        request.exchange.beginLater(
+            status, headers, range.map(HttpRange::length).orElse(info.getLength()));
+    if (request.exchange.method().equals("GET")) {
+      request.objects.read(version, range.map(HttpRange::inStore).orElse(Range.WHOLE), out);
+    }
+    out.flush();
+    return S3Response.of(status, Map.of());
+  }
+
+  private static void addMetadata(
+      S3Request request, Map<String, String> attributes, Map<String, String> headers) {
+    headers.put("content-type", "binary/octet-stream");
+    headers.putAll(Maps.filterKeys(attributes, ObjectMetadata::isHeader));
+    for (String name : ObjectMetadata.STANDARD) {
+      String override = request.target.parameter("response-" + name);
+      if (!override.isEmpty()) {
+        headers.put(name, UriText.asHeader(override));
+      }
+    }
+    int tags = Maps.filterKeys(attributes, ObjectTags::isTag).size();
+    if (tags > 0) {
+      headers.put("x-amz-tagging-count", Integer.toString(tags));
+    }
+  }
+
+  private static Optional<HttpRange> part(
+      S3Request request, FileInfo info, Map<String, String> headers) {
+    S3Error.INVALID_REQUEST.unless(
+        request.header("range").isEmpty(), "Ask for a range or for a part, not both.");
+    int number = MultipartUpload.partNumber(request.target);
+    String runs = ObjectMetadata.of(info).get(ObjectMetadata.PARTS);
+    List<Long> sizes = runs == null ? List.of(info.getLength()) : PartSizes.decode(runs);
+    S3Error.INVALID_PART_NUMBER.unless(number <= sizes.size(), "The object has fewer parts.");
+    if (runs != null) {
+      headers.put("x-amz-mp-parts-count", Integer.toString(sizes.size()));
+    }
+    long offset = sizes.stream().limit(number - 1L).mapToLong(Long::longValue).sum();
+    return info.getLength() == 0
+        ? Optional.empty()
+        : Optional.of(new HttpRange(offset, sizes.get(number - 1), info.getLength()));
+  }
+
+  static S3Response attributes(S3Request request) throws InterruptedException {
+    FileInfo info = request.objects.stat(request.target.object());
+    Map<String, String> attributes = ObjectMetadata.of(info);
+    String etag = ObjectMetadata.etag(info).replace("\"", "");
+    XmlWriter xml = XmlWriter.of("GetObjectAttributesResponse");
+    for (String name :
+        Splitter.on(',').trimResults().split(request.header("x-amz-object-attributes"))) {
+      switch (name) {
+        case "ETag" -> xml.add(name, etag);
+        case "ObjectSize" -> xml.add(name, info.getLength());
+        case "StorageClass" -> xml.add(name, "STANDARD");
+        case "Checksum" ->
+            ObjectMetadata.addChecksum(
+                    xml.begin(name),
+                    Maps.transformValues(attributes, value -> value.split("-", 2)[0]))
+                .end();
+        case "ObjectParts" -> {
+          if (attributes.containsKey(ObjectMetadata.PARTS)) {
+            xml.begin(name).add("PartsCount", etag.substring(etag.indexOf('-') + 1)).end();
+          }
+        }
+        default ->
+            throw S3Error.INVALID_ARGUMENT.because(
+                "The attributes are ETag, ObjectSize, StorageClass, Checksum and ObjectParts.");
+      }
+    }
+    return S3Response.of(xml, ObjectMetadata.validators(info).headers());
+  }
+}

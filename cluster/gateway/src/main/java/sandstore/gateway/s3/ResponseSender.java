@@ -1,0 +1,71 @@
+package sandstore.gateway.s3;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import sandstore.gateway.http.Exchange;
+import sandstore.gateway.protocol.XmlWriter;
+
+/**
+ * Sends the answer to one request. During long work it sends status 200 and white space, so that
+ * the client keeps waiting; an error then stands in the body.
+ */
+final class ResponseSender {
+  private final Exchange exchange;
+  private final ScheduledExecutorService timer;
+  private @Nullable Future<?> ticks;
+  private @Nullable OutputStream early;
+  private boolean ended;
+
+  ResponseSender(Exchange exchange, ScheduledExecutorService timer) {
+    this.exchange = exchange;
+    this.timer = timer;
+  }
+
+  /** Sends a space each second from now on. The body of the request must have been read. */
+  synchronized void keepAlive() {
+    if (ticks == null) {
+      ticks = timer.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+    }
+  }
+
+  private synchronized void tick() {
+    if (ended) {
+      return;
+    }
+    try {
+      if (early == null) {
+        early = exchange.set("content-type", XmlWriter.TYPE).begin(200, -1);
+        early.write(XmlWriter.DECLARATION.getBytes(StandardCharsets.UTF_8));
+      }
+      early.write(' ');
+      early.flush();
+    } catch (IOException gone) {
+      stop(); // the work goes on, and a retry gets its answer
+    }
+  }
+
+  synchronized void stop() {
+    ended = true;
+    if (ticks != null) {
+      ticks.cancel(false);
+    }
+  }
+
+  synchronized void send(S3Response response) throws IOException {
+    stop();
+    if (early != null) {
+      early.write(response.xml().getBytes(StandardCharsets.UTF_8));
+    } else if (!exchange.hasBegun()) {
+      response.headers().forEach(exchange::set);
+      exchange.send(response.status(), XmlWriter.TYPE, response.body());
+    } else if (response.error() != null) {
+      // Only a closed connection shows the client that a download is incomplete.
+      throw new IOException(response.error());
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package sandstore.gateway.s3;
+
+import sandstore.client.StoreClient;
+import sandstore.proto.RequestServed;
+
+/** Connects the S3 server to a cluster. Thread-safe. */
+public interface S3Backend {
+  /**
+   * Returns the client of the cluster that is up.
+   *
+   * @param toWrite whether the cluster must accept objects
+   * @throws sandstore.wire.DefiniteFailure if none is up
+   */
+  StoreClient client(boolean toWrite) throws InterruptedException;
+
+  /** Called once for each request. */
+  void served(RequestServed request, long nanos);
+}

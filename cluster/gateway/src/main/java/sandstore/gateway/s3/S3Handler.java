@@ -1,0 +1,168 @@
+package sandstore.gateway.s3;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sandstore.gateway.auth.AccessKey;
+import sandstore.gateway.auth.Payload;
+import sandstore.gateway.auth.SignedRequest;
+import sandstore.gateway.http.Exchange;
+import sandstore.gateway.protocol.S3Error;
+import sandstore.gateway.protocol.S3Exception;
+import sandstore.gateway.protocol.XmlWriter;
+import sandstore.proto.RequestServed;
+import sandstore.wire.StoreException;
+import sandstore.wire.UnknownOutcome;
+import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.ShortText;
+
+/** Answers the requests of S3 clients, and reports each one. Thread-safe. */
+public final class S3Handler implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(S3Handler.class);
+  private static final AtomicLong IDS = new AtomicLong();
+
+  /** Further requests wait, so that the buffers of transfers are limited. */
+  private static final int MAX_RUNNING = 64;
+
+  private static final int MAX_WAIT_SECONDS = 20;
+  private static final int SWEEP_MINUTES = 10;
+  private static final int MAX_KEY_IN_EVENT = 300;
+
+  private final S3Backend backend;
+  private final List<AccessKey> keys;
+  private final Semaphore running = new Semaphore(MAX_RUNNING, true);
+  private final RetryCache retries = new RetryCache();
+  private final S3Routes routes = new S3Routes(retries);
+  private final ScheduledExecutorService timer =
+      Executors.newScheduledThreadPool(2, new DaemonThreads("s3-timer"));
+
+  public S3Handler(S3Backend backend, List<AccessKey> keys) {
+    this.backend = backend;
+    this.keys = List.copyOf(keys);
+    var unused =
+        timer.scheduleWithFixedDelay(this::removeOldUploads, 0, SWEEP_MINUTES, TimeUnit.MINUTES);
+  }
+
+  /** Whether a request carries a signature of S3, right or wrong. */
+  public static boolean isSigned(Exchange exchange) {
+    return exchange.header("authorization").startsWith("AWS")
+        || exchange.rawQuery().contains("X-Amz-Algorithm=");
+  }
+
+  /** Sends an error to a request that does not reach a handler. */
+  public static void refuse(Exchange exchange, S3Exception error) throws IOException {
+    exchange.send(error.status(), XmlWriter.TYPE, S3Response.of(error, "").body());
+  }
+
+  /**
+   * Answers one request.
+   *
+   * @param subdomain the bucket in the host name; empty for path style
+   */
+  public void handle(Exchange exchange, String subdomain) throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    String id = "r" + IDS.incrementAndGet();
+    var event = RequestServed.newBuilder().setId(id).setOperation("Request");
+    exchange.set("x-amz-request-id", id);
+    exchange.onSilence(
+        400,
+        XmlWriter.TYPE,
+        () -> S3Response.of(Payload.unreadable(new SocketTimeoutException()), id).body());
+    ResponseSender sender = new ResponseSender(exchange, timer);
+    S3Response response;
+    try {
+      response = answer(exchange, subdomain, sender, event);
+    } catch (IOException | RuntimeException e) {
+      S3Exception error = translate(e, event);
+      event.setError(error.code());
+      response = S3Response.of(error, id);
+    } finally {
+      sender.stop();
+    }
+    backend.served(event.setStatus(response.status()).build(), System.nanoTime() - began);
+    sender.send(response);
+  }
+
+  private static S3Exception translate(Exception e, RequestServed.Builder event) {
+    if (e instanceof S3Exception error) {
+      return error;
+    }
+    if (e instanceof IOException broken) {
+      return Payload.unreadable(broken);
+    }
+    if (e instanceof StoreException failure) {
+      event
+          .setUnknown(failure instanceof UnknownOutcome)
+          .addProblems(failure.failure().getMessage());
+      return S3Exception.of(failure);
+    }
+    LOG.error("request {} failed", event.getId(), e);
+    event.setUnknown(true);
+    return S3Error.INTERNAL_ERROR.because(
+        "The request may have happened. The log of the lab has the details.");
+  }
+
+  private S3Response answer(
+      Exchange exchange, String subdomain, ResponseSender sender, RequestServed.Builder event)
+      throws IOException, InterruptedException {
+    S3Target target = S3Target.parse(subdomain, exchange.rawPath(), exchange.rawQuery());
+    event.setKey(
+        ShortText.within(
+            MAX_KEY_IN_EVENT,
+            target.bucket() + (target.key().isEmpty() ? "" : "/" + target.key()),
+            ShortText::utf8));
+    S3Routes.Route route = routes.find(exchange, target);
+    event.setOperation(route.name());
+    SignedRequest signed = new SignedRequest(exchange, target.query(), keys, Instant.now());
+    S3Error.ACCESS_DENIED.unless(
+        exchange.onlyReads() || !signed.key().readOnly(), "This key may only read.");
+    S3Request request =
+        new S3Request(exchange, target, signed, backend.client(!exchange.onlyReads()), sender);
+    MissingFeatures.refuseOptions(request);
+    S3Error.SLOW_DOWN.unless(
+        running.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS),
+        "The server is busy with 64 other requests. This attempt changed nothing.");
+    try {
+      String invocation = exchange.header("amz-sdk-invocation-id");
+      if (invocation.isEmpty() || exchange.onlyReads()) {
+        return route.action().run(request);
+      }
+      String id =
+          String.join(
+              "\n",
+              signed.key().id(),
+              invocation,
+              route.name(),
+              target.bucket(),
+              target.key(),
+              exchange.rawQuery());
+      return retries.once(id, request, route.action());
+    } finally {
+      running.release();
+      request.objects.trace().describe(event.setRepeated(request.repeated));
+    }
+  }
+
+  private void removeOldUploads() {
+    try {
+      UploadFolders.removeOld(backend.client(false), Instant.now());
+    } catch (StoreException e) {
+      LOG.info("old uploads stay for now: {}", e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+  }
+}

@@ -1,0 +1,102 @@
+package sandstore.gateway.s3;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import sandstore.client.Call;
+import sandstore.client.ObjectChange;
+import sandstore.client.ObjectClient;
+import sandstore.client.StoreClient;
+import sandstore.gateway.auth.Payload;
+import sandstore.gateway.auth.SignedRequest;
+import sandstore.gateway.http.Exchange;
+import sandstore.gateway.http.UriText;
+import sandstore.gateway.protocol.XmlElement;
+import sandstore.proto.ListObjectsRequest;
+
+/** An authenticated request, and what its operation needs. */
+final class S3Request {
+  /** How long the store may make no progress. Clients wait 30 s or more for an answer. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  static final Call CALL = new Call(Optional.empty(), TIMEOUT, false);
+
+  /** An operation, or its last step. */
+  interface Action {
+    S3Response run(S3Request request) throws IOException, InterruptedException;
+  }
+
+  final Exchange exchange;
+  final S3Target target;
+  final SignedRequest signed;
+  final StoreClient store;
+  final ObjectClient objects;
+  final ResponseSender sender;
+
+  /** The headers, and the parameters of a presigned address that stand for headers. */
+  final SortedMap<String, String> headers = new TreeMap<>();
+
+  /** The last step, once it has begun. */
+  @Nullable Action commit;
+
+  /** Whether the server has seen this request before. */
+  boolean repeated;
+
+  S3Request(
+      Exchange exchange,
+      S3Target target,
+      SignedRequest signed,
+      StoreClient store,
+      ResponseSender sender) {
+    this.exchange = exchange;
+    this.target = target;
+    this.signed = signed;
+    this.store = store;
+    this.objects = store.objects(TIMEOUT);
+    this.sender = sender;
+    target
+        .query()
+        .forEach(
+            (name, value) -> {
+              if (name.startsWith("x-amz-") && name.matches("[A-Za-z0-9_.-]+")) {
+                headers.put(name.toLowerCase(Locale.ROOT), UriText.asHeader(value));
+              }
+            });
+    headers.putAll(exchange.headers());
+  }
+
+  String header(String name) {
+    return headers.getOrDefault(name, "");
+  }
+
+  XmlElement document(String root) throws IOException {
+    return XmlElement.parse(new Payload(signed, true, Optional.empty()).document(), root);
+  }
+
+  /**
+   * Runs the step that sends a change. After an unknown outcome, a retry of the client runs only
+   * this step again.
+   */
+  S3Response commit(Action step) throws IOException, InterruptedException {
+    commit = step;
+    return step.run(this);
+  }
+
+  /** Sends a change, and answers with a response that does not depend on its result. */
+  S3Response commit(ObjectChange change, S3Response response)
+      throws IOException, InterruptedException {
+    return commit(
+        request -> {
+          request.objects.send(change);
+          return response;
+        });
+  }
+
+  void requireBucket() throws InterruptedException {
+    objects.list(ListObjectsRequest.newBuilder().setBucket(target.folder()).build());
+  }
+}

@@ -1,0 +1,89 @@
+package sandstore.gateway.s3;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import sandstore.gateway.http.Exchange;
+
+/** The table of operations. A request selects one by its method, its target and its subresource. */
+final class S3Routes {
+  /**
+   * Parameters that select no operation. A write with an unknown one must not replace or delete its
+   * target.
+   */
+  private static final Pattern ARGUMENT =
+      Pattern.compile(
+          "(?i)x-.*|response-.*|max-.*|.*marker|prefix|delimiter|encoding-type|list-type|fetch-owner"
+              + "|continuation-token|start-after|bucket-region|partNumber|versionId");
+
+  record Route(String name, S3Request.Action action) {}
+
+  private final Map<String, Route> routes = new HashMap<>();
+
+  S3Routes(RetryCache retries) {
+    add("GET /", "ListBuckets", Buckets::list);
+    add("PUT bucket", "CreateBucket", Buckets::create);
+    add("HEAD bucket", "HeadBucket", Buckets::head);
+    add("DELETE bucket", "DeleteBucket", Buckets::delete);
+    add("GET bucket?location", "GetBucketLocation", r -> Buckets.empty(r, "LocationConstraint"));
+    add(
+        "GET bucket?versioning",
+        "GetBucketVersioning",
+        r -> Buckets.empty(r, "VersioningConfiguration"));
+    add("GET bucket?acl", "GetBucketAcl", MissingFeatures::acl);
+    add("GET bucket", "ListObjects", KeyListings::objects);
+    add("GET bucket?versions", "ListObjectVersions", KeyListings::versions);
+    add("GET bucket?uploads", "ListMultipartUploads", UploadListings::uploads);
+    add("POST bucket?delete", "DeleteObjects", ObjectDeletion::many);
+    add("PUT key", "PutObject", ObjectWrites::put);
+    add("COPY key", "CopyObject", ObjectWrites::copy);
+    add("GET key", "GetObject", ObjectReads::get);
+    add("HEAD key", "HeadObject", ObjectReads::get);
+    add("DELETE key", "DeleteObject", ObjectDeletion::one);
+    add("GET key?attributes", "GetObjectAttributes", ObjectReads::attributes);
+    add("GET key?acl", "GetObjectAcl", MissingFeatures::acl);
+    add("GET key?tagging", "GetObjectTagging", ObjectTags::get);
+    add("PUT key?tagging", "PutObjectTagging", ObjectTags::put);
+    add("DELETE key?tagging", "DeleteObjectTagging", ObjectTags::delete);
+    add("POST key?uploads", "CreateMultipartUpload", MultipartUpload::create);
+    add("PUT key?uploadId", "UploadPart", r -> MultipartUpload.of(r).putPart());
+    add("COPY key?uploadId", "UploadPartCopy", r -> MultipartUpload.of(r).copyPart());
+    add("GET key?uploadId", "ListParts", UploadListings::parts);
+    add("DELETE key?uploadId", "AbortMultipartUpload", r -> MultipartUpload.of(r).abort());
+    add("POST key?uploadId", "CompleteMultipartUpload", r -> UploadCompletion.run(r, retries));
+  }
+
+  private void add(String request, String name, S3Request.Action action) {
+    routes.put(request, new Route(name, action));
+  }
+
+  Route find(Exchange exchange, S3Target target) {
+    String method = exchange.method();
+    boolean copy =
+        method.equals("PUT")
+            && (exchange.headers().containsKey(CopySource.HEADER)
+                || target.query().containsKey(CopySource.HEADER));
+    String scope = target.bucket().isEmpty() ? "/" : target.key().isEmpty() ? "bucket" : "key";
+    // A read ignores unknown parameters with a value, as browsers and other servers' clients add
+    // them.
+    String subresource =
+        target.query().keySet().stream()
+            .filter(name -> !ARGUMENT.matcher(name).matches())
+            .filter(
+                name ->
+                    !exchange.onlyReads()
+                        || name.equals("uploadId")
+                        || target.parameter(name).isEmpty())
+            .collect(Collectors.joining("&"));
+    Route route =
+        routes.get(
+            (copy ? "COPY" : method)
+                + " "
+                + scope
+                + (subresource.isEmpty() ? "" : "?" + subresource));
+    return route != null && !method.equals("COPY")
+        ? route
+        : new Route("Request", request -> MissingFeatures.refuse(request, subresource));
+  }
+}

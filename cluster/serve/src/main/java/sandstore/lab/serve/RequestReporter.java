@@ -1,0 +1,104 @@
+package sandstore.lab.serve;
+
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import sandstore.client.StoreClient;
+import sandstore.gateway.s3.S3Backend;
+import sandstore.lab.Lab;
+import sandstore.lab.cluster.S3Access;
+import sandstore.lab.serve.metrics.RequestMetrics;
+import sandstore.proto.Event;
+import sandstore.proto.Failure;
+import sandstore.proto.RequestServed;
+import sandstore.proto.RequestsCounted;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.TokenBucket;
+
+/**
+ * Gives the S3 server the cluster that is up, and turns its requests into events and metrics. Slow
+ * requests and failures of the store always get an event; the others only up to a rate.
+ */
+final class RequestReporter implements S3Backend, AutoCloseable {
+  private static final int OK_PER_SECOND = 20;
+  private static final int REFUSED_PER_SECOND = 200;
+
+  /**
+   * A request is slow if it takes this long, plus the time for its bytes at 5 MB/s, or if it needed
+   * a retry.
+   */
+  private static final long SLOW_MILLIS = 1000;
+
+  private static final long BYTES_PER_MILLI = 5_000;
+
+  private final Lab lab;
+  private final RequestMetrics metrics;
+  private final TokenBucket ok = new TokenBucket(OK_PER_SECOND);
+  private final TokenBucket refused = new TokenBucket(REFUSED_PER_SECOND);
+  private final RequestsCounted.Builder counted = RequestsCounted.newBuilder();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("request-counts"));
+
+  RequestReporter(Lab lab, RequestMetrics metrics) {
+    this.lab = lab;
+    this.metrics = metrics;
+    var unused = timer.scheduleWithFixedDelay(this::reportCounts, 1, 1, TimeUnit.SECONDS);
+  }
+
+  @Override
+  public StoreClient client(boolean toWrite) throws InterruptedException {
+    S3Access access =
+        lab.cluster()
+            .orElseThrow(() -> new DefiniteFailure(Failure.Code.UNREACHABLE, "no cluster is up"))
+            .s3();
+    if (toWrite) {
+      access.allowObjects();
+    }
+    return access.client();
+  }
+
+  @Override
+  public void served(RequestServed request, long nanos) {
+    metrics.add(request, nanos);
+    long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+    boolean slow =
+        request.getRetries() > 0 || millis > SLOW_MILLIS + request.getBytes() / BYTES_PER_MILLI;
+    if (slow || request.getRepeated() || request.getStatus() >= 500 || !countInstead(request)) {
+      report(
+          Event.newBuilder()
+              .setRequestServed(request.toBuilder().setTookMillis(millis).setSlow(slow)));
+    }
+  }
+
+  private synchronized boolean countInstead(RequestServed request) {
+    boolean success = request.getStatus() < 400;
+    if ((success ? ok : refused)
+        .take(1, success ? OK_PER_SECOND : REFUSED_PER_SECOND, System.nanoTime())) {
+      return false;
+    }
+    if (success) {
+      counted.setOk(counted.getOk() + 1);
+    } else {
+      counted.setRefused(counted.getRefused() + 1);
+    }
+    return true;
+  }
+
+  private synchronized void reportCounts() {
+    if (counted.getOk() + counted.getRefused() > 0) {
+      report(Event.newBuilder().setRequestsCounted(counted));
+      counted.clear();
+    }
+  }
+
+  private void report(Event.Builder event) {
+    lab.cluster().ifPresent(cluster -> cluster.s3().events().report(event));
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    reportCounts();
+  }
+}

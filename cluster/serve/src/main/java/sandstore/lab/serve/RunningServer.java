@@ -1,0 +1,231 @@
+package sandstore.lab.serve;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
+import javax.net.ssl.SSLContext;
+import sandstore.client.Call;
+import sandstore.gateway.auth.SignatureV4;
+import sandstore.gateway.http.Exchange;
+import sandstore.gateway.http.HostNames;
+import sandstore.gateway.http.HttpListener;
+import sandstore.gateway.protocol.S3Error;
+import sandstore.gateway.protocol.S3Exception;
+import sandstore.gateway.s3.S3Handler;
+import sandstore.gateway.s3.UploadFolders;
+import sandstore.lab.Lab;
+import sandstore.lab.LabServer;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.serve.metrics.MetricsPage;
+import sandstore.lab.serve.metrics.RequestMetrics;
+import sandstore.lab.serve.rest.RestApi;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.FileInfo;
+import sandstore.wire.StoreException;
+
+/**
+ * The server of a lab. It checks host and origin, and passes each request to its interface. A
+ * request with a signature of S3 goes to S3, so a bucket may be named {@code api}.
+ */
+final class RunningServer implements LabServer {
+  static final List<String> INTERFACES = List.of("s3", "api", "metrics");
+
+  /** Shorter than the time for which an upload to the store may make no progress. */
+  private static final Duration SILENCE = Duration.ofSeconds(15);
+
+  /**
+   * Below the ports that systems give to outgoing connections, so that the port is still free at
+   * the next start.
+   */
+  private static final int FIRST_PORT = 19_000;
+
+  private static final int PORTS = 1_000;
+
+  final ServerSettings settings;
+  final ServerBinding binding;
+  final Optional<SSLContext> tls;
+  private final Lab lab;
+  private final Set<String> enabled = ConcurrentHashMap.newKeySet();
+  private final CompletableFuture<HostNames> names = new CompletableFuture<>();
+  private final CountDownLatch stopped = new CountDownLatch(1);
+  private final HttpListener listener;
+  private final RequestReporter requests;
+  private final S3Handler s3;
+  private final RestApi api;
+  private final MetricsPage metrics;
+
+  RunningServer(Lab lab, ServerBinding binding) throws IOException {
+    this.lab = lab;
+    this.binding = binding;
+    settings = new ServerSettings(lab.home());
+    tls = binding.tls();
+    api = new RestApi(lab);
+    RequestMetrics counts = new RequestMetrics();
+    metrics = new MetricsPage(lab, counts);
+    listener = listen(binding.port() == null ? settings.port() : binding.port());
+    requests = new RequestReporter(lab, counts);
+    s3 = new S3Handler(requests, ServerSettings.PAIRS.stream().map(settings::pair).toList());
+    names.complete(
+        new HostNames(tls.isPresent() ? "https" : "http", binding.names(), listener.port()));
+    try {
+      settings.save(listener.port());
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private HttpListener listen(int wanted) throws IOException {
+    for (int tries = 1; ; tries++) {
+      int port = wanted > 0 ? wanted : FIRST_PORT + ThreadLocalRandom.current().nextInt(PORTS);
+      try {
+        return new HttpListener(
+            new InetSocketAddress(binding.address(), port), tls, SILENCE, this::handle);
+      } catch (SocketException e) {
+        if (wanted > 0 || tries == 20) {
+          throw new UsageException(
+              "cannot listen on port " + port + ": " + e.getMessage(),
+              "name another with --port N; --port 0 takes a free one");
+        }
+      }
+    }
+  }
+
+  /** The server of a lab, if it runs. */
+  static Optional<RunningServer> of(Lab lab) {
+    return lab.server().get() instanceof RunningServer server
+        ? Optional.of(server)
+        : Optional.empty();
+  }
+
+  void enable(List<String> interfaces) {
+    enabled.addAll(interfaces);
+  }
+
+  HostNames names() {
+    return names.join();
+  }
+
+  private void handle(Exchange exchange) throws IOException, InterruptedException {
+    Optional<String> subdomain = names().subdomain(exchange);
+    String path = exchange.rawPath();
+    String kind =
+        S3Handler.isSigned(exchange) || !subdomain.orElse("").isEmpty()
+            ? "s3"
+            : path.equals("/metrics") ? "metrics" : RestApi.serves(path) ? "api" : "s3";
+    if (exchange.hasOversizedHeaders()) {
+      refuse(
+          exchange,
+          kind,
+          S3Error.REQUEST_HEADER_SECTION_TOO_LARGE.because("The headers have more than 32 KiB."));
+    } else if (subdomain.isEmpty()) {
+      refuse(
+          exchange,
+          kind,
+          S3Error.ACCESS_DENIED.because(
+              "Host or Origin is not a name of this server. serve --host NAME adds one."));
+    } else if (!enabled.contains(kind)) {
+      refuse(
+          exchange,
+          kind,
+          S3Error.ACCESS_DENIED.because("This interface is off. In the lab, type: serve " + kind));
+    } else {
+      Runnable endUse = lab.beginUse();
+      try {
+        if (kind.equals("s3")) {
+          s3.handle(exchange, subdomain.get());
+        } else {
+          handleWithToken(exchange, kind);
+        }
+      } finally {
+        endUse.run();
+      }
+    }
+  }
+
+  private void handleWithToken(Exchange exchange, String kind)
+      throws IOException, InterruptedException {
+    String sent = exchange.header("authorization").replaceFirst("(?i)^Bearer +", "");
+    String token =
+        ServerSettings.TOKENS.stream()
+            .filter(name -> SignatureV4.same(settings.token(name), sent))
+            .findFirst()
+            .orElse("");
+    if (token.isEmpty()) {
+      RestApi.refuse(
+          exchange.set("www-authenticate", "Bearer"),
+          401,
+          "send the header Authorization: Bearer KEY; serve " + kind + " prints the key");
+    } else if (kind.equals("metrics")) {
+      metrics.handle(exchange);
+    } else if (token.equals("metrics")) {
+      RestApi.refuse(exchange, 403, "this key is only for /metrics");
+    } else {
+      api.handle(exchange, !token.equals("api"));
+    }
+  }
+
+  private static void refuse(Exchange exchange, String kind, S3Exception error) throws IOException {
+    if (kind.equals("s3")) {
+      S3Handler.refuse(exchange, error);
+    } else {
+      RestApi.refuse(exchange, error.status(), error.sentence());
+    }
+  }
+
+  @Override
+  public Map<String, String> addresses() {
+    Map<String, String> addresses = new LinkedHashMap<>();
+    INTERFACES.stream()
+        .filter(enabled::contains)
+        .forEach(
+            kind -> addresses.put(kind, names().address() + (kind.equals("s3") ? "" : "/" + kind)));
+    return addresses;
+  }
+
+  @Override
+  public List<String> status() throws InterruptedException {
+    List<String> lines = new ArrayList<>();
+    addresses().forEach((kind, address) -> lines.add("serving " + kind + " at " + address));
+    try {
+      List<FileInfo> uploads =
+          UploadFolders.all(
+              requests.client(false), new Call(Optional.empty(), Duration.ofMillis(300), true));
+      if (!uploads.isEmpty()) {
+        lines.add(
+            "unfinished S3 uploads: %s, with %s of the files above (%s)"
+                .formatted(
+                    uploads.size(),
+                    uploads.stream().mapToLong(FileInfo::getFilesBelow).sum(),
+                    Quantities.bytes(uploads.stream().mapToLong(FileInfo::getBytesBelow).sum())));
+      }
+    } catch (StoreException e) {
+      lab.cluster().ifPresent(up -> lines.add("unfinished S3 uploads: not known now"));
+    }
+    return lines;
+  }
+
+  void awaitStop() throws InterruptedException {
+    stopped.await();
+  }
+
+  @Override
+  public void close() {
+    lab.server().compareAndSet(this, null);
+    listener.close();
+    s3.close();
+    requests.close();
+    stopped.countDown();
+  }
+}

@@ -1,0 +1,146 @@
+package sandstore.lab.serve;
+
+import com.google.auto.service.AutoService;
+import com.google.common.base.Strings;
+import com.google.common.collect.Maps;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.command.file.LocalSource;
+import sandstore.lab.syntax.UsageException;
+
+@AutoService(LabCommand.class)
+@Command(
+    name = "s3",
+    headerHeading = "Files",
+    description = "Sends a signed request to the lab's S3 server, as any S3 client would.",
+    footer = {
+      "serve s3 starts the server. mb makes a bucket; rm without a key removes an empty one. Each",
+      "answer names its request, for why request.",
+      "",
+      "  s3 mb s3://demo",
+      "  s3 put s3://demo/note --text hello",
+      "  s3 put s3://demo/lock --text anna --if-none-match '*'",
+      "  s3 put s3://demo/big big.iso",
+      "  s3 get s3://demo/note",
+      "  s3 ls s3://demo/",
+      "  s3 rm s3://demo/note"
+    })
+public final class S3Command implements LabCommand {
+  @Parameters(
+      index = "0",
+      paramLabel = "ACTION",
+      completionCandidates = Actions.class,
+      description = "put, get, ls, rm or mb")
+  private String action = "";
+
+  @Parameters(index = "1", arity = "0..1", paramLabel = "ADDRESS", description = "s3://BUCKET/KEY")
+  private String address = "s3://";
+
+  @Parameters(
+      index = "2",
+      arity = "0..1",
+      paramLabel = "LOCAL",
+      description = "the local file that put reads, or that get writes")
+  private @Nullable String local;
+
+  @Option(names = "--text", paramLabel = "STRING", description = "put this text")
+  private @Nullable String text;
+
+  @Option(
+      names = "--if-none-match",
+      paramLabel = "'*'",
+      description = "only if the key does not exist")
+  private String ifNoneMatch = "";
+
+  @Option(
+      names = "--if-match",
+      paramLabel = "ETAG",
+      description = "only if the object has this ETag")
+  private String ifMatch = "";
+
+  @Option(
+      names = "--invocation",
+      paramLabel = "ID",
+      description = "the server treats requests with the same id as one")
+  private String invocation = "";
+
+  /** For completion. */
+  static final class Actions implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("put", "get", "ls", "rm", "mb").iterator();
+    }
+  }
+
+  @Override
+  public void run(CommandContext context) throws IOException, InterruptedException {
+    ServeCommand.requireOneOf(action, new Actions());
+    if (action.equals("put")
+        && local != null
+        && local.startsWith("s3://")) { // the order of other clients
+      String file = address;
+      address = local;
+      local = file;
+    }
+    String[] parts = address.replaceFirst("^s3://", "").split("/", 2);
+    String key = parts.length > 1 ? parts[1] : "";
+    checkArguments(parts[0], key);
+    Map<String, String> headers =
+        Maps.filterValues(
+            Map.of(
+                "if-match",
+                ifMatch,
+                "if-none-match",
+                ifNoneMatch,
+                "amz-sdk-invocation-id",
+                invocation),
+            value -> !value.isEmpty());
+    RunningServer server =
+        RunningServer.of(context.lab())
+            .filter(s -> s.addresses().containsKey("s3"))
+            .orElseThrow(() -> new UsageException("the S3 server is off", "serve s3 starts it"));
+    var requests = new TypedRequests(context, SignedClient.of(server), parts[0], key, headers);
+    switch (action) {
+      case "get" -> requests.get(local);
+      case "ls" -> requests.list();
+      case "rm" -> requests.remove();
+      default -> {
+        try (LocalSource source =
+            local == null
+                ? LocalSource.of(Strings.nullToEmpty(text).getBytes(StandardCharsets.UTF_8))
+                : LocalSource.open(context, local)) {
+          requests.put(source);
+        }
+      }
+    }
+  }
+
+  private void checkArguments(String bucket, String key) {
+    boolean nothingElse = text == null && local == null;
+    boolean fits =
+        switch (action) {
+          case "put" -> !key.isEmpty() && (text == null) != (local == null);
+          case "get" -> !key.isEmpty() && text == null;
+          case "mb" -> key.isEmpty() && nothingElse;
+          default -> nothingElse;
+        };
+    if (!fits || !address.startsWith("s3://") || (bucket.isEmpty() && !action.equals("ls"))) {
+      String form = action.equals("mb") ? "" : action.equals("put") ? "/KEY --text hello" : "/KEY";
+      throw new UsageException(
+          "these arguments do not fit s3 " + action,
+          "like this: s3 " + action + " s3://BUCKET" + form);
+    }
+    if (!(ifMatch + ifNoneMatch + invocation).matches("[ -~]*")) {
+      throw new UsageException("an ETag or an id has only ASCII characters");
+    }
+  }
+}

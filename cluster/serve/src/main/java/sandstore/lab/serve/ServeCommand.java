@@ -1,0 +1,202 @@
+package sandstore.lab.serve;
+
+import com.google.auto.service.AutoService;
+import com.google.common.collect.Iterables;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+
+@AutoService(LabCommand.class)
+@Command(
+    name = "serve",
+    headerHeading = "Cluster",
+    description = "Lets other programs use the cluster: S3, a REST API, Prometheus metrics.",
+    footer = {
+      "The port and the keys are the same at the next start. In faults and holds, the S3 server has",
+      "the name s3. why request explains a slow or failed request. After the first S3 write, the",
+      "first release of the lab no longer opens this home.",
+      "",
+      "  serve s3",
+      "  serve s3 --config rclone",
+      "  serve metrics",
+      "  serve all --bind 0.0.0.0 --tls keys --host lab.example",
+      "  serve stop",
+      "  lab -c 'up; serve all --wait'"
+    })
+public final class ServeCommand implements LabCommand {
+  @Parameters(
+      paramLabel = "WHAT",
+      arity = "0..1",
+      completionCandidates = Kinds.class,
+      description = "s3, api, metrics, all (the default), or stop")
+  private String what = "all";
+
+  @Option(
+      names = "--port",
+      paramLabel = "N",
+      description = "where it listens (as last time; 0: a free port)")
+  private @Nullable Integer port;
+
+  @Option(names = "--wait", description = "stay until Ctrl-C or SIGTERM")
+  private boolean stay;
+
+  @Option(
+      names = "--config",
+      paramLabel = "CLIENT",
+      completionCandidates = Clients.class,
+      description = "print only the settings for: ${COMPLETION-CANDIDATES}")
+  private @Nullable String client;
+
+  @Option(
+      names = "--key",
+      paramLabel = "NAME",
+      description = "the S3 key pair to print: main, second, or reader, which may only read")
+  private String pair = "main";
+
+  @Option(
+      names = "--bind",
+      paramLabel = "ADDRESS",
+      description = "an address other than loopback; needs --tls")
+  private @Nullable String bind;
+
+  @Option(
+      names = "--tls",
+      paramLabel = "DIR",
+      description = "serve HTTPS, signed by the authority that certs made there")
+  private @Nullable String certificates;
+
+  @Option(
+      names = "--host",
+      paramLabel = "NAME",
+      split = ",",
+      description = "a further name under which clients reach the server")
+  private List<String> hosts = List.of();
+
+  /** For completion. */
+  static final class Kinds implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("s3", "api", "metrics", "all", "stop").iterator();
+    }
+  }
+
+  /** For completion. */
+  static final class Clients implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("aws", "rclone", "s3cmd", "restic", "boto3", "curl", "prometheus", "grafana")
+          .iterator();
+    }
+  }
+
+  @Override
+  public void run(CommandContext context) throws IOException {
+    requireOneOf(what, new Kinds());
+    requireOneOf(pair, ServerSettings.PAIRS);
+    if (what.equals("stop")) {
+      Optional<RunningServer> running = RunningServer.of(context.lab());
+      running.ifPresent(RunningServer::close);
+      context.result(
+          "serve",
+          Map.of("addresses", Map.of()),
+          running.isPresent() ? "the server has stopped" : "no server runs");
+      return;
+    }
+    List<String> kinds = what.equals("all") ? RunningServer.INTERFACES : List.of(what);
+    if (client != null) {
+      requireOneOf(client, new Clients());
+      String needed = List.of("prometheus", "grafana").contains(client) ? "metrics" : "s3";
+      if (!kinds.contains(needed)) {
+        throw new UsageException(
+            client + " does not use " + what, "serve " + needed + " --config " + client);
+      }
+    }
+    RunningServer server = start(context);
+    server.enable(kinds);
+    var settings = new ClientSettings(server, server.settings.pair(pair));
+    if (!context.isTrusted()) { // a lesson may be on a projector
+      context.result(
+          "serve",
+          Map.of("addresses", server.addresses()),
+          "serving " + what + " at " + server.names().address());
+    } else {
+      Map<String, Object> fields = settings.fields();
+      List<String> text =
+          (client == null ? settings.overview(kinds) : settings.of(client)).lines().toList();
+      fields.put("lines", text);
+      context.result("serve", fields, text);
+    }
+    if (context.lab().cluster().isEmpty()) {
+      context.note("no cluster is up, so requests for files get 503; up starts one");
+    }
+    if (stay) {
+      awaitStop(server);
+    }
+  }
+
+  private static void awaitStop(RunningServer server) {
+    try {
+      server.awaitStop();
+    } catch (InterruptedException ctrlC) {
+      server.close();
+    }
+  }
+
+  static void requireOneOf(String word, Iterable<String> words) {
+    if (!Iterables.contains(words, word)) {
+      throw new UsageException(
+          "unknown word " + Style.sanitize(word), "use one of " + String.join(", ", words));
+    }
+  }
+
+  private RunningServer start(CommandContext context) throws IOException {
+    if (!context.isTrusted() && (bind != null || !hosts.isEmpty())) {
+      throw new UsageException(
+          "a lesson may serve only this machine", "let the learner type --bind and --host");
+    }
+    var wanted =
+        new ServerBinding(
+            address(), port, hosts, Optional.ofNullable(certificates).map(context::local));
+    synchronized (context.lab().server()) {
+      RunningServer running = RunningServer.of(context.lab()).orElse(null);
+      if (running == null) {
+        running = new RunningServer(context.lab(), wanted);
+        context.lab().server().set(running);
+      } else if (differs(running, wanted)) {
+        throw new UsageException(
+            "the server runs at " + running.names().address() + " with other options",
+            "serve stop first");
+      }
+      return running;
+    }
+  }
+
+  private boolean differs(RunningServer running, ServerBinding wanted) {
+    return (port != null && port != 0 && port != running.names().port())
+        || (bind != null && !wanted.address().equals(running.binding.address()))
+        || (certificates != null && !wanted.certificates().equals(running.binding.certificates()))
+        || !running.binding.names().containsAll(wanted.hosts());
+  }
+
+  private InetAddress address() {
+    try {
+      return InetAddress.getByName(bind == null ? "127.0.0.1" : bind);
+    } catch (UnknownHostException e) {
+      throw new UsageException(
+          "there is no address " + Style.sanitize(String.valueOf(bind)),
+          "--bind 0.0.0.0 listens on all");
+    }
+  }
+}

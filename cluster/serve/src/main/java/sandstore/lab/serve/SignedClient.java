@@ -1,0 +1,96 @@
+package sandstore.lab.serve;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import sandstore.gateway.auth.AccessKey;
+import sandstore.gateway.auth.SignatureV4;
+import sandstore.gateway.protocol.S3Exception;
+import sandstore.gateway.protocol.XmlElement;
+
+/** Sends signed requests to an S3 server, as any client would. It does not retry an upload. */
+record SignedClient(String address, AccessKey key, Optional<SSLContext> tls) {
+  private static final int BUFFER_BYTES = 128 << 10;
+
+  static SignedClient of(RunningServer server) {
+    return new SignedClient(server.names().address(), server.settings.pair("main"), server.tls);
+  }
+
+  /**
+   * Prepares a request.
+   *
+   * @param target the path and the query, percent-encoded
+   */
+  HttpURLConnection open(String method, String target, Map<String, String> headers)
+      throws IOException {
+    URI uri = URI.create(address + target);
+    var request = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+    if (request instanceof HttpsURLConnection secure) {
+      secure.setSSLSocketFactory(tls.orElseThrow().getSocketFactory());
+    }
+    request.setRequestMethod(method);
+    SignatureV4.signedHeaders(key, method, uri, headers, Instant.now())
+        .forEach(request::setRequestProperty);
+    return request;
+  }
+
+  static void send(HttpURLConnection request, InputStream body, long length, LongConsumer progress)
+      throws IOException {
+    request.setDoOutput(true);
+    request.setRequestProperty("content-type", "application/octet-stream");
+    request.setFixedLengthStreamingMode(length);
+    try (OutputStream out = request.getOutputStream()) {
+      copy(body, out, length, progress);
+    }
+  }
+
+  /**
+   * Copies the body of the answer, and returns its length.
+   *
+   * @throws S3Exception if the answer is an error
+   */
+  static long receive(HttpURLConnection request, OutputStream to, LongConsumer progress)
+      throws IOException {
+    if (request.getResponseCode() >= 400) {
+      try (InputStream in =
+          Objects.requireNonNullElse(request.getErrorStream(), InputStream.nullInputStream())) {
+        XmlElement error = XmlElement.parse(in.readAllBytes(), "Error");
+        throw new S3Exception(
+            request.getResponseCode(), error.textOf("Code"), error.textOf("Message"));
+      }
+    }
+    try (InputStream in = request.getInputStream()) {
+      return copy(in, to, request.getContentLengthLong(), progress);
+    }
+  }
+
+  private static long copy(InputStream from, OutputStream to, long length, LongConsumer progress)
+      throws IOException {
+    byte[] buffer = new byte[length < 0 ? BUFFER_BYTES : (int) Math.min(BUFFER_BYTES, length + 1)];
+    long done = 0;
+    for (int n = from.read(buffer); n >= 0; n = from.read(buffer)) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new InterruptedIOException();
+      }
+      to.write(buffer, 0, n);
+      done += n;
+      progress.accept(done);
+    }
+    if (done < length) {
+      throw new EOFException("only " + done + " of " + length + " bytes came");
+    }
+    return done;
+  }
+}

@@ -1,0 +1,208 @@
+package sandstore.lab.serve;
+
+import com.google.common.base.Strings;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import sandstore.gateway.http.UriText;
+import sandstore.gateway.protocol.S3Exception;
+import sandstore.gateway.protocol.XmlElement;
+import sandstore.lab.CommandContext;
+import sandstore.lab.command.file.LocalSource;
+import sandstore.lab.command.file.LocalTarget;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Failure;
+import sandstore.wire.StoreException;
+import sandstore.wire.UnknownOutcome;
+import sandstore.wire.error.ErrorText;
+import sandstore.wire.transport.DaemonThreads;
+
+/** Sends the requests of one {@code s3} command, and prints the answers. */
+record TypedRequests(
+    CommandContext context,
+    SignedClient client,
+    String bucket,
+    String key,
+    Map<String, String> headers) {
+  private static final int MAX_PRINTED_BYTES = 64 << 10;
+  private static final int PROGRESS_BYTES = 4 << 20;
+
+  void put(LocalSource source) throws IOException, InterruptedException {
+    HttpURLConnection request = open("PUT");
+    await(
+        request,
+        () -> {
+          SignedClient.send(request, source.stream(), source.length(), progress(source.length()));
+          return SignedClient.receive(request, OutputStream.nullOutputStream(), done -> {});
+        });
+    reply(
+        request,
+        key.isEmpty() ? "the bucket exists" : "stored " + Quantities.bytes(source.length()),
+        "");
+  }
+
+  void remove() throws IOException, InterruptedException {
+    HttpURLConnection request = open("DELETE");
+    await(
+        request, () -> SignedClient.receive(request, OutputStream.nullOutputStream(), done -> {}));
+    reply(request, "removed, if it existed", "");
+  }
+
+  void get(@Nullable String local) throws IOException, InterruptedException {
+    HttpURLConnection request = open("GET");
+    if (await(request, request::getResponseCode) == 304) {
+      reply(request, "not modified", "");
+    } else if (local != null) {
+      try (LocalTarget target = LocalTarget.open(context.local(local), context)) {
+        long bytes =
+            await(
+                request,
+                () ->
+                    SignedClient.receive(
+                        request, target.stream(), progress(request.getContentLengthLong())));
+        target.finish();
+        reply(request, "wrote " + Quantities.bytes(bytes) + " to " + Style.sanitize(local), "");
+      }
+    } else if (request.getContentLengthLong() > MAX_PRINTED_BYTES) {
+      request.disconnect();
+      throw new UsageException(
+          "the object is too long to print", "name a local file behind the address");
+    } else {
+      byte[] bytes = body(request);
+      reply(request, Quantities.bytes(bytes.length), new String(bytes, StandardCharsets.UTF_8));
+    }
+  }
+
+  /** Prints the buckets; or the keys with a prefix, one result for each page. */
+  void list() throws IOException, InterruptedException {
+    if (bucket.isEmpty()) {
+      XmlElement all =
+          XmlElement.parse(body(open("GET")), "ListAllMyBucketsResult").all("Buckets").get(0);
+      List<String> names = all.children().stream().map(b -> b.textOf("Name")).toList();
+      context.result(
+          "s3",
+          Map.of("buckets", names),
+          names.isEmpty()
+              ? List.of("no buckets; s3 mb s3://demo makes one")
+              : names.stream().map(name -> "s3://" + Style.sanitize(name)).toList());
+      return;
+    }
+    String target =
+        "/"
+            + UriText.encode(bucket)
+            + "?list-type=2&encoding-type=url&prefix="
+            + UriText.encode(key)
+            + "&continuation-token=";
+    String token = "";
+    do {
+      XmlElement page =
+          XmlElement.parse(body(client.open("GET", target + token, Map.of())), "ListBucketResult");
+      List<Map<String, Object>> objects = new ArrayList<>();
+      List<String> lines = new ArrayList<>();
+      for (XmlElement object : page.all("Contents")) {
+        String name = UriText.decode(object.textOf("Key"));
+        long bytes = Long.parseLong(object.textOf("Size"));
+        objects.add(Map.of("key", name, "bytes", bytes, "etag", object.textOf("ETag")));
+        lines.add("%10s  %s".formatted(Quantities.bytes(bytes), Style.sanitize(name)));
+      }
+      context.result(
+          "s3", Map.of("objects", objects), lines.isEmpty() ? List.of("no objects") : lines);
+      token = page.textOf("NextContinuationToken");
+    } while (!token.isEmpty());
+  }
+
+  private HttpURLConnection open(String method) throws IOException {
+    return client.open(
+        method, UriText.encodePath("/" + bucket + (key.isEmpty() ? "" : "/" + key)), headers);
+  }
+
+  private byte[] body(HttpURLConnection request) throws InterruptedException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    await(request, () -> SignedClient.receive(request, bytes, done -> {}));
+    return bytes.toByteArray();
+  }
+
+  private LongConsumer progress(long total) {
+    AtomicLong shown = new AtomicLong();
+    return done -> {
+      if (shown.getAndSet(done / PROGRESS_BYTES) < done / PROGRESS_BYTES) {
+        context.progress("s3 " + Style.sanitize(key), done, total, "bytes", "");
+      }
+    };
+  }
+
+  /** Runs a step on another thread, because Ctrl-C does not end a read from a socket. */
+  private <T> T await(HttpURLConnection request, Callable<T> step) throws InterruptedException {
+    boolean writes = !request.getRequestMethod().equals("GET");
+    FutureTask<T> task = new FutureTask<>(step);
+    new DaemonThreads("s3-request").newThread(task).start();
+    try {
+      return task.get();
+    } catch (InterruptedException e) {
+      task.cancel(true);
+      if (writes) {
+        throw new UnknownOutcome(Failure.Code.CANCELLED, "stopped by Ctrl-C", e);
+      }
+      throw e;
+    } catch (ExecutionException e) {
+      Failure.Builder failure =
+          Failure.newBuilder()
+              .setDefinite(!writes)
+              .setMessage(
+                  "the request broke off: " + ErrorText.of(Objects.requireNonNull(e.getCause())));
+      if (e.getCause() instanceof S3Exception error) {
+        String hint =
+            error.code().equals("NoSuchBucket") ? " s3 mb s3://" + bucket + " makes it." : "";
+        failure.setDefinite(!error.sentence().startsWith("The request may have happened"));
+        failure.setMessage(
+            Style.sanitize(
+                "%s %s (request %s): %s"
+                    .formatted(
+                        error.status(), error.code(), id(request), error.sentence() + hint)));
+      }
+      throw StoreException.of(failure.build());
+    }
+  }
+
+  private static String id(HttpURLConnection request) {
+    return Strings.nullToEmpty(request.getHeaderField("x-amz-request-id"));
+  }
+
+  private void reply(HttpURLConnection request, String what, String content) throws IOException {
+    String etag = Strings.nullToEmpty(request.getHeaderField("etag"));
+    List<String> lines = new ArrayList<>(content.lines().map(Style::sanitize).toList());
+    lines.add(
+        request.getResponseCode()
+            + " (request "
+            + id(request)
+            + "): "
+            + what
+            + (etag.isEmpty() ? "" : ", ETag " + etag));
+    context.result(
+        "s3",
+        Map.of(
+            "status",
+            request.getResponseCode(),
+            "request",
+            id(request),
+            "etag",
+            etag,
+            "text",
+            content),
+        lines);
+  }
+}

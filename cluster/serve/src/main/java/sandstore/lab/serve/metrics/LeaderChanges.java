@@ -1,0 +1,46 @@
+package sandstore.lab.serve.metrics;
+
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.event.EventLog;
+import sandstore.lab.event.LabEvent;
+import sandstore.proto.Event;
+import sandstore.proto.Role;
+
+/**
+ * Counts how often a node of one cluster began to lead. It reads only the events since the last
+ * scrape.
+ */
+final class LeaderChanges implements AutoCloseable {
+  private final EventLog log;
+  private long seen;
+  private long highestTerm;
+  private long leaders;
+
+  LeaderChanges(Cluster cluster) {
+    log = cluster.events();
+  }
+
+  /** The first leader is no change. */
+  synchronized long count() {
+    if (seen < log.first() - 1) {
+      log.retained().forEach(this::add);
+    }
+    log.after(seen, Integer.MAX_VALUE).forEach(this::add);
+    return Math.max(0, leaders - 1);
+  }
+
+  private void add(LabEvent seenNow) {
+    seen = Math.max(seen, seenNow.order());
+    Event event = seenNow.event();
+    Role role =
+        event.hasNodeState() ? event.getNodeState().getRole() : event.getRoleChanged().getRole();
+    long term = Math.max(event.getNodeState().getTerm(), event.getRoleChanged().getTerm());
+    if ((role == Role.LEADER || role == Role.PRIMARY) && term > highestTerm) {
+      highestTerm = term;
+      leaders++;
+    }
+  }
+
+  @Override
+  public void close() {}
+}

@@ -1,0 +1,135 @@
+package sandstore.lab.serve.metrics;
+
+import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
+import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import sandstore.gateway.http.Exchange;
+import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.condition.StatusDocument;
+import sandstore.lab.figures.ProcessMeter;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.Metric;
+import sandstore.proto.MetricTag;
+import sandstore.proto.MetricsResponse;
+import sandstore.wire.NodeId;
+
+/** Answers a scrape with the metrics of the whole cluster. */
+public record MetricsPage(Lab lab, RequestMetrics requests) {
+  /** A node that does not answer in this time is not up. */
+  private static final Duration TIMEOUT = Duration.ofMillis(700);
+
+  public void handle(Exchange exchange) throws IOException, InterruptedException {
+    MetricFamilies page = new MetricFamilies();
+    Optional<Cluster> cluster = lab.cluster();
+    boolean led = cluster.isPresent() && addCluster(cluster.get(), page);
+    page.gauge("has_leader", "1 if a node that answers believes that it leads.", led ? 1 : 0);
+    requests.addTo(page);
+    ExpositionFormatWriter open = OpenMetricsTextFormatWriter.create();
+    ExpositionFormatWriter format =
+        open.accepts(exchange.header("accept")) ? open : PrometheusTextFormatWriter.create();
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    format.write(text, page.snapshots());
+    exchange.send(200, format.getContentType(), text.toByteArray());
+  }
+
+  /** Returns whether a leader has answered. */
+  private static boolean addCluster(Cluster cluster, MetricFamilies page)
+      throws IOException, InterruptedException {
+    ClusterView view = cluster.view();
+    Map<NodeId, Future<MetricsResponse>> answers = new HashMap<>();
+    view.running()
+        .forEach(node -> answers.put(node.id(), cluster.calls().metrics(node.id(), TIMEOUT)));
+    boolean led = false;
+    for (NodeView node : view.nodes().values()) {
+      MetricsResponse answer = await(answers.get(node.id()));
+      page.gauge(
+          "node_up",
+          "1 if the node answered this scrape.",
+          answer == null ? 0 : 1,
+          "node",
+          node.id().name());
+      if (answer != null) {
+        addNode(node, answer, page);
+        led |= node.leads();
+      }
+    }
+    page.counter(
+        "leader_changes",
+        "New leaders since the cluster started.",
+        (double) cluster.resource(LeaderChanges.class, LeaderChanges::new).count());
+    if (StatusDocument.of(view).get("underReplicated") instanceof Number chunks) {
+      page.gauge(
+          "under_replicated_chunks",
+          "Chunks with too few replicas, as the leader counts.",
+          chunks.doubleValue());
+    }
+    return led;
+  }
+
+  private static @Nullable MetricsResponse await(@Nullable Future<MetricsResponse> answer)
+      throws InterruptedException {
+    try {
+      return answer == null ? null : answer.get();
+    } catch (ExecutionException silent) {
+      return null;
+    }
+  }
+
+  private static void addNode(NodeView node, MetricsResponse answer, MetricFamilies page)
+      throws IOException, InterruptedException {
+    String[] own = labels(node, List.of());
+    page.gauge("is_leader", "1 if the node believes that it leads.", node.leads() ? 1 : 0, own);
+    page.counter(
+        "cpu_seconds", "Processor time of the node.", ProcessMeter.cpuSeconds(node.pid()), own);
+    page.gauge(
+        "resident_memory_bytes",
+        "Resident memory of the node.",
+        ProcessMeter.residentMiB(node.pid()) * (1 << 20),
+        own);
+    answer.getHistogramsList().forEach(h -> page.histogram(h, labels(node, h.getTagsList())));
+    for (Metric metric : answer.getMetricsList()) {
+      double value = metric.getValue();
+      String[] labels = labels(node, metric.getTagsList());
+      switch (metric.getName()) {
+        case "raft.term" -> page.gauge("term", "The node's term.", value, labels);
+        case "raft.commit.backlog" ->
+            page.gauge("commit_lag_entries", "Log entries that are not committed.", value, labels);
+        case "raft.apply.backlog" ->
+            page.gauge(
+                "apply_lag_entries", "Committed entries that are not applied.", value, labels);
+        case "namespace.files" -> page.gauge("files", "Files that the node knows.", value, labels);
+        case "chunks.stored" -> page.gauge("chunks", "Replicas on the node's disk.", value, labels);
+        case "chunks.corrupt" -> page.gauge("corrupt_chunks", "Damaged replicas.", value, labels);
+        case "chunks.bytes" ->
+            page.gauge("chunk_bytes", "Bytes of the node's replicas.", value, labels);
+        case "disk.free" ->
+            page.gauge("disk_free_bytes", "Free space on the node's disk.", value, labels);
+        case "heap.used" -> page.gauge("heap_used_bytes", "Used Java heap.", value, labels);
+        case "calls.failed" ->
+            page.counter("rpc_failures", "Calls that the node failed.", value, labels);
+        case "calls.in" -> page.counter("rpc_received_bytes", "Bytes of requests.", value, labels);
+        case "calls.out" -> page.counter("rpc_sent_bytes", "Bytes of replies.", value, labels);
+        default -> {}
+      }
+    }
+  }
+
+  private static String[] labels(NodeView node, List<MetricTag> tags) {
+    List<String> labels = new ArrayList<>(List.of("node", node.id().name()));
+    tags.forEach(tag -> labels.addAll(List.of(tag.getKey(), tag.getValue())));
+    return labels.toArray(String[]::new);
+  }
+}

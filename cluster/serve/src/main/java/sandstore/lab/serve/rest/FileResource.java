@@ -1,0 +1,190 @@
+package sandstore.lab.serve.rest;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Preconditions;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sandstore.client.Call;
+import sandstore.client.ObjectChange;
+import sandstore.client.Range;
+import sandstore.client.StoreClient;
+import sandstore.gateway.http.Exchange;
+import sandstore.gateway.http.HttpRange;
+import sandstore.gateway.http.UriText;
+import sandstore.gateway.http.Validators;
+import sandstore.lab.Lab;
+import sandstore.lab.cluster.S3Access;
+import sandstore.lab.reply.Reply;
+import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.ListResponse;
+import sandstore.proto.Manifest;
+import sandstore.wire.DefiniteFailure;
+
+/**
+ * A file or folder of the store at {@code /files/PATH}. The ETag is the store's etag. It uses the
+ * client of the S3 server.
+ */
+record FileResource(S3Access access, StoreClient store, Exchange exchange, String path) {
+  private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(20), false);
+
+  static FileResource of(Lab lab, Exchange exchange, String path) {
+    String bare = CharMatcher.is('/').trimTrailingFrom(path);
+    S3Access access = lab.lifecycle().requireCluster().s3();
+    return new FileResource(access, access.client(), exchange, bare.isEmpty() ? "/" : bare);
+  }
+
+  static int status(Failure.Code code) {
+    return switch (code) {
+      case NOT_FOUND -> 404;
+      case BAD_PATH, BAD_REQUEST -> 400;
+      case NOT_A_FOLDER, IS_A_FOLDER, NOT_EMPTY, ALREADY_EXISTS -> 409;
+      case ETAG_MISMATCH -> 412;
+      case NO_SPACE, QUOTA_EXCEEDED -> 507;
+      case DATA_LOSS, CHUNK_CORRUPT, INTERNAL -> 500;
+      default -> 503;
+    };
+  }
+
+  void handle() throws IOException, InterruptedException {
+    switch (exchange.method()) {
+      case "GET", "HEAD" -> get();
+      case "PUT" -> put();
+      case "DELETE" -> delete();
+      default ->
+          RestApi.refuse(
+              exchange.set("allow", "GET, HEAD, PUT, DELETE"),
+              405,
+              "a file has GET, HEAD, PUT and DELETE");
+    }
+  }
+
+  private static Validators validators(FileInfo info) {
+    return new Validators("\"" + info.getEtag() + "\"", info.getModifiedMillis());
+  }
+
+  private void get() throws IOException, InterruptedException {
+    Manifest version;
+    try {
+      version = store.manifest(path, CALL).getManifest();
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.IS_A_FOLDER) {
+        throw e;
+      }
+      list();
+      return;
+    }
+    Validators validators = validators(version.getInfo());
+    Map<String, String> headers = validators.headers();
+    long length = version.getInfo().getLength();
+    Optional<HttpRange> range = validators.range(exchange, length);
+    int condition = validators.status(exchange::header);
+    if (condition != 200) {
+      exchange.beginLater(condition, headers, 0).flush();
+    } else if (range.isPresent() && range.get().length() == 0) {
+      RestApi.refuse(
+          exchange.set("content-range", range.get().header()),
+          416,
+          "the file has only " + length + " bytes");
+    } else {
+      headers.put("content-type", "application/octet-stream");
+      range.ifPresent(r -> headers.put("content-range", r.header()));
+      OutputStream out =
+          exchange.beginLater(
+              range.isPresent() ? 206 : 200, headers, range.map(HttpRange::length).orElse(length));
+      if (exchange.method().equals("GET")) {
+        store
+            .objects(CALL.timeout())
+            .read(version, range.map(HttpRange::inStore).orElse(Range.WHOLE), out);
+      }
+      out.flush();
+    }
+  }
+
+  private void list() throws IOException, InterruptedException {
+    ListResponse page =
+        store.list(path, UriText.query(exchange.rawQuery()).getOrDefault("after", ""), 0, CALL);
+    var entries = page.getEntriesList().stream().map(FileResource::fields).toList();
+    RestApi.send(
+        exchange,
+        200,
+        new Reply.Result("folder", Map.of("entries", entries, "more", page.getMore()), List.of()));
+  }
+
+  private static Map<String, Object> fields(FileInfo info) {
+    return Map.of(
+        "path",
+        info.getPath(),
+        "folder",
+        info.getFolder(),
+        "length",
+        info.getLength(),
+        "etag",
+        info.getEtag());
+  }
+
+  private void put() throws IOException, InterruptedException {
+    Preconditions.checkArgument(
+        exchange.header("content-range").isEmpty(),
+        "PUT stores a whole file, and takes no Content-Range");
+    FileInfo info;
+    if (exchange.rawPath().endsWith("/")) {
+      Preconditions.checkArgument(
+          exchange.length() == 0 && !isConditional(),
+          "a path that ends with / makes a folder, without a body or a condition");
+      info = store.makeFolder(path, true, CALL);
+    } else {
+      info =
+          store
+              .objects(CALL.timeout())
+              .putFile(
+                  exchange.body(), exchange.length(), path, isConditional() ? checkedEtag() : null);
+      exchange.set("etag", validators(info).etag());
+    }
+    RestApi.send(
+        exchange,
+        info.getVersion() == 1 ? 201 : 200,
+        new Reply.Result("file", fields(info), List.of()));
+  }
+
+  private boolean isConditional() {
+    return Stream.of("if-match", "if-none-match", "if-unmodified-since")
+        .anyMatch(exchange.headers()::containsKey);
+  }
+
+  /** The etag of the version for which the conditions hold; 0 for no file. */
+  private long checkedEtag() throws InterruptedException {
+    try {
+      FileInfo current = store.stat(path, CALL).getInfo();
+      if (validators(current)
+              .status(name -> name.equals("if-modified-since") ? "" : exchange.header(name))
+          == 200) {
+        return current.getEtag();
+      }
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_FOUND) {
+        throw e;
+      }
+      if (exchange.header("if-match").isEmpty()) {
+        return 0;
+      }
+    }
+    throw new DefiniteFailure(Failure.Code.ETAG_MISMATCH, "the condition is false");
+  }
+
+  private void delete() throws IOException, InterruptedException {
+    if (isConditional()) {
+      ObjectChange change = ObjectChange.removeFile(path, checkedEtag());
+      access.allowObjects(); // the first release would ignore the condition
+      store.objects(CALL.timeout()).send(change);
+    } else {
+      store.remove(path, false, CALL);
+    }
+    exchange.begin(204, 0);
+  }
+}

@@ -1,0 +1,99 @@
+package sandstore.lab.serve.rest;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Preconditions;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sandstore.gateway.http.Exchange;
+import sandstore.lab.CommandSource;
+import sandstore.lab.Lab;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.text.BadTextException;
+import sandstore.lab.text.TextLines;
+
+/** Runs the line of one request. The body is the line as text, or {@code {"line": ".."}}. */
+final class RemoteLine {
+  private static final int MAX_LINE_BYTES = 64 << 10;
+  private static final int MAX_ANSWER_BYTES = 16 << 20;
+
+  private final Lab lab;
+  private final Exchange exchange;
+  private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
+  private boolean closed;
+
+  RemoteLine(Lab lab, Exchange exchange) {
+    this.lab = lab;
+    this.exchange = exchange;
+  }
+
+  void run(boolean readOnly) throws IOException {
+    byte[] body = exchange.body().readNBytes(MAX_LINE_BYTES + 1);
+    if (body.length > MAX_LINE_BYTES) {
+      RestApi.refuse(exchange, 413, "a line has at most 64 KiB; send files to /files/PATH");
+      return;
+    }
+    String line = line(body);
+    Path folder = Files.createDirectories(lab.home().resolve("remote"));
+    var access = readOnly ? CommandSource.Access.REMOTE_READ_ONLY : CommandSource.Access.REMOTE;
+    CommandResult result =
+        lab.runFrom(new CommandSource(folder, access, Optional.empty(), true, this::collect), line);
+    int status =
+        switch (result.status()) {
+          case 0 -> 200;
+          case 1 -> 409;
+          case 2 -> 400;
+          case 3 -> 503;
+          default -> 500;
+        };
+    exchange.send(status, "application/x-ndjson", finish(result));
+  }
+
+  private static String line(byte[] body) throws IOException {
+    StringBuilder text = new StringBuilder();
+    try {
+      TextLines lines = new TextLines("the body", new ByteArrayInputStream(body));
+      for (String one = lines.next(); one != null; one = lines.next()) {
+        text.append(one).append('\n');
+      }
+      String line = text.toString().strip();
+      line = line.startsWith("{") ? new ObjectMapper().readTree(line).path("line").asText() : line;
+      Preconditions.checkArgument(
+          !line.isBlank(), "send a line such as status, or {\"line\": \"status\"}");
+      return line;
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("the body is not JSON", e);
+    } catch (BadTextException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  private synchronized void collect(Reply reply) {
+    if (!closed && reply instanceof Reply.Result result && !result.kind().equals("failure")) {
+      byte[] line = RestApi.line(result);
+      closed = answer.size() + line.length > MAX_ANSWER_BYTES;
+      answer.writeBytes(
+          closed
+              ? RestApi.line(
+                  new Reply.Result(
+                      "note", Map.of("text", "results beyond 16 MiB are left out"), List.of()))
+              : line);
+    }
+  }
+
+  /** Later replies, which come from jobs, are dropped. */
+  private synchronized byte[] finish(CommandResult result) {
+    closed = true;
+    if (result.status() != 0) {
+      answer.writeBytes(RestApi.line(result.result()));
+    }
+    return answer.toByteArray();
+  }
+}
