@@ -19,6 +19,7 @@ import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.error.FileErrors;
+import sandstore.wire.settings.NodeSettings;
 
 /** Starts, stops and resets the cluster of one home. At most one cluster is up. Thread-safe. */
 public final class ClusterLifecycle {
@@ -122,6 +123,7 @@ public final class ClusterLifecycle {
     StoredCluster stored = before.orElseGet(() -> StoredCluster.fresh(spec)).withSpec(spec);
     List<String> flags = new ArrayList<>(settings.nodeFlags());
     flags.addAll(compiler.flags());
+    flags.add("-D" + NodeSettings.LAB_ELECTS_FIRST + "=true");
     if (endpoints.certificates().isPresent()) {
       flags.add(LARGE_NETTY_BUFFERS);
     }

@@ -26,7 +26,7 @@ final class FirstElection {
   private static final Logger LOG = LoggerFactory.getLogger(FirstElection.class);
 
   /** If a majority needs longer than this to start, the machine is busy. */
-  private static final Duration SLOW_START = Duration.ofSeconds(3);
+  static final Duration SLOW_START = Duration.ofSeconds(3);
 
   private final long createdNanos = System.nanoTime();
   private final ClusterSpec spec;
@@ -58,11 +58,16 @@ final class FirstElection {
       boolean ready = feed.await(view -> hasLeader(view) || !candidates(view).isEmpty(), round);
       if (ready
           && tries == 0
+          && feed.view().term() == 0
           && !spec.manual()
           && System.nanoTime() - createdNanos > SLOW_START.toNanos()) {
         // There, the first call between two nodes takes longer than a candidate waits for a vote.
-        round = round.multipliedBy(2);
-        var unused = feed.await(view -> hasLeader(view) || areConnected(candidates(view)), round);
+        // And a bare majority would lose its leader at the first late reply.
+        round = round.multipliedBy(3);
+        var unused =
+            feed.await(
+                view -> hasLeader(view) || areConnected(candidates(view)),
+                Duration.ofNanos(2 * (System.nanoTime() - createdNanos)));
       }
       List<NodeView> candidates = candidates(feed.view());
       if (ready && !hasLeader(feed.view()) && !candidates.isEmpty()) {
@@ -76,13 +81,14 @@ final class FirstElection {
     return hasLeader(feed.view());
   }
 
-  private static boolean areConnected(List<NodeView> nodes) {
-    return nodes.stream()
-        .allMatch(
-            a ->
-                nodes.stream()
-                    .allMatch(
-                        b -> a.id().equals(b.id()) || a.health().get(b.id()) == Health.ALIVE));
+  private boolean areConnected(List<NodeView> nodes) {
+    return nodes.size() == voters.size()
+        && nodes.stream()
+            .allMatch(
+                a ->
+                    nodes.stream()
+                        .allMatch(
+                            b -> a.id().equals(b.id()) || a.health().get(b.id()) == Health.ALIVE));
   }
 
   private static boolean hasLeader(ClusterView view) {

@@ -29,6 +29,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.NodeState;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.NodeSettings;
 
 /**
  * A running Raft peer: JRaft's node and its files. {@link #tick} polls the state for which JRaft
@@ -179,6 +180,7 @@ final class RaftMember {
     electionTimer.onPreVoteGranted(grantedAt);
     if (electionTimer.hasExpired(
             Utils.monotonicMs(), internals.lastContactMillis(), node.getLeaderId() != null)
+        && (internals.view().term() > 0 || !Boolean.getBoolean(NodeSettings.LAB_ELECTS_FIRST))
         && internals.view().configuration().getPeers().contains(self)) {
       internals.electionTimeout();
     }

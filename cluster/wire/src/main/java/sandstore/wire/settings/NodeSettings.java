@@ -63,6 +63,12 @@ public record NodeSettings(
 
   public static final String FILE = "node.properties";
 
+  /**
+   * A system property. If it is true, the lab starts the first election, and no timer does in term
+   * 0.
+   */
+  public static final String LAB_ELECTS_FIRST = "sandstore.labElectsFirst";
+
   /** The file in the node's folder with the fault configuration at start, as binary protobuf. */
   public static final String FAULT_CONFIG_FILE = "orders";
 
