@@ -26,12 +26,12 @@ final class AttachService {
 
   /** Called after each command of a script. */
   void commandEnded() {
-    if (lab.cluster().isPresent()) {
+    if (lab.cluster().isPresent() || lab.server().get() != null) {
       start(0);
     }
   }
 
-  private void start(long delayMillis) {
+  private synchronized void start(long delayMillis) {
     if (!started) {
       started = true;
       CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS)

@@ -358,7 +358,16 @@ public final class Main {
     return new Script(
         (line, replies) -> {
           output.beginCommand(arguments.keepGoing);
-          CommandResult outcome = lab.run(line, replies);
+          // A command such as serve --wait replies and does not end.
+          CommandResult outcome =
+              lab.run(
+                  line,
+                  replies.andThen(
+                      reply -> {
+                        if (reply instanceof Reply.Result result && result.kind().equals("serve")) {
+                          afterCommand.run();
+                        }
+                      }));
           output.endCommand();
           afterCommand.run();
           return outcome;

@@ -78,6 +78,12 @@ public final class ObjectChange {
         Operation.newBuilder().setRemove(Remove.newBuilder().setPath(path).setIfEtag(ifEtag)));
   }
 
+  /** Removes a folder with all that is in it. */
+  public static ObjectChange removeTree(String folder) {
+    return new ObjectChange(
+        Operation.newBuilder().setRemove(Remove.newBuilder().setPath(folder).setRecursive(true)));
+  }
+
   /** Removes a folder. It fails with NOT_EMPTY if there is a file anywhere below it. */
   public static ObjectChange removeBucket(String bucket) {
     var remove =

@@ -9,7 +9,7 @@ public interface LabServer extends AutoCloseable {
   Map<String, String> addresses();
 
   /** Lines for {@code status}. */
-  List<String> status() throws InterruptedException;
+  List<String> status();
 
   @Override
   void close();

@@ -6,9 +6,9 @@ import sandstore.lab.syntax.UsageException;
 
 /** What a line that came over the network must not do. */
 public final class RemoteLimits {
-  /** These print keys, start other programs or labs, or run lines with other rights. */
+  /** These print or make keys, or start other programs or labs. */
   private static final Set<String> LOCAL_ONLY =
-      Set.of("serve", "certs", "soak", "compare", "figures", "lesson");
+      Set.of("serve", "certs", "soak", "compare", "figures");
 
   private static final Set<String> READ_STORE = Set.of("ls", "stat", "cat");
   private static final Set<String> WRITE_LOCAL_FILES = Set.of("record", "export");
@@ -16,8 +16,10 @@ public final class RemoteLimits {
   private RemoteLimits() {}
 
   /** Whether the key that may act can run this command. */
-  public static boolean allows(String command) {
-    return !LOCAL_ONLY.contains(command);
+  public static boolean allows(CommandLine.Model.CommandSpec command) {
+    // The commands of a lesson run its lines, with the rights of a lesson.
+    return !LOCAL_ONLY.contains(command.name())
+        && !command.usageMessage().headerHeading().equals("Lessons");
   }
 
   /** Whether a read-only key can run this command. */
@@ -30,7 +32,7 @@ public final class RemoteLimits {
   static void check(CommandLine parsed, CommandSource.Access access) {
     String name = parsed.getCommandName();
     boolean binds = parsed.getParseResult().hasMatchedOption("--bind");
-    if (LOCAL_ONLY.contains(name) || binds) {
+    if (!allows(parsed.getCommandSpec()) || binds) {
       throw new UsageException(
           (binds ? "--bind" : name) + " is refused over the network",
           "type it at the lab's prompt");

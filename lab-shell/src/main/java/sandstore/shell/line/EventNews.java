@@ -1,6 +1,5 @@
 package sandstore.shell.line;
 
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
 import sandstore.lab.event.LabEvent;
@@ -8,7 +7,6 @@ import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.eventtext.EventNotifier;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
-import sandstore.wire.NodeId;
 
 /** Prints important events above the prompt. {@link EventNotifier} chooses and words them. */
 final class EventNews implements AutoCloseable {
@@ -60,9 +58,7 @@ final class EventNews implements AutoCloseable {
 
   private static boolean holdsClient(ClusterView view) {
     return view.heldMessages().held().stream()
-        .anyMatch(
-            h ->
-                List.of(h.message().getFrom(), h.message().getTo()).contains(NodeId.CLIENT.name()));
+        .anyMatch(h -> !h.from().isNode() || !h.to().isNode());
   }
 
   /** Prints a delayed line now, because a command starts or ends. */

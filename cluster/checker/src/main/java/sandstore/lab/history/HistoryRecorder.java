@@ -1,10 +1,13 @@
 package sandstore.lab.history;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import sandstore.proto.Event;
 
 /**
@@ -20,6 +23,7 @@ public final class HistoryRecorder {
   private final Map<Long, Integer> pendingIndexById = new HashMap<>();
   private final FaultPeriods faultPeriods = new FaultPeriods();
   private final ClientLog clientLog = new ClientLog();
+  private final Set<String> unrecorded = new HashSet<>();
   private long leftOut;
 
   /** The events of one operation. The answer is empty while the operation is pending. */
@@ -48,6 +52,34 @@ public final class HistoryRecorder {
     }
   }
 
+  /**
+   * Leaves out everything below the first name of this path, because a client writes there whose
+   * operations are not recorded.
+   */
+  public synchronized void leaveOut(String path) {
+    unrecorded.add(topName(path));
+  }
+
+  private static String topName(String path) {
+    int end = path.indexOf('/', 1);
+    return end < 0 ? path : path.substring(0, end);
+  }
+
+  private void removeUnrecorded(List<Operation> all, List<String> remarks) {
+    for (int known = 0; known < unrecorded.size(); ) { // a rename joins two names
+      known = unrecorded.size();
+      all.stream()
+          .filter(o -> o.is(OperationType.RENAME))
+          .map(o -> List.of(topName(o.key()), topName(o.argument().text())))
+          .filter(names -> !Collections.disjoint(unrecorded, names))
+          .forEach(unrecorded::addAll);
+    }
+    if (!unrecorded.isEmpty()) {
+      all.removeIf(o -> unrecorded.contains(topName(o.key())));
+      remarks.add("left out: HTTP requests, and the top-level files and folders that they changed");
+    }
+  }
+
   private void complete(long id, Event e) {
     Integer index = pendingIndexById.remove(id);
     if (index != null) {
@@ -61,6 +93,7 @@ public final class HistoryRecorder {
     List<String> remarks = new ArrayList<>(operations.remarks());
     List<Operation> all = new ArrayList<>(operations.all());
     all.addAll(clientLog.operations());
+    removeUnrecorded(all, remarks);
     all.sort(Comparator.comparingLong(Operation::invoked));
     for (int i = 0; i < all.size(); i++) {
       all.set(i, all.get(i).numbered(i + 1));

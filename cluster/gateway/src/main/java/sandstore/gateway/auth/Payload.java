@@ -55,7 +55,7 @@ public final class Payload extends BulkInput {
         !exchange.headers().containsKey("content-md5")
             || MD5_FORM.matcher(exchange.header("content-md5")).matches(),
         "Content-MD5 must be 16 bytes in Base64.");
-    var inHeader = ChecksumAlgorithm.in(exchange.headers()).filter(a -> checksummed);
+    var inHeader = ChecksumAlgorithm.in(request.declared).filter(a -> checksummed);
     var inTrailer = ChecksumAlgorithm.named(exchange.header("x-amz-trailer"));
     S3Error.INVALID_REQUEST.unless(
         inHeader.isEmpty() || inTrailer.isEmpty(),
@@ -64,6 +64,11 @@ public final class Payload extends BulkInput {
     S3Error.INVALID_REQUEST.unless(
         wanted.isEmpty() || wanted.equals(algorithm),
         "The upload began with another checksum algorithm.");
+    S3Error.INVALID_REQUEST.unless(
+        algorithm.isPresent()
+            || !checksummed
+            || exchange.header("x-amz-sdk-checksum-algorithm").isEmpty(),
+        "The request names a checksum algorithm, and has no checksum.");
     checksum = algorithm.map(ChecksumAlgorithm::begin);
   }
 
@@ -143,8 +148,7 @@ public final class Payload extends BulkInput {
   }
 
   private void compare(String name, String computed) {
-    String sent =
-        trailers.getOrDefault(name, request.exchange.headers().getOrDefault(name, computed));
+    String sent = trailers.getOrDefault(name, request.declared.getOrDefault(name, computed));
     S3Error.BAD_DIGEST.unless(
         sent.equals(computed), "The body does not match " + name + ". Nothing was stored.");
   }

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
@@ -19,6 +21,10 @@ public final class SignedRequest {
   final Credential credential;
   final SignatureV4 signer;
   final String payloadHash;
+
+  /** The headers, and the checksums in a presigned address. */
+  final Map<String, String> declared = new TreeMap<>();
+
   InputStream body;
   private final AccessKey key;
   private final String canonicalTarget;
@@ -45,6 +51,10 @@ public final class SignedRequest {
             + "\n"
             + SignatureV4.canonicalQuery(query);
     body = exchange.body();
+    query.forEach((name, value) -> declared.put(name.toLowerCase(Locale.ROOT), value));
+    // The SDK for JavaScript presigns every put with the checksum of an empty body.
+    declared.remove("x-amz-checksum-crc32", "AAAAAA==");
+    declared.putAll(exchange.headers());
     String announced =
         exchange
             .headers()

@@ -36,6 +36,8 @@ public final class Exchange {
   public interface Connection {
     String method();
 
+    boolean isTls();
+
     /** The path and the query, as they were sent. */
     String target();
 
@@ -59,6 +61,7 @@ public final class Exchange {
   private Runnable onSilence = () -> {};
   private boolean bodyEnded;
   private boolean broken;
+  private boolean trusted;
 
   Exchange(Connection connection, SilenceGuard guard) {
     this.connection = connection;
@@ -81,6 +84,11 @@ public final class Exchange {
 
   public String rawPath() {
     return target[0];
+  }
+
+  /** The address without its query. */
+  public String url() {
+    return (connection.isTls() ? "https://" : "http://") + header("host") + rawPath();
   }
 
   public String rawQuery() {
@@ -134,6 +142,13 @@ public final class Exchange {
   public Exchange set(String name, String value) {
     responseHeaders.put(name, NOT_IN_HEADER.replaceFrom(value, ' '));
     return this;
+  }
+
+  /**
+   * Lets the sender finish an unread body, however long that takes. Call it after checking its key.
+   */
+  public void trustSender() {
+    trusted = true;
   }
 
   public boolean hasBegun() {
@@ -216,7 +231,7 @@ public final class Exchange {
   private void drain() throws IOException {
     long deadline = System.nanoTime() + DRAIN.toNanos();
     while (length() != 0 && !bodyEnded) {
-      if (broken || System.nanoTime() - deadline > 0) {
+      if (broken || (!trusted && System.nanoTime() - deadline > 0)) {
         throw new IOException("the body of the request has not ended");
       }
       var unused = body.skip(SLICE_BYTES);

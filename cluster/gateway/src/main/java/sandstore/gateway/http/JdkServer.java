@@ -3,6 +3,7 @@ package sandstore.gateway.http;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,6 +63,11 @@ public final class JdkServer implements HttpListener.Server {
     @Override
     public String method() {
       return exchange.getRequestMethod();
+    }
+
+    @Override
+    public boolean isTls() {
+      return exchange instanceof HttpsExchange;
     }
 
     @Override

@@ -20,11 +20,13 @@ public final class S3Exception extends RuntimeException {
     if (e instanceof UnknownOutcome) {
       return S3Error.SERVICE_UNAVAILABLE.because("The request may have happened: " + reason);
     }
-    String failed = "The request did not happen: " + reason;
+    String failed = "This attempt did not happen: " + reason;
     return switch (e.code()) {
       case NOT_FOUND -> S3Error.NO_SUCH_KEY.because("The bucket has no such key.");
       case NOT_A_FOLDER -> S3Error.NO_SUCH_BUCKET.because("There is no such bucket.");
-      case NOT_EMPTY -> S3Error.BUCKET_NOT_EMPTY.because("The bucket still has objects.");
+      case NOT_EMPTY ->
+          S3Error.BUCKET_NOT_EMPTY.because(
+              "The bucket still has files. The lab's ls also shows those without a key.");
       case ETAG_MISMATCH -> conditionFailed();
       case BAD_PATH -> S3Error.KEY_TOO_LONG_ERROR.because(failed);
       case NO_SPACE -> S3Error.INSUFFICIENT_STORAGE.because(failed);
@@ -38,7 +40,8 @@ public final class S3Exception extends RuntimeException {
   /** The answer to a conditional write whose condition is false. */
   public static S3Exception conditionFailed() {
     return S3Error.PRECONDITION_FAILED.because(
-        "The condition is false, so this request changed nothing. If it is a retry without the"
+        "The condition is false, or another write came first. This request changed nothing."
+            + " If it is a retry without the"
             + " same amz-sdk-invocation-id, your own first attempt may have succeeded.");
   }
 

@@ -1,6 +1,7 @@
 package sandstore.gateway.s3;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -97,11 +98,17 @@ final class Buckets {
   }
 
   static S3Response delete(S3Request request) throws IOException, InterruptedException {
+    // Only these go: after an unknown outcome, a new bucket may have this name.
+    List<FileInfo> uploads =
+        UploadFolders.children(
+            request.store, UploadFolders.of(request.target.bucket()), S3Request.CALL);
     ObjectChange change = ObjectChange.removeBucket(request.target.folder());
     return request.commit(
         r -> {
           r.objects.send(change);
-          UploadFolders.tidy(r.store, UploadFolders.of(r.target.bucket()));
+          for (FileInfo upload : uploads) {
+            UploadFolders.tidy(r.store, upload.getPath());
+          }
           return S3Response.NO_CONTENT;
         });
   }

@@ -61,6 +61,9 @@ final class MissingFeatures {
             throw missing("this use of " + name);
           }
         });
+    S3Error.ACCESS_DENIED.unless(
+        List.of("", "sandstore").contains(request.header("x-amz-expected-bucket-owner")),
+        "The owner of all buckets is sandstore.");
     refuseVersion(request.target.parameter("versionId"));
   }
 

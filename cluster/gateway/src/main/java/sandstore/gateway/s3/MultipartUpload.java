@@ -168,10 +168,6 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
   }
 
   S3Response abort() throws IOException, InterruptedException {
-    return withParts(
-        r -> {
-          r.store.remove(folder, true, S3Request.CALL);
-          return S3Response.NO_CONTENT;
-        });
+    return withParts(r -> r.commit(ObjectChange.removeTree(folder), S3Response.NO_CONTENT));
   }
 }

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import sandstore.client.Range;
 import sandstore.gateway.http.HttpRange;
 import sandstore.gateway.http.UriText;
@@ -50,6 +51,8 @@ final class ObjectReads {
     S3Error.PRECONDITION_FAILED.unless(condition != 412, "The condition is false.");
     Map<String, String> headers = validators.headers();
     if (condition == 304) {
+      headers.putAll(
+          Maps.filterKeys(ObjectMetadata.of(info), Set.of("cache-control", "expires")::contains));
       return S3Response.of(304, headers);
     }
     Map<String, String> attributes = ObjectMetadata.of(info);

@@ -8,10 +8,12 @@ public interface S3Backend {
   /**
    * Returns the client of the cluster that is up.
    *
-   * @param toWrite whether the cluster must accept objects
    * @throws sandstore.wire.DefiniteFailure if none is up
    */
-  StoreClient client(boolean toWrite) throws InterruptedException;
+  StoreClient client();
+
+  /** Makes the cluster accept changes of objects in this bucket. */
+  void beforeWrite(String bucket) throws InterruptedException;
 
   /** Called once for each request. */
   void served(RequestServed request, long nanos);

@@ -47,6 +47,10 @@ public final class S3Handler implements AutoCloseable {
   public S3Handler(S3Backend backend, List<AccessKey> keys) {
     this.backend = backend;
     this.keys = List.copyOf(keys);
+  }
+
+  /** Removes uploads that are older than a day, now and every ten minutes. */
+  public void startSweeping() {
     var unused =
         timer.scheduleWithFixedDelay(this::removeOldUploads, 0, SWEEP_MINUTES, TimeUnit.MINUTES);
   }
@@ -67,7 +71,7 @@ public final class S3Handler implements AutoCloseable {
    *
    * @param subdomain the bucket in the host name; empty for path style
    */
-  public void handle(Exchange exchange, String subdomain) throws IOException, InterruptedException {
+  public void handle(Exchange exchange, String subdomain) throws IOException {
     long began = System.nanoTime();
     String id = "r" + IDS.incrementAndGet();
     var event = RequestServed.newBuilder().setId(id).setOperation("Request");
@@ -80,7 +84,7 @@ public final class S3Handler implements AutoCloseable {
     S3Response response;
     try {
       response = answer(exchange, subdomain, sender, event);
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       S3Exception error = translate(e, event);
       event.setError(error.code());
       response = S3Response.of(error, id);
@@ -94,6 +98,11 @@ public final class S3Handler implements AutoCloseable {
   private static S3Exception translate(Exception e, RequestServed.Builder event) {
     if (e instanceof S3Exception error) {
       return error;
+    }
+    if (e instanceof InterruptedException) {
+      event.setUnknown(true);
+      return S3Error.SERVICE_UNAVAILABLE.because(
+          "The request may have happened: the server stopped.");
     }
     if (e instanceof IOException broken) {
       return Payload.unreadable(broken);
@@ -122,17 +131,24 @@ public final class S3Handler implements AutoCloseable {
     S3Routes.Route route = routes.find(exchange, target);
     event.setOperation(route.name());
     SignedRequest signed = new SignedRequest(exchange, target.query(), keys, Instant.now());
+    exchange.trustSender();
     S3Error.ACCESS_DENIED.unless(
         exchange.onlyReads() || !signed.key().readOnly(), "This key may only read.");
-    S3Request request =
-        new S3Request(exchange, target, signed, backend.client(!exchange.onlyReads()), sender);
+    S3Request request = new S3Request(exchange, target, signed, backend.client(), sender);
     MissingFeatures.refuseOptions(request);
+    if (!exchange.onlyReads()) {
+      backend.beforeWrite(target.bucket());
+    }
     S3Error.SLOW_DOWN.unless(
-        running.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS),
+        running.getQueueLength() < 2 * MAX_RUNNING
+            && running.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS),
         "The server is busy with 64 other requests. This attempt changed nothing.");
     try {
       String invocation = exchange.header("amz-sdk-invocation-id");
-      if (invocation.isEmpty() || exchange.onlyReads()) {
+      // The list of parts identifies a completion, also without an invocation id.
+      if (invocation.isEmpty()
+          || exchange.onlyReads()
+          || route.name().equals("CompleteMultipartUpload")) {
         return route.action().run(request);
       }
       String id =
@@ -153,7 +169,7 @@ public final class S3Handler implements AutoCloseable {
 
   private void removeOldUploads() {
     try {
-      UploadFolders.removeOld(backend.client(false), Instant.now());
+      UploadFolders.removeOld(backend.client(), Instant.now());
     } catch (StoreException e) {
       LOG.info("old uploads stay for now: {}", e.getMessage());
     } catch (InterruptedException e) {

@@ -46,6 +46,9 @@ final class S3Request {
   /** Whether the server has seen this request before. */
   boolean repeated;
 
+  /** Whether S3 allows white space before the answer. */
+  boolean takesLong;
+
   S3Request(
       Exchange exchange,
       S3Target target,
@@ -62,11 +65,12 @@ final class S3Request {
         .query()
         .forEach(
             (name, value) -> {
-              if (name.startsWith("x-amz-") && name.matches("[A-Za-z0-9_.-]+")) {
+              if (name.matches("(?i)x-amz-[a-z0-9_.-]+")) {
                 headers.put(name.toLowerCase(Locale.ROOT), UriText.asHeader(value));
               }
             });
     headers.putAll(exchange.headers());
+    takesLong = headers.containsKey("x-amz-copy-source") && exchange.length() == 0;
   }
 
   String header(String name) {

@@ -35,7 +35,7 @@ final class S3Routes {
     add("GET bucket", "ListObjects", KeyListings::objects);
     add("GET bucket?versions", "ListObjectVersions", KeyListings::versions);
     add("GET bucket?uploads", "ListMultipartUploads", UploadListings::uploads);
-    add("POST bucket?delete", "DeleteObjects", ObjectDeletion::many);
+    add("POST bucket?delete", "DeleteObjects", MultiDelete::run);
     add("PUT key", "PutObject", ObjectWrites::put);
     add("COPY key", "CopyObject", ObjectWrites::copy);
     add("GET key", "GetObject", ObjectReads::get);
@@ -49,8 +49,16 @@ final class S3Routes {
     add("POST key?uploads", "CreateMultipartUpload", MultipartUpload::create);
     add("PUT key?uploadId", "UploadPart", r -> MultipartUpload.of(r).putPart());
     add("COPY key?uploadId", "UploadPartCopy", r -> MultipartUpload.of(r).copyPart());
-    add("GET key?uploadId", "ListParts", UploadListings::parts);
-    add("DELETE key?uploadId", "AbortMultipartUpload", r -> MultipartUpload.of(r).abort());
+    add(
+        "GET key?uploadId",
+        "ListParts",
+        r -> MultipartUpload.of(r).withParts(UploadListings::parts));
+    add(
+        "DELETE key?uploadId",
+        "AbortMultipartUpload",
+        r ->
+            retries.alone(
+                r.target.parameter("uploadId"), r, same -> MultipartUpload.of(same).abort()));
     add("POST key?uploadId", "CompleteMultipartUpload", r -> UploadCompletion.run(r, retries));
   }
 
@@ -63,7 +71,7 @@ final class S3Routes {
     boolean copy =
         method.equals("PUT")
             && (exchange.headers().containsKey(CopySource.HEADER)
-                || target.query().containsKey(CopySource.HEADER));
+                || target.query().keySet().stream().anyMatch(CopySource.HEADER::equalsIgnoreCase));
     String scope = target.bucket().isEmpty() ? "/" : target.key().isEmpty() ? "bucket" : "key";
     // A read ignores unknown parameters with a value, as browsers and other servers' clients add
     // them.

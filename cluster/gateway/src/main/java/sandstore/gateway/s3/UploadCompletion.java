@@ -22,7 +22,6 @@ import sandstore.client.Range;
 import sandstore.gateway.auth.Payload;
 import sandstore.gateway.auth.SignatureV4;
 import sandstore.gateway.http.BulkInput;
-import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.ChecksumAlgorithm;
 import sandstore.gateway.protocol.S3Error;
 import sandstore.gateway.protocol.XmlElement;
@@ -47,8 +46,11 @@ final class UploadCompletion {
   static S3Response run(S3Request request, RetryCache retries)
       throws IOException, InterruptedException {
     var completion = new UploadCompletion(request);
-    request.sender.keepAlive();
-    return retries.once(completion.id, request, r -> completion.completeOnce());
+    request.takesLong = true;
+    return retries.alone(
+        request.target.parameter("uploadId"),
+        request,
+        same -> retries.once(completion.id, same, r -> completion.completeOnce()));
   }
 
   private UploadCompletion(S3Request request) throws IOException {
@@ -107,6 +109,7 @@ final class UploadCompletion {
         '"' + HexFormat.of().formatHex(md5.digest()) + "-" + parts.size() + '"');
     attributes.put(ObjectMetadata.PARTS, PartSizes.encode(sizes));
     attributes.put(ObjectMetadata.COMPLETION, id);
+    request.sender.keepAlive();
     ObjectChange change = ObjectChange.put(copy(upload, length, attributes), attributes, ifEtag);
     return request.commit(r -> finish(r, r.objects.send(change)));
   }
@@ -184,8 +187,7 @@ final class UploadCompletion {
     UploadFolders.tidy(
         request.store, UploadFolders.of(target.bucket()) + "/" + target.parameter("uploadId"));
     XmlWriter xml =
-        XmlWriter.of("CompleteMultipartUploadResult")
-            .add("Location", UriText.encodePath(target.folder() + "/" + target.key()));
+        XmlWriter.of("CompleteMultipartUploadResult").add("Location", request.exchange.url());
     xml.add("Bucket", target.bucket())
         .add("Key", target.key())
         .add("ETag", ObjectMetadata.etag(object));

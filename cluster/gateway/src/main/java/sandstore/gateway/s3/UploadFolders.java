@@ -46,7 +46,7 @@ public final class UploadFolders {
   }
 
   /** The folders of all unfinished uploads. */
-  public static List<FileInfo> all(StoreClient store, Call call) throws InterruptedException {
+  private static List<FileInfo> all(StoreClient store, Call call) throws InterruptedException {
     List<FileInfo> uploads = new ArrayList<>();
     for (FileInfo bucket : children(store, ObjectKeys.UPLOADS, call)) {
       uploads.addAll(children(store, bucket.getPath(), call));

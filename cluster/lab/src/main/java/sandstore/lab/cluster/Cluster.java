@@ -96,6 +96,7 @@ public final class Cluster implements AutoCloseable {
   private final ClusterResources resources = new ClusterResources();
   private final AddressPublisher addresses;
   private final boolean fresh;
+  private boolean closed;
 
   private Cluster(Config config, ViewListeners listeners, AtomicLong unknownOutcomes)
       throws IOException, InterruptedException {
@@ -121,7 +122,7 @@ public final class Cluster implements AutoCloseable {
             this::nodes,
             stateFile.spec().manual());
     faults = new FaultPublisher(stateFile.format(), feed, labEvents, this::applyFaults, timer);
-    s3Factory = () -> new S3Access(token, endpoints.tls(), feed, stateFile, faults);
+    s3Factory = () -> new S3Access(token, endpoints.tls(), feed, stateFile, faults, recorder);
     watchdog = Watchdog.start();
     NodeSpawner spawner = new NodeSpawner(home, config.nodeCommand(), watchdog, reaper);
     processes =
@@ -354,6 +355,9 @@ public final class Cluster implements AutoCloseable {
     synchronized (faults) { // so that the client misses no configuration
       if (s3 == null) {
         s3 = s3Factory.get();
+        if (closed) {
+          s3.close();
+        }
       }
       return s3;
     }
@@ -369,8 +373,11 @@ public final class Cluster implements AutoCloseable {
   public void close() {
     resources.close();
     clients.close();
+    synchronized (faults) {
+      closed = true;
+    }
     if (s3 != null) {
-      s3.clients.close();
+      s3.close();
     }
     addresses.close();
     processes.stopAll(STOP_TIMEOUT.toMillis());

@@ -16,6 +16,7 @@ import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.FileServiceGrpc.FileServiceBlockingStub;
 import sandstore.proto.MemberServiceGrpc;
+import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.MetricsRequest;
 import sandstore.proto.MetricsResponse;
 import sandstore.proto.ObserveServiceGrpc;
@@ -64,6 +65,11 @@ public final class NodeCalls {
   /** Its chunk store. */
   public ChunkServiceBlockingStub chunks(NodeId node) {
     return withTimeout(ChunkServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
+  }
+
+  /** The node's names and folders. */
+  public MetadataServiceGrpc.MetadataServiceBlockingStub metadata(NodeId node, Duration timeout) {
+    return withTimeout(MetadataServiceGrpc.newBlockingStub(channels.free(node)), timeout);
   }
 
   /** The node's file metadata. */

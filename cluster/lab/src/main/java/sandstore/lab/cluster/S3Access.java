@@ -1,10 +1,12 @@
 package sandstore.lab.cluster;
 
+import java.text.Normalizer;
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.client.StoreClient;
 import sandstore.lab.event.ClientEvents;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
+import sandstore.lab.history.HistoryRecorder;
 import sandstore.wire.NodeId;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
@@ -19,10 +21,18 @@ public final class S3Access {
   private final LocalEvents events;
   private final ClusterStateFile stateFile;
   private final FaultPublisher faults;
+  private final HistoryRecorder history;
   private boolean objectsAllowed;
+  private volatile boolean closed;
 
   S3Access(
-      Token token, Tls tls, EventFeed feed, ClusterStateFile stateFile, FaultPublisher faults) {
+      Token token,
+      Tls tls,
+      EventFeed feed,
+      ClusterStateFile stateFile,
+      FaultPublisher faults,
+      HistoryRecorder history) {
+    this.history = history;
     this.stateFile = stateFile;
     this.faults = faults;
     events = new LocalEvents(NodeId.S3, feed);
@@ -42,6 +52,18 @@ public final class S3Access {
     return clients.own();
   }
 
+  /**
+   * Announces a write. The history lacks it, so {@code check} must not judge that top-level name.
+   */
+  public void writesTo(String path) {
+    history.leaveOut(Normalizer.normalize(path, Normalizer.Form.NFC));
+  }
+
+  void close() {
+    closed = true;
+    clients.close();
+  }
+
   public LocalEvents events() {
     return events;
   }
@@ -51,7 +73,7 @@ public final class S3Access {
    * objects.
    */
   public synchronized void allowObjects() throws InterruptedException {
-    if (!objectsAllowed) {
+    if (!objectsAllowed && !closed) {
       stateFile.raiseFormat(ObjectKeys.FORMAT);
       faults.setFormat(ObjectKeys.FORMAT);
       objectsAllowed = true;

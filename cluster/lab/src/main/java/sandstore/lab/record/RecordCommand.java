@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.syntax.UsageException;
@@ -46,6 +47,7 @@ public final class RecordCommand implements LabCommand {
     if (Files.exists(path) && !force) {
       throw new UsageException(path + " exists", "another name, or --force replaces it");
     }
+    LocalFiles.requireWritable(path);
     long events;
     try {
       events = follow ? follow(path, log) : RecordingWriter.save(path, log);

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import sandstore.proto.Event;
 import sandstore.proto.RequestServed;
 import sandstore.proto.Role;
+import sandstore.wire.NodeId;
 
 /**
  * Keeps events that the ring has dropped: S3 requests that had trouble, and the events that can
@@ -17,6 +18,7 @@ public final class RetainedEvents {
   private static final int PER_KIND = 5_000;
 
   private final Queue<LabEvent> causes = EvictingQueue.create(PER_KIND);
+  private final Queue<LabEvent> faults = EvictingQueue.create(PER_KIND);
   private final Queue<LabEvent> refused = EvictingQueue.create(PER_KIND);
   private final Queue<LabEvent> slowOrFailed = EvictingQueue.create(PER_KIND);
 
@@ -52,13 +54,15 @@ public final class RetainedEvents {
       slowOrFailed.add(dropped);
     } else if (request.getStatus() >= 400) {
       refused.add(dropped);
+    } else if (dropped.event().getNode().equals(NodeId.LAB.name()) && isCause(dropped.event())) {
+      faults.add(dropped);
     } else if (isCause(dropped.event())) {
       causes.add(dropped);
     }
   }
 
   List<LabEvent> all() {
-    return Stream.of(causes, refused, slowOrFailed)
+    return Stream.of(faults, causes, refused, slowOrFailed)
         .flatMap(Queue::stream)
         .sorted(Comparator.comparingLong(LabEvent::order))
         .toList();

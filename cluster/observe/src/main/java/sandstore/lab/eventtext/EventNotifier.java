@@ -152,7 +152,8 @@ public final class EventNotifier {
         && !event.getElectionStarted().getForced() // elect reports it
         && !foundDeadBefore(event)
         && !isAboutStartingNode(event)
-        && (!before.nodes().equals(after.nodes())
+        && (event.getRequestServed().getStatus() >= 500
+            || !before.nodes().equals(after.nodes())
             || !before.heldMessages().equals(after.heldMessages())
             || !before.invariants().equals(after.invariants()));
   }

@@ -64,7 +64,14 @@ public final class RequestQuestion implements Question {
       citeChange(story, request);
     }
     story.cite(end);
-    return story.answer(EventSentence.of(end.event()) + Style.sanitize(details(request)));
+    Explanation answer =
+        story.answer(EventSentence.of(end.event()) + Style.sanitize(details(request)));
+    // The lab gets its own events sooner than those of nodes.
+    return new Explanation(
+        answer.says(),
+        answer.chain().stream()
+            .sorted(Comparator.comparingLong(c -> c.event().event().getNanos()))
+            .toList());
   }
 
   private static boolean hadTrouble(LabEvent request) {

@@ -47,15 +47,20 @@ final class RequestReporter implements S3Backend, AutoCloseable {
   }
 
   @Override
-  public StoreClient client(boolean toWrite) throws InterruptedException {
-    S3Access access =
-        lab.cluster()
-            .orElseThrow(() -> new DefiniteFailure(Failure.Code.UNREACHABLE, "no cluster is up"))
-            .s3();
-    if (toWrite) {
-      access.allowObjects();
-    }
-    return access.client();
+  public StoreClient client() {
+    return access().client();
+  }
+
+  @Override
+  public void beforeWrite(String bucket) throws InterruptedException {
+    access().writesTo("/" + bucket);
+    access().allowObjects();
+  }
+
+  private S3Access access() {
+    return lab.cluster()
+        .orElseThrow(() -> new DefiniteFailure(Failure.Code.UNREACHABLE, "no cluster is up"))
+        .s3();
   }
 
   @Override
@@ -73,8 +78,11 @@ final class RequestReporter implements S3Backend, AutoCloseable {
 
   private synchronized boolean countInstead(RequestServed request) {
     boolean success = request.getStatus() < 400;
-    if ((success ? ok : refused)
-        .take(1, success ? OK_PER_SECOND : REFUSED_PER_SECOND, System.nanoTime())) {
+    // Clients ask for a missing object before each upload.
+    boolean usual =
+        success || (request.getStatus() == 404 && request.getOperation().equals("HeadObject"));
+    if ((usual ? ok : refused)
+        .take(1, usual ? OK_PER_SECOND : REFUSED_PER_SECOND, System.nanoTime())) {
       return false;
     }
     if (success) {

@@ -1,5 +1,6 @@
 package sandstore.lab.serve;
 
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -15,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLContext;
-import sandstore.client.Call;
 import sandstore.gateway.auth.SignatureV4;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.HostNames;
@@ -23,16 +23,18 @@ import sandstore.gateway.http.HttpListener;
 import sandstore.gateway.protocol.S3Error;
 import sandstore.gateway.protocol.S3Exception;
 import sandstore.gateway.s3.S3Handler;
-import sandstore.gateway.s3.UploadFolders;
 import sandstore.lab.Lab;
 import sandstore.lab.LabServer;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.serve.metrics.MetricsPage;
 import sandstore.lab.serve.metrics.RequestMetrics;
 import sandstore.lab.serve.rest.RestApi;
 import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Consistency;
 import sandstore.proto.FileInfo;
-import sandstore.wire.StoreException;
+import sandstore.proto.StatRequest;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * The server of a lab. It checks host and origin, and passes each request to its interface. A
@@ -110,7 +112,11 @@ final class RunningServer implements LabServer {
   }
 
   void enable(List<String> interfaces) {
-    enabled.addAll(interfaces);
+    for (String kind : interfaces) {
+      if (enabled.add(kind) && kind.equals("s3")) {
+        s3.startSweeping();
+      }
+    }
   }
 
   HostNames names() {
@@ -134,7 +140,7 @@ final class RunningServer implements LabServer {
           exchange,
           kind,
           S3Error.ACCESS_DENIED.because(
-              "Host or Origin is not a name of this server. serve --host NAME adds one."));
+              "Host or Origin is not a name of this server. Start it with --host NAME."));
     } else if (!enabled.contains(kind)) {
       refuse(
           exchange,
@@ -195,25 +201,42 @@ final class RunningServer implements LabServer {
   }
 
   @Override
-  public List<String> status() throws InterruptedException {
+  public List<String> status() {
     List<String> lines = new ArrayList<>();
     addresses().forEach((kind, address) -> lines.add("serving " + kind + " at " + address));
-    try {
-      List<FileInfo> uploads =
-          UploadFolders.all(
-              requests.client(false), new Call(Optional.empty(), Duration.ofMillis(300), true));
-      if (!uploads.isEmpty()) {
-        lines.add(
-            "unfinished S3 uploads: %s, with %s of the files above (%s)"
-                .formatted(
-                    uploads.size(),
-                    uploads.stream().mapToLong(FileInfo::getFilesBelow).sum(),
-                    Quantities.bytes(uploads.stream().mapToLong(FileInfo::getBytesBelow).sum())));
-      }
-    } catch (StoreException e) {
-      lab.cluster().ifPresent(up -> lines.add("unfinished S3 uploads: not known now"));
-    }
+    lab.cluster()
+        .flatMap(RunningServer::uploads)
+        .filter(folder -> folder.getFilesBelow() > 0)
+        .ifPresent(
+            folder ->
+                lines.add(
+                    "unfinished S3 uploads: %s of the files above (%s)"
+                        .formatted(
+                            folder.getFilesBelow(), Quantities.bytes(folder.getBytesBelow()))));
     return lines;
+  }
+
+  /** The folder of uploads, as the leader has it. No fault or hold applies to this call. */
+  private static Optional<FileInfo> uploads(Cluster cluster) {
+    var request =
+        StatRequest.newBuilder()
+            .setPath(ObjectKeys.UPLOADS)
+            .setConsistency(Consistency.STALE)
+            .build();
+    try {
+      return cluster
+          .view()
+          .leader()
+          .map(
+              leader ->
+                  cluster
+                      .calls()
+                      .metadata(leader.id(), Duration.ofSeconds(2))
+                      .stat(request)
+                      .getInfo());
+    } catch (StatusRuntimeException noFolderOrNoAnswer) {
+      return Optional.empty();
+    }
   }
 
   void awaitStop() throws InterruptedException {

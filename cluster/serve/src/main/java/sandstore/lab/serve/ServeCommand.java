@@ -123,7 +123,14 @@ public final class ServeCommand implements LabCommand {
             client + " does not use " + what, "serve " + needed + " --config " + client);
       }
     }
+    boolean own = RunningServer.of(context.lab()).isEmpty();
     RunningServer server = start(context);
+    if (own && !context.isTrusted()) { // the server of a lesson ends with its cluster
+      context
+          .lab()
+          .cluster()
+          .ifPresent(cluster -> cluster.resource(RunningServer.class, c -> server));
+    }
     server.enable(kinds);
     var settings = new ClientSettings(server, server.settings.pair(pair));
     if (!context.isTrusted()) { // a lesson may be on a projector
@@ -142,15 +149,17 @@ public final class ServeCommand implements LabCommand {
       context.note("no cluster is up, so requests for files get 503; up starts one");
     }
     if (stay) {
-      awaitStop(server);
+      awaitStop(server, own);
     }
   }
 
-  private static void awaitStop(RunningServer server) {
+  private static void awaitStop(RunningServer server, boolean own) {
     try {
       server.awaitStop();
     } catch (InterruptedException ctrlC) {
-      server.close();
+      if (own) {
+        server.close();
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,11 +64,12 @@ record TypedRequests(
   }
 
   void get(@Nullable String local) throws IOException, InterruptedException {
+    Path file = local == null ? null : context.local(local);
     HttpURLConnection request = open("GET");
     if (await(request, request::getResponseCode) == 304) {
       reply(request, "not modified", "");
-    } else if (local != null) {
-      try (LocalTarget target = LocalTarget.open(context.local(local), context)) {
+    } else if (file != null) {
+      try (LocalTarget target = LocalTarget.open(file, context)) {
         long bytes =
             await(
                 request,
@@ -75,7 +77,10 @@ record TypedRequests(
                     SignedClient.receive(
                         request, target.stream(), progress(request.getContentLengthLong())));
         target.finish();
-        reply(request, "wrote " + Quantities.bytes(bytes) + " to " + Style.sanitize(local), "");
+        reply(
+            request,
+            "wrote " + Quantities.bytes(bytes) + " to " + Style.sanitize(file.toString()),
+            "");
       }
     } else if (request.getContentLengthLong() > MAX_PRINTED_BYTES) {
       request.disconnect();
@@ -154,6 +159,7 @@ record TypedRequests(
       return task.get();
     } catch (InterruptedException e) {
       task.cancel(true);
+      new DaemonThreads("s3-request").newThread(request::disconnect).start(); // it can block
       if (writes) {
         throw new UnknownOutcome(Failure.Code.CANCELLED, "stopped by Ctrl-C", e);
       }

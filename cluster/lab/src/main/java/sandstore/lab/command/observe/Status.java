@@ -36,7 +36,7 @@ import sandstore.wire.NodeId;
     footer = {"  status", "  status --json"})
 public final class Status implements LabCommand {
   @Override
-  public void run(CommandContext context) throws InterruptedException {
+  public void run(CommandContext context) {
     ClusterView view = context.view();
     Map<String, @Nullable Object> fields = StatusDocument.of(view);
     List<String> text = new ArrayList<>();

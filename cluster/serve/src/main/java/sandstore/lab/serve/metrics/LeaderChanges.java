@@ -1,5 +1,7 @@
 package sandstore.lab.serve.metrics;
 
+import java.util.HashMap;
+import java.util.Map;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
@@ -13,7 +15,7 @@ import sandstore.proto.Role;
 final class LeaderChanges implements AutoCloseable {
   private final EventLog log;
   private long seen;
-  private long highestTerm;
+  private final Map<String, Long> ledTerms = new HashMap<>();
   private long leaders;
 
   LeaderChanges(Cluster cluster) {
@@ -35,8 +37,9 @@ final class LeaderChanges implements AutoCloseable {
     Role role =
         event.hasNodeState() ? event.getNodeState().getRole() : event.getRoleChanged().getRole();
     long term = Math.max(event.getNodeState().getTerm(), event.getRoleChanged().getTerm());
-    if ((role == Role.LEADER || role == Role.PRIMARY) && term > highestTerm) {
-      highestTerm = term;
+    if ((role == Role.LEADER || role == Role.PRIMARY)
+        && term > ledTerms.getOrDefault(event.getNode(), 0L)) {
+      ledTerms.put(event.getNode(), term);
       leaders++;
     }
   }

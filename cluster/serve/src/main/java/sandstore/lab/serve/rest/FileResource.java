@@ -52,6 +52,10 @@ record FileResource(S3Access access, StoreClient store, Exchange exchange, Strin
   }
 
   void handle() throws IOException, InterruptedException {
+    exchange.trustSender();
+    if (!exchange.onlyReads()) {
+      access.writesTo(path);
+    }
     switch (exchange.method()) {
       case "GET", "HEAD" -> get();
       case "PUT" -> put();

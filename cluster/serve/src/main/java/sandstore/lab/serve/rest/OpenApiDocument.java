@@ -27,7 +27,7 @@ final class OpenApiDocument {
         document.withObject("/paths/~1api~1run/post/requestBody/content/text~1plain/examples");
     for (String name : lab.commands()) {
       CommandSpec command = lab.spec(name).orElseThrow();
-      if (RemoteLimits.allows(name)) {
+      if (RemoteLimits.allows(command)) {
         String line =
             Stream.of(command.usageMessage().footer())
                 .filter(l -> l.startsWith("  " + name))

@@ -3,6 +3,7 @@ package sandstore.lab.serve.rest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
 import sandstore.lab.Lab;
@@ -16,8 +17,18 @@ import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
 /** Answers the requests below {@code /api} and {@code /files}. The caller has checked the key. */
-public record RestApi(Lab lab) {
+public final class RestApi {
+  /** Streams and transfers must leave threads for lines and scrapes. */
+  private static final int MAX_STREAMS = 40;
+
+  private final Semaphore streams = new Semaphore(MAX_STREAMS);
+  private final Lab lab;
+
   static final String JSON = "application/json";
+
+  public RestApi(Lab lab) {
+    this.lab = lab;
+  }
 
   public static boolean serves(String path) {
     return (path + "/").startsWith("/api/") || (path + "/").startsWith("/files/");
@@ -29,6 +40,12 @@ public record RestApi(Lab lab) {
         JSON,
         () ->
             line(new CommandResult(1, "the client stopped sending; nothing changed", "").result()));
+    int permits =
+        exchange.rawPath().startsWith("/files") || exchange.rawPath().equals("/api/events") ? 1 : 0;
+    if (!streams.tryAcquire(permits)) {
+      refuse(exchange, 429, MAX_STREAMS + " transfers and event streams are open");
+      return;
+    }
     try {
       route(exchange, readOnly);
     } catch (IllegalArgumentException e) {
@@ -46,6 +63,8 @@ public record RestApi(Lab lab) {
               e.failure().getMessage(),
               unknown ? "it may have happened" : "it did not happen");
       send(exchange, unknown ? 503 : FileResource.status(e.code()), result.result());
+    } finally {
+      streams.release(permits);
     }
   }
 

@@ -1,0 +1,359 @@
+package sandstore.lab.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Bytes;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URL;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.client.Call;
+import sandstore.client.StoreClient;
+import sandstore.gateway.s3.UploadFolders;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3Configuration;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.s3.presigner.S3Presigner;
+
+/** The AWS SDK with its defaults, in both address styles. */
+@ParameterizedClass
+@ValueSource(booleans = {true, false})
+final class AwsSdkTest {
+  private static final int MIB = 1 << 20;
+  @TempDir static Path folder;
+  private static ServedLab lab;
+
+  @BeforeAll
+  static void up() {
+    lab = new ServedLab(folder, "up raft");
+  }
+
+  @AfterAll
+  static void down() {
+    lab.close();
+  }
+
+  private final String bucket = "b" + UUID.randomUUID();
+  private final S3Client s3;
+  private final S3Presigner presigner;
+
+  AwsSdkTest(boolean pathStyle) {
+    var keys =
+        StaticCredentialsProvider.create(
+            AwsBasicCredentials.create(lab.key("second").id(), lab.key("second").secret()));
+    URI address = URI.create("http://localhost:" + lab.uri("").getPort());
+    var style = S3Configuration.builder().pathStyleAccessEnabled(pathStyle).build();
+    var loopback = new SystemDefaultDnsResolver() { // not every system resolves BUCKET.localhost
+          @Override
+          public InetAddress[] resolve(String host) throws UnknownHostException {
+            return InetAddress.getAllByName("127.0.0.1");
+          }
+        };
+    s3 =
+        S3Client.builder()
+            .endpointOverride(address)
+            .region(Region.US_EAST_1)
+            .credentialsProvider(keys)
+            .serviceConfiguration(style)
+            .httpClientBuilder(Apache5HttpClient.builder().dnsResolver(loopback))
+            .build();
+    presigner =
+        S3Presigner.builder()
+            .endpointOverride(address)
+            .region(Region.US_EAST_1)
+            .credentialsProvider(keys)
+            .serviceConfiguration(style)
+            .build();
+    s3.createBucket(r -> r.bucket(bucket));
+  }
+
+  @AfterEach
+  void closeClients() {
+    s3.close();
+    presigner.close();
+  }
+
+  private String put(String key, String text) {
+    return s3.putObject(r -> r.bucket(bucket).key(key), RequestBody.fromString(text)).eTag();
+  }
+
+  private String get(String key) {
+    return s3.getObjectAsBytes(r -> r.bucket(bucket).key(key)).asUtf8String();
+  }
+
+  private static AwsServiceException error(Executable call) {
+    return Assertions.assertThrows(AwsServiceException.class, call);
+  }
+
+  private static void fails(String code, Executable call) {
+    assertThat(error(call).awsErrorDetails().errorCode()).isEqualTo(code);
+  }
+
+  @Test
+  void oddKeysStayApartAndAreListedInByteOrder() {
+    List<String> keys =
+        List.of(
+            "%2E",
+            "../up", "/lead", "a", "a b+c&<", "a-b", "a/", "a//b", "a/b", "e\u0301", "z\r\n",
+            "\u00e9");
+    Lists.reverse(keys).forEach(key -> put(key, key));
+
+    assertThat(keys).allMatch(key -> get(key).equals(key));
+    assertThat(
+            s3.listObjectsV2Paginator(r -> r.bucket(bucket).maxKeys(5).encodingType("url"))
+                .contents())
+        .map(S3Object::key)
+        .isEqualTo(keys);
+    assertThat(s3.listObjects(r -> r.bucket(bucket).delimiter("/")).commonPrefixes())
+        .map(CommonPrefix::prefix)
+        .containsExactly("../", "/", "a/");
+    assertThat(s3.listObjectVersions(r -> r.bucket(bucket)).versions()).hasSameSizeAs(keys);
+    fails("KeyTooLongError", () -> put("x".repeat(256), ""));
+    fails("BucketNotEmpty", () -> s3.deleteBucket(r -> r.bucket(bucket)));
+    var all = keys.stream().map(key -> ObjectIdentifier.builder().key(key).build()).toList();
+    assertThat(s3.deleteObjects(r -> r.bucket(bucket).delete(d -> d.objects(all))).deleted())
+        .hasSameSizeAs(keys);
+    fails("NoSuchKey", () -> get("a"));
+    s3.deleteBucket(r -> r.bucket(bucket));
+    fails("NoSuchBucket", () -> put("a", ""));
+  }
+
+  @Test
+  void readsHonourRangesAndConditions() {
+    String etag = put("k", "hello");
+
+    assertThat(etag).isEqualTo("\"5d41402abc4b2a76b9719d911017c592\"");
+    assertThat(
+            s3.getObjectAsBytes(r -> r.bucket(bucket).key("k").range("bytes=-2").ifMatch(etag))
+                .asUtf8String())
+        .isEqualTo("lo");
+    assertThat(
+            error(() -> s3.headObject(r -> r.bucket(bucket).key("k").ifNoneMatch(etag)))
+                .statusCode())
+        .isEqualTo(304);
+    fails(
+        "PreconditionFailed",
+        () -> s3.getObject(r -> r.bucket(bucket).key("k").ifUnmodifiedSince(Instant.EPOCH)));
+    fails("InvalidRange", () -> s3.getObject(r -> r.bucket(bucket).key("k").range("bytes=5-")));
+    lab.ok("append --text ! /" + bucket + "/k");
+    assertThat(s3.headObject(r -> r.bucket(bucket).key("k")).eTag()).matches("\"[0-9]+-1\"");
+  }
+
+  @Test
+  void oneOfManyConditionalWritersWins() throws Exception {
+    String etag = put("counter", "old");
+    List<String> winners = new CopyOnWriteArrayList<>();
+    MeasuredStore.time(
+        16,
+        16,
+        i -> {
+          String key = i % 2 == 0 ? "lock" : "counter";
+          try {
+            s3.putObject(
+                r -> (i % 2 == 0 ? r.ifNoneMatch("*") : r.ifMatch(etag)).bucket(bucket).key(key),
+                RequestBody.fromString("" + i));
+            winners.add("" + i);
+          } catch (AwsServiceException e) {
+            assertThat(e.statusCode()).isEqualTo(412);
+          }
+        });
+    assertThat(winners).containsExactlyInAnyOrder(get("lock"), get("counter"));
+  }
+
+  @Test
+  void aCopyKeepsMetadataAndACopyOntoItselfKeepsItsChunks() throws Exception {
+    s3.putObject(
+        r ->
+            r.bucket(bucket)
+                .key("k")
+                .contentType("a/b")
+                .metadata(Map.of("m", "1"))
+                .tagging("t=x")
+                .checksumAlgorithm("SHA1"),
+        RequestBody.fromString("hello"));
+    StoreClient store = lab.lab.cluster().orElseThrow().client();
+    var chunk =
+        store.manifest("/" + bucket + "/k", Call.DEFAULT).getManifest().getChunks(0).getId();
+
+    s3.copyObject(
+        r ->
+            r.sourceBucket(bucket).sourceKey("k").destinationBucket(bucket).destinationKey("copy"));
+    s3.copyObject(
+        r ->
+            r.sourceBucket(bucket)
+                .sourceKey("k")
+                .destinationBucket(bucket)
+                .destinationKey("k")
+                .metadataDirective("REPLACE")
+                .metadata(Map.of("n", "2")));
+    s3.putObjectTagging(r -> r.bucket(bucket).key("k").tagging(t -> t.tagSet(List.of())));
+
+    var copy =
+        s3.getObjectAsBytes(r -> r.bucket(bucket).key("copy").checksumMode("ENABLED")).response();
+    assertThat(List.of(copy.contentType(), copy.metadata(), copy.checksumSHA1()))
+        .isEqualTo(List.of("a/b", Map.of("m", "1"), "qvTGHdzF6KLavt4PO0gs2a6pQ00="));
+    assertThat(s3.getObjectTagging(r -> r.bucket(bucket).key("copy")).tagSet().get(0).value())
+        .isEqualTo("x");
+    assertThat(s3.getObjectTagging(r -> r.bucket(bucket).key("k")).tagSet()).isEmpty();
+    assertThat(s3.headObject(r -> r.bucket(bucket).key("k")).metadata())
+        .isEqualTo(Map.of("n", "2"));
+    assertThat(store.manifest("/" + bucket + "/k", Call.DEFAULT).getManifest().getChunks(0).getId())
+        .isEqualTo(chunk);
+  }
+
+  @Test
+  void partsAreHiddenUntilTheyBecomeOneObject() {
+    byte[] first = new byte[9 * MIB + 1];
+    new Random(1).nextBytes(first);
+    put("source", "hello");
+    String id =
+        s3.createMultipartUpload(
+                r ->
+                    r.bucket(bucket)
+                        .key("big")
+                        .checksumAlgorithm("CRC32")
+                        .checksumType("FULL_OBJECT"))
+            .uploadId();
+    s3.uploadPartCopy(
+        r ->
+            r.sourceBucket(bucket)
+                .sourceKey("source")
+                .copySourceRange("bytes=1-3")
+                .destinationBucket(bucket)
+                .destinationKey("big")
+                .uploadId(id)
+                .partNumber(10_000));
+    s3.uploadPart(
+        r -> r.bucket(bucket).key("big").uploadId(id).partNumber(2), RequestBody.fromBytes(first));
+    assertThat(s3.listMultipartUploads(r -> r.bucket(bucket)).uploads().get(0).uploadId())
+        .isEqualTo(id);
+    assertThat(s3.listObjectsV2(r -> r.bucket(bucket)).keyCount()).isOne();
+    assertThat(lab.ok("ls /; s3 ls")).doesNotContain("uploads");
+    assertThat(lab.ok("status")).contains("unfinished S3 uploads: 3 of the files");
+    var parts =
+        s3
+            .listPartsPaginator(r -> r.bucket(bucket).key("big").uploadId(id).maxParts(1))
+            .parts()
+            .stream()
+            .map(
+                p ->
+                    CompletedPart.builder()
+                        .partNumber(p.partNumber())
+                        .eTag(p.eTag())
+                        .checksumCRC32(p.checksumCRC32())
+                        .build())
+            .toList();
+    fails("InvalidPartOrder", () -> complete(id, Lists.reverse(parts)));
+    fails("InvalidPart", () -> complete(id, List.of(parts.get(0).toBuilder().eTag("0").build())));
+
+    String etag = complete(id, parts);
+
+    assertThat(etag).matches("\"[0-9a-f]{32}-2\"").isEqualTo(complete(id, parts));
+    lab.ok("serve stop; serve all");
+    assertThat(complete(id, parts)).isEqualTo(etag);
+    assertThat(
+            s3.getObjectAsBytes(r -> r.bucket(bucket).key("big").checksumMode("ENABLED"))
+                .asByteArray())
+        .isEqualTo(Bytes.concat(first, new byte[] {'e', 'l', 'l'}));
+    assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("big").partNumber(2)).asUtf8String())
+        .isEqualTo("ell");
+    fails(
+        "NoSuchUpload",
+        () -> s3.abortMultipartUpload(r -> r.bucket(bucket).key("big").uploadId(id)));
+  }
+
+  private String complete(String id, List<CompletedPart> parts) {
+    return s3.completeMultipartUpload(
+            r -> r.bucket(bucket).key("big").uploadId(id).multipartUpload(m -> m.parts(parts)))
+        .eTag();
+  }
+
+  @Test
+  void anUploadGoesWhenItIsAbortedOrADayOld() throws InterruptedException {
+    String id = s3.createMultipartUpload(r -> r.bucket(bucket).key("a")).uploadId();
+    s3.createMultipartUpload(r -> r.bucket(bucket).key("b"));
+    s3.abortMultipartUpload(r -> r.bucket(bucket).key("a").uploadId(id));
+    for (int hours : new int[] {23, 25}) {
+      UploadFolders.removeOld(
+          lab.lab.cluster().orElseThrow().client(), Instant.now().plus(Duration.ofHours(hours)));
+      assertThat(s3.listMultipartUploads(r -> r.bucket(bucket)).uploads())
+          .hasSize(hours < 24 ? 1 : 0);
+    }
+  }
+
+  @Test
+  void aPresignedAddressAllowsOneRequestAndIsInNoEvent() throws IOException {
+    URL url =
+        presigner
+            .presignPutObject(
+                p ->
+                    p.signatureDuration(Duration.ofMinutes(5))
+                        .putObjectRequest(r -> r.bucket(bucket).key("a b")))
+            .url();
+    var host = Map.of("host", url.getAuthority());
+
+    assertThat(lab.send("PUT", url.getFile(), host, "sent").status()).isEqualTo(200);
+    assertThat(lab.send("DELETE", url.getFile(), host, "").body())
+        .contains("SignatureDoesNotMatch");
+    assertThat(lab.send("PUT", url.getFile().replace("Expires=300", "Expires=0"), host, "").body())
+        .contains("expired");
+    assertThat(get("a b")).isEqualTo("sent");
+    lab.ok("status");
+    assertThat(
+            lab.lab.cluster().orElseThrow().events().after(0, Integer.MAX_VALUE).stream()
+                .filter(e -> e.event().hasRequestServed()))
+        .isNotEmpty()
+        .noneMatch(e -> e.toString().contains("X-Amz"));
+  }
+
+  @Test
+  void missingFeaturesAreRefused() {
+    fails("NoSuchBucketPolicy", () -> s3.getBucketPolicy(r -> r.bucket(bucket)));
+    fails("NotImplemented", () -> s3.deleteBucketPolicy(r -> r.bucket(bucket)));
+    fails(
+        "NotImplemented",
+        () ->
+            s3.putBucketVersioning(
+                r -> r.bucket(bucket).versioningConfiguration(v -> v.status("Enabled"))));
+    fails(
+        "NotImplemented",
+        () -> s3.putObject(r -> r.bucket(bucket).key("k").acl("public-read"), RequestBody.empty()));
+    fails(
+        "NotImplemented",
+        () ->
+            s3.putObject(
+                r -> r.bucket(bucket).key("k").serverSideEncryption("AES256"),
+                RequestBody.empty()));
+    assertThat(s3.listObjectsV2(r -> r.bucket(bucket)).keyCount()).isZero();
+    assertThat(s3.getBucketAcl(r -> r.bucket(bucket)).grants()).hasSize(1);
+  }
+}

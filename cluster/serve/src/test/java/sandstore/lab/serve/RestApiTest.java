@@ -1,0 +1,144 @@
+package sandstore.lab.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class RestApiTest {
+  @TempDir static Path folder;
+  private static ServedLab lab;
+
+  @BeforeAll
+  static void up() {
+    lab = new ServedLab(folder, "up basic; put --text hello /hello");
+  }
+
+  @AfterAll
+  static void down() {
+    lab.close();
+  }
+
+  private static ServedLab.Answer run(String token, String line) throws IOException {
+    return lab.api(token, "POST", "/api/run", line);
+  }
+
+  @Test
+  void aLineAnswersAsJsonDoes() throws IOException {
+    assertThat(run("api", "{\"line\": \"sample 1KiB f; put f\"}").body().lines())
+        .hasSize(2)
+        .allMatch(line -> line.startsWith("{\"v\":1,\"kind\":"));
+    assertThat(folder.resolve("home/remote/f")).exists();
+    assertThat(run("api-reader", "\ufeffcat /hello\r\n").body()).contains("hello");
+    assertThat(run("api", "put --text x /hello --if-etag none").status()).isEqualTo(409);
+    assertThat(lab.api("api-reader", "GET", "/api/view", "").body())
+        .contains("\"topology\":\"basic\"");
+    assertThat(lab.api("api-reader", "GET", "/api/events?follow=false&all=true", "").body())
+        .contains("id: 1\ndata: {", "FILE_COMMITTED");
+    assertThat(lab.api("api-reader", "GET", "/api/openapi.json", "").body())
+        .contains("\"disk\"", "`--if-etag ETAG`")
+        .doesNotContain("\"certs\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "put ../token /t",
+        "get /hello ../x",
+        "s3 put s3://b/k ../token",
+        "record ../x",
+        "serve",
+        "repeat 1 serve",
+        "certs keys",
+        "soak",
+        "up --bind=127.0.0.1",
+        "figures"
+      })
+  void noKeyLeavesItsLimits(String line) throws IOException {
+    assertThat(run("api", line).body())
+        .containsPattern("refused over the network|outside of its own folder");
+    assertThat(run("api-reader", line).status()).isEqualTo(400);
+    assertThat(run("metrics", line).status()).isEqualTo(403);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "kill node1",
+        "get /hello x",
+        "record x",
+        "sample 1KiB",
+        "status &",
+        "status; rm /hello",
+        "s3 mb s3://abc"
+      })
+  void aReadOnlyKeyWritesNothing(String line) throws IOException {
+    assertThat(run("api-reader", line).body()).contains("this key is read-only");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/api/view", "/api/events", "/files/hello", "/metrics"})
+  void eachAddressNeedsAKeyAndAKnownHost(String target) throws IOException {
+    assertThat(lab.send("GET", target, Map.of(), "").status()).isEqualTo(401);
+    assertThat(
+            lab.send(
+                    "GET",
+                    target,
+                    Map.of("authorization", "Bearer " + lab.key("main").secret()),
+                    "")
+                .status())
+        .isEqualTo(401);
+    assertThat(lab.api("api", "GET", target, "", "host", "other.example").status()).isEqualTo(403);
+    assertThat(lab.api("api", "GET", target, "", "origin", "http://localhost:1").status())
+        .isEqualTo(403);
+  }
+
+  @Test
+  void aScheduleHasTheLimitsOfItsSender() throws IOException {
+    assertThat(
+            run("api", "nemesis start slow-disks --for 60s --seed 1 --save s.json; nemesis stop")
+                .status())
+        .isEqualTo(200);
+    Path file = folder.resolve("home/remote/s.json");
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replaceAll("\"disk [^\"]*\"", "\"sample 1KiB ../escaped\"")
+            .replaceAll("\"at\" ?: ?[0-9.]+", "\"at\": 0"));
+
+    run("api", "nemesis replay s.json");
+
+    Awaitility.await().until(() -> lab.ok("nemesis status").contains("outside of its own folder"));
+    lab.ok("nemesis stop");
+    assertThat(folder.resolve("home/escaped")).doesNotExist();
+  }
+
+  @Test
+  void filesHaveRangesAndConditions() throws IOException {
+    String file = "/files/d/a%20b";
+    assertThat(lab.api("api", "PUT", "/files/d/", "").status()).isEqualTo(200);
+    var made = lab.api("api", "PUT", file, "hello", "if-none-match", "*");
+    String etag = made.head().replaceAll("(?s).*etag: (\\S+).*", "$1");
+
+    assertThat(made.status()).isEqualTo(201);
+    assertThat(lab.api("api", "PUT", file, "x", "if-none-match", "*").status()).isEqualTo(412);
+    assertThat(lab.api("api", "PUT", file, "x", "content-length", "2").status()).isEqualTo(400);
+    assertThat(lab.api("api-reader", "DELETE", file, "").status()).isEqualTo(403);
+    assertThat(lab.api("api-reader", "GET", file, "", "range", "bytes=1-2").body()).isEqualTo("el");
+    assertThat(lab.api("api-reader", "GET", file, "", "if-none-match", etag).status())
+        .isEqualTo(304);
+    assertThat(lab.api("api-reader", "GET", "/files/d", "").body()).contains("/d/a b");
+    assertThat(lab.api("api", "DELETE", file, "", "if-match", "\"1\"").status()).isEqualTo(412);
+    assertThat(lab.api("api", "DELETE", file, "", "if-match", etag).status()).isEqualTo(204);
+    assertThat(lab.api("api", "GET", file, "").status()).isEqualTo(404);
+  }
+}
