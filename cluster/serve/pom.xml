@@ -14,6 +14,11 @@
   <name>Sandstore serve</name>
   <description>The command serve: S3, REST and Prometheus for the cluster of a lab</description>
 
+  <properties>
+    <!-- These tests mostly wait for elections and timeouts. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.sandstore</groupId>

@@ -3,9 +3,13 @@ package sandstore.gateway.auth;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Joiner;
 import com.google.common.base.Strings;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import com.google.common.hash.HashFunction;
+import com.google.common.hash.Hashing;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -15,12 +19,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.ChecksumAlgorithm;
 
-/** Computes the signatures of one request. Not thread-safe. */
+/** Computes the signatures of one request. */
 public final class SignatureV4 {
   public static final String UNSIGNED = "UNSIGNED-PAYLOAD";
   public static final String REGION = "us-east-1";
@@ -28,9 +30,12 @@ public final class SignatureV4 {
   static final String EMPTY_HASH = hash("");
   static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-  private static final String HMAC = "HmacSHA256";
 
-  private final Mac mac;
+  /** A signing key stays the same for a day. */
+  private static final LoadingCache<List<String>, HashFunction> KEYS =
+      CacheBuilder.newBuilder().maximumSize(32).build(CacheLoader.from(SignatureV4::deriveKey));
+
+  private final HashFunction mac;
   private final String time;
   private final String scope;
 
@@ -40,15 +45,15 @@ public final class SignatureV4 {
   SignatureV4(String secret, String time, String scope) {
     this.time = time;
     this.scope = scope;
-    try {
-      mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(bytes("AWS4" + secret), HMAC));
-      for (String part : scope.split("/", -1)) {
-        mac.init(new SecretKeySpec(mac.doFinal(bytes(part)), HMAC));
-      }
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no " + HMAC, e);
+    mac = KEYS.getUnchecked(List.of(secret, scope));
+  }
+
+  private static HashFunction deriveKey(List<String> secretAndScope) {
+    HashFunction key = Hashing.hmacSha256(bytes("AWS4" + secretAndScope.get(0)));
+    for (String part : secretAndScope.get(1).split("/", -1)) {
+      key = Hashing.hmacSha256(key.hashBytes(bytes(part)).asBytes());
     }
+    return key;
   }
 
   /**
@@ -124,8 +129,7 @@ public final class SignatureV4 {
   }
 
   private String sign(String kind, String text) {
-    return HexFormat.of()
-        .formatHex(mac.doFinal(bytes(String.join("\n", ALGORITHM + kind, time, scope, text))));
+    return mac.hashBytes(bytes(String.join("\n", ALGORITHM + kind, time, scope, text))).toString();
   }
 
   /** Compares secrets in a time that does not depend on where they differ. */

@@ -30,7 +30,11 @@ import sandstore.wire.transport.DaemonThreads;
 interface MeasuredStore {
   void put(String key, long bytes) throws IOException, InterruptedException;
 
-  void get(String key) throws IOException, InterruptedException;
+  void get(String key, OutputStream to) throws IOException, InterruptedException;
+
+  default void get(String key) throws IOException, InterruptedException {
+    get(key, OutputStream.nullOutputStream());
+  }
 
   /** Stores a large object in parts, if the store has parts. */
   default void putInParts(String key, long bytes) throws IOException, InterruptedException {
@@ -77,9 +81,8 @@ interface MeasuredStore {
     }
 
     @Override
-    public void get(String key) throws InterruptedException {
-      client.get(
-          "/bench/" + key, OutputStream.nullOutputStream(), Optional.empty(), CALL, Progress.NONE);
+    public void get(String key, OutputStream to) throws InterruptedException {
+      client.get("/bench/" + key, to, Optional.empty(), CALL, Progress.NONE);
     }
   }
 
@@ -94,11 +97,8 @@ interface MeasuredStore {
     }
 
     @Override
-    public void get(String key) throws IOException {
-      SignedClient.receive(
-          client.open("GET", "/bench/" + key, Map.of()),
-          OutputStream.nullOutputStream(),
-          done -> {});
+    public void get(String key, OutputStream to) throws IOException {
+      SignedClient.receive(client.open("GET", "/bench/" + key, Map.of()), to, done -> {});
     }
 
     @Override

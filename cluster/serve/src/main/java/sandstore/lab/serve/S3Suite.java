@@ -1,7 +1,12 @@
 package sandstore.lab.serve;
 
 import com.google.auto.service.AutoService;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,25 +63,20 @@ public final class S3Suite implements BenchmarkSuite {
           turns.compare(
               "put 1,000 x 10 KB",
               0.8,
-              4,
+              1,
               s -> MeasuredStore.time(1000, 8, i -> s.put("small" + i, SMALL)));
           turns.compare(
               "get 1,000 x 10 KB",
               0.8,
-              4,
+              8,
               s -> MeasuredStore.time(1000, 8, i -> s.get("small" + i)));
-          for (int i = 0; i < stores.size(); i++) {
-            MeasuredStore store = stores.get(i);
-            turns.figures.add(
-                ServerCostSuite.millis(
-                    "one small get, " + Turns.NAMES.get(i),
-                    1000,
-                    Double.NaN,
-                    n -> store.get("small" + n)));
-          }
+          turns.smallGets();
           turns.compare(
               "put 1 GiB", 0.6, 0, s -> MeasuredStore.time(1, 1, i -> s.put("large", LARGE)));
-          turns.compare("get 1 GiB", 0.8, 2, s -> MeasuredStore.time(1, 1, i -> s.get("large")));
+          Path copy = lab.home().resolve("copy");
+          turns.compare("get 1 GiB into a file", 0.8, 1, s -> download(s, copy));
+          turns.compare(
+              "get 1 GiB, discarded", 0.8, 2, s -> MeasuredStore.time(1, 1, i -> s.get("large")));
           turns.compare(
               "put 1 GiB in parts",
               0.35,
@@ -85,6 +85,15 @@ public final class S3Suite implements BenchmarkSuite {
           lab.run("down; reset", reply -> {});
           return turns.figures;
         });
+  }
+
+  private static double download(MeasuredStore store, Path file)
+      throws IOException, InterruptedException {
+    try (OutputStream out = Files.newOutputStream(file)) {
+      return MeasuredStore.time(1, 1, i -> store.get("large", out));
+    } finally {
+      Files.deleteIfExists(file);
+    }
   }
 
   private static Optional<MeasuredStore> peer() {
@@ -107,6 +116,23 @@ public final class S3Suite implements BenchmarkSuite {
 
   private record Turns(TestBed bed, List<MeasuredStore> stores, List<MeasuredFigure> figures) {
     static final List<String> NAMES = List.of("S3", "own client", "peer");
+
+    void smallGets() throws IOException, InterruptedException {
+      ListMultimap<String, Double> millis = LinkedListMultimap.create();
+      for (int round = 0; round < 10 * stores.size(); round++) {
+        MeasuredStore store = stores.get(round % stores.size());
+        millis.putAll(
+            NAMES.get(round % stores.size()),
+            ServerCostSuite.millis("", 100, 0, n -> store.get("small" + n)).samples());
+      }
+      millis
+          .keySet()
+          .forEach(
+              name ->
+                  figures.add(
+                      new MeasuredFigure(
+                          "one small get, " + name, millis.get(name), "ms", Double.NaN)));
+    }
 
     /**
      * @param discarded rounds that let the JVMs compile

@@ -90,7 +90,9 @@ public final class ServerCostSuite implements BenchmarkSuite {
   }
 
   private static double liveHeapMiB() {
-    System.gc();
+    for (int i = 0; i < 4; i++) {
+      System.gc(); // only every fourth collection removes all dead objects
+    }
     return (Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory())
         / (double) (1 << 20);
   }

@@ -20,7 +20,7 @@ final class RestApiTest {
 
   @BeforeAll
   static void up() {
-    lab = new ServedLab(folder, "up basic; put --text hello /hello");
+    lab = new ServedLab(folder, "up raft; put --text hello /hello");
   }
 
   @AfterAll
@@ -41,7 +41,7 @@ final class RestApiTest {
     assertThat(run("api-reader", "\ufeffcat /hello\r\n").body()).contains("hello");
     assertThat(run("api", "put --text x /hello --if-etag none").status()).isEqualTo(409);
     assertThat(lab.api("api-reader", "GET", "/api/view", "").body())
-        .contains("\"topology\":\"basic\"");
+        .contains("\"topology\":\"raft\"");
     assertThat(lab.api("api-reader", "GET", "/api/events?follow=false&all=true", "").body())
         .contains("id: 1\ndata: {", "FILE_COMMITTED");
     assertThat(lab.api("api-reader", "GET", "/api/openapi.json", "").body())
