@@ -551,7 +551,8 @@
           <groups>${test.groups}</groups>
           <excludedGroups>${test.excluded.groups}</excludedGroups>
           <forkCount>${test.forks}</forkCount>
-          <argLine>-Xmx512m -Dcom.google.protobuf.use_unsafe_pre22_gencode ${test.jvm.flags}</argLine>
+          <!-- As in the launcher: in short runs, the second compiler costs more than it saves. -->
+          <argLine>-XX:+UseSerialGC -XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=120000 -Xmx512m -Dcom.google.protobuf.use_unsafe_pre22_gencode ${test.jvm.flags}</argLine>
           <!-- A failure is shown whole, where it happened. -->
           <trimStackTrace>false</trimStackTrace>
         </configuration>

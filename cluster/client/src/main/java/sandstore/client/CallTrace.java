@@ -23,7 +23,7 @@ public final class CallTrace {
   synchronized void retried(String node, String problem) {
     retries++;
     if (problems.size() < MAX_PROBLEMS) {
-      problems.add(node + ": " + problem);
+      problems.add(problem.startsWith(node) ? problem : node + ": " + problem);
     }
   }
 

@@ -140,8 +140,10 @@ public final class ObjectClient {
   /** Sends a change. After an unknown outcome, send the same change again to settle it. */
   public FileInfo send(ObjectChange change) throws InterruptedException {
     ProposeResponse applied = change.send(updates, call());
-    trace.committed(applied.getIndex());
-    return applied.getResult().getFile();
+    FileInfo file = applied.getResult().getFile();
+    // After a retry, the reply has the index of the retry. The etag is that of the first entry.
+    trace.committed(file.getEtag() == 0 ? applied.getIndex() : file.getEtag());
+    return file;
   }
 
   /** Returns one page of keys, with one call of the store. */

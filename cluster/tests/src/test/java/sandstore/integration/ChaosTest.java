@@ -33,7 +33,7 @@ final class ChaosTest {
       Set.of("", "starting", "clients write", "all is healed", "final checks");
 
   private static final int SCRIPTS = 4;
-  private static final int SHORT_SEEDS = 4;
+  private static final int SHORT_SEEDS = 2;
   private static final int SEEDS = 20;
   private static final long ACKNOWLEDGED = 30_000;
 
@@ -41,8 +41,18 @@ final class ChaosTest {
 
   @Test
   void seedsOnRaftBreakNothing() throws Exception {
+    quickSeedsPass(1);
+  }
+
+  @Test
+  @Tag("prove")
+  void furtherSeedsOnThreeNodes() throws Exception {
+    quickSeedsPass(1 + SHORT_SEEDS);
+  }
+
+  private void quickSeedsPass(int first) throws Exception {
     try (TestLab lab = new TestLab(folder)) {
-      for (int seed = 1; seed <= SHORT_SEEDS; seed++) {
+      for (int seed = first; seed < first + SHORT_SEEDS; seed++) {
         passes(run(lab, seeded(seed, 3, QUICK)));
       }
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * One request and its response. Names of request headers are in lower case; each character of a
  * value is one byte.
  */
+@SuppressWarnings("try") // a wait is only opened and closed
 public final class Exchange {
   /** The limit for the request line and all headers. */
   public static final int MAX_HEADER_BYTES = 32 << 10;

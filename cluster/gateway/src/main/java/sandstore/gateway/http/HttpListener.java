@@ -49,7 +49,7 @@ public final class HttpListener implements AutoCloseable {
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
           new DaemonThreads("http"));
-  private final ThreadLocal<SilenceGuard.Wait> headerWait = new ThreadLocal<>();
+  private static final ThreadLocal<SilenceGuard.Wait> HEADER_WAIT = new ThreadLocal<>();
   private final Server server = loadServer();
   private final SilenceGuard guard;
   private final int port;
@@ -78,7 +78,7 @@ public final class HttpListener implements AutoCloseable {
 
   private void readRequest(Runnable task) {
     SilenceGuard.Wait wait = guard.forRead(() -> {});
-    headerWait.set(wait);
+    HEADER_WAIT.set(wait);
     try {
       task.run();
     } finally {
@@ -87,7 +87,7 @@ public final class HttpListener implements AutoCloseable {
   }
 
   private void handle(Exchange.Connection connection, Handler handler) throws IOException {
-    Objects.requireNonNull(headerWait.get()).close();
+    Objects.requireNonNull(HEADER_WAIT.get()).close();
     Exchange exchange = new Exchange(connection, guard);
     try {
       handler.handle(exchange);

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import sandstore.gateway.protocol.XmlWriter;
 import sandstore.proto.FileInfo;
@@ -87,7 +88,7 @@ final class UploadListings {
   }
 
   /** The store sorts uploads by id and not by key, so this reads all of the bucket. */
-  private static TreeSet<Row> rows(S3Request request) throws InterruptedException {
+  private static NavigableSet<Row> rows(S3Request request) throws InterruptedException {
     request.requireBucket();
     String prefix = request.target.parameter("prefix");
     String delimiter = request.target.parameter("delimiter");

@@ -26,7 +26,7 @@ final class FirstElection {
   private static final Logger LOG = LoggerFactory.getLogger(FirstElection.class);
 
   /** If a majority needs longer than this to start, the machine is busy. */
-  static final Duration SLOW_START = Duration.ofSeconds(3);
+  private static final Duration SLOW_START = Duration.ofSeconds(5);
 
   private final long createdNanos = System.nanoTime();
   private final ClusterSpec spec;

@@ -1,8 +1,6 @@
 package sandstore.node.metadata;
 
-import com.google.common.collect.AbstractIterator;
-import com.google.common.collect.Iterators;
-import com.google.common.collect.PeekingIterator;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
@@ -17,21 +15,26 @@ import sandstore.wire.object.ObjectKeys;
  * <p>Plain names are almost in this order, and are read as needed. Encoded names are not, so the
  * constructor reads all of them.
  */
-final class KeyOrder extends AbstractIterator<Map.Entry<String, Inode>> {
+final class KeyOrder {
   private static final String ENCODED = "%";
 
   private final PriorityQueue<Map.Entry<String, Inode>> ready =
       new PriorityQueue<>(Map.Entry.comparingByKey(FolderEntries::byCodePoints));
-  private final PeekingIterator<Map.Entry<String, Inode>> names;
+  private final Iterator<Map.Entry<String, Inode>> names;
+
+  /** The last plain name that was read. All further keys come after it. */
+  private String read = "";
 
   /**
    * @param from a part of a key; most entries whose keys all come before it are skipped
    */
   KeyOrder(FolderEntries entries, String from) {
     add("", entries.get(ENCODED));
-    var encoded = Iterators.peekingIterator(entries.after(ENCODED));
-    while (encoded.hasNext() && encoded.peek().getKey().startsWith(ENCODED)) {
+    for (var encoded = entries.after(ENCODED); encoded.hasNext(); ) {
       var entry = encoded.next();
+      if (!entry.getKey().startsWith(ENCODED)) {
+        break;
+      }
       String part = ObjectKeys.decode(entry.getKey());
       if (part != null) {
         add(part, entry.getValue());
@@ -45,9 +48,7 @@ final class KeyOrder extends AbstractIterator<Map.Entry<String, Inode>> {
         add(name, entries.get(name));
       }
     }
-    names =
-        Iterators.peekingIterator(
-            Iterators.filter(entries.after(from), entry -> !entry.getKey().startsWith(ENCODED)));
+    names = entries.after(from);
   }
 
   private void add(String part, @Nullable Inode inode) {
@@ -65,14 +66,16 @@ final class KeyOrder extends AbstractIterator<Map.Entry<String, Inode>> {
     }
   }
 
-  @Override
-  protected Map.@Nullable Entry<String, Inode> computeNext() {
+  /** The next key and what it names; null after the last. */
+  Map.@Nullable Entry<String, Inode> next() {
     while (names.hasNext()
-        && (ready.isEmpty()
-            || FolderEntries.byCodePoints(names.peek().getKey(), ready.element().getKey()) < 0)) {
+        && (ready.isEmpty() || FolderEntries.byCodePoints(read, ready.element().getKey()) < 0)) {
       var entry = names.next();
-      add(entry.getKey(), entry.getValue());
+      if (!entry.getKey().startsWith(ENCODED)) {
+        read = entry.getKey();
+        add(read, entry.getValue());
+      }
     }
-    return ready.isEmpty() ? endOfData() : ready.remove();
+    return ready.poll();
   }
 }

@@ -39,9 +39,8 @@ final class ObjectListing {
 
   private void walk(Folder folder, String base) {
     String from = start.startsWith(base) ? start.substring(base.length()).split("/", 2)[0] : "";
-    for (KeyOrder entries = new KeyOrder(folder.entries(), from);
-        !finished && entries.hasNext(); ) {
-      var entry = entries.next();
+    KeyOrder entries = new KeyOrder(folder.entries(), from);
+    for (var entry = entries.next(); entry != null && !finished; entry = entries.next()) {
       visit(base + entry.getKey(), entry.getValue());
     }
   }
