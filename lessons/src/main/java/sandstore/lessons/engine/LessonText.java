@@ -167,7 +167,7 @@ record LessonText(IntSupplier columns, Audience audience) {
     }
     if (event instanceof CheckEvent.Done done) {
       return done.task().byLearner()
-          ? List.of(Style.GOOD.of(DONE) + Style.DIM.of("   next goes on"))
+          ? List.of(Style.GOOD.of(DONE) + Style.DIM.of("   type next to go on"))
           : List.of();
     }
     return graded((CheckEvent.Graded) event);

@@ -80,6 +80,9 @@ public final class EventNotifier {
   private int droppedAlarms;
   private boolean stallPrinted;
 
+  /** The term that a transfer of leadership begins. Its command reports the new leader. */
+  private long transferTerm = -1;
+
   /** Starts at this view. Nothing in it is printed. */
   public EventNotifier(ClusterView view) {
     before = view;
@@ -104,6 +107,9 @@ public final class EventNotifier {
   private Optional<Line> take(Event event, ClusterView after, long nowMillis, boolean notify) {
     if (event.hasNodeState()) {
       startedNanos.put(event.getNode(), event.getNanos());
+    }
+    if (event.getRpcReceived().getKind().equals("TimeoutNow")) {
+      transferTerm = after.node(new NodeId(event.getNode())).map(n -> n.term() + 1).orElse(-1L);
     }
     Alarm.of(before, event, after).forEach(this::alarm);
     if (event.hasFaultCleared() || event.hasNodeResumed() || event.hasNodeSpawned()) {
@@ -150,12 +156,19 @@ public final class EventNotifier {
         && !event.hasOperationUnknown() // its command or job reports it
         && !(event.hasNodeStalled() && stallPrinted)
         && !event.getElectionStarted().getForced() // elect reports it
+        && !isPartOfTransfer(event)
         && !foundDeadBefore(event)
         && !isAboutStartingNode(event)
         && (event.getRequestServed().getStatus() >= 500
             || !before.nodes().equals(after.nodes())
             || !before.heldMessages().equals(after.heldMessages())
             || !before.invariants().equals(after.invariants()));
+  }
+
+  private boolean isPartOfTransfer(Event event) {
+    return event.getLeaderStepped().getReason().equals("it hands leadership over")
+        || event.getElectionStarted().getTerm() == transferTerm
+        || event.getRoleChanged().getTerm() == transferTerm;
   }
 
   private boolean isAboutStartingNode(Event event) {
