@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
@@ -129,11 +128,6 @@ public final class CommandContext {
     return source.access() == CommandSource.Access.FULL;
   }
 
-  /** Runs later lines with the folder and the rights of this one, and discards their replies. */
-  public Function<String, CommandResult> quietRunner() {
-    return line -> lab.runFrom(source.withReplies(reply -> {}), line);
-  }
-
   /** Standard input, if commands may read it. */
   public Optional<InputStream> input() {
     return source.input();
@@ -142,7 +136,7 @@ public final class CommandContext {
   /** A bare name means a file of the active lesson, unless the working folder has such a file. */
   private Path resolve(Path path, String typed) {
     if (source.access() == CommandSource.Access.REMOTE_READ_ONLY) {
-      throw RemoteLimits.readOnly("use a local file");
+      throw new UsageException("this key is read-only, and cannot use a local file");
     }
     if (source.access().isRemote()) {
       if (!path.startsWith(source.workingFolder())) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.Lab;
 import sandstore.lab.chaos.invariant.InvariantMonitor;
@@ -14,7 +13,6 @@ import sandstore.lab.chaos.nemesis.StepResult;
 import sandstore.lab.chaos.workload.RunningWorkload;
 import sandstore.lab.chaos.workload.Workload;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.UsageException;
 
 /** The workloads, the nemesis and the invariant monitor of one cluster. Thread-safe. */
@@ -104,15 +102,9 @@ public final class ChaosSession implements AutoCloseable {
    * @throws UsageException if another schedule is running
    */
   public synchronized SchedulePlayer play(Schedule schedule, Consumer<StepResult> listener) {
-    return play(schedule, line -> lab.run(line, reply -> {}), listener);
-  }
-
-  /** A schedule from a file can hold any line, so it runs with the rights of its source. */
-  synchronized SchedulePlayer play(
-      Schedule schedule, Function<String, CommandResult> runner, Consumer<StepResult> listener) {
     requireNoNemesis();
     monitor();
-    player = new SchedulePlayer(lab, cluster, schedule, runner, listener);
+    player = new SchedulePlayer(lab, cluster, schedule, listener);
     return player;
   }
 

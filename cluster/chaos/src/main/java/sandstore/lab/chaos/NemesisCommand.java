@@ -160,10 +160,7 @@ public final class NemesisCommand implements LabCommand {
     if (save != null) {
       Files.writeString(context.local(save), schedule.json());
     }
-    session.play(
-        schedule,
-        context.quietRunner(),
-        result -> context.lab().broadcast(new Reply.Note(describe(result))));
+    session.play(schedule, result -> context.lab().broadcast(new Reply.Note(describe(result))));
     int faults = schedule.steps().size();
     String summary =
         ": %s faults in %s s, seed %s"

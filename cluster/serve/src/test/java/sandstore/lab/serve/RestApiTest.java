@@ -3,10 +3,8 @@ package sandstore.lab.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,7 +18,7 @@ final class RestApiTest {
 
   @BeforeAll
   static void up() {
-    lab = new ServedLab(folder, "up raft; put --text hello /hello");
+    lab = new ServedLab(folder, "up basic; put --text hello /hello");
   }
 
   @AfterAll
@@ -41,7 +39,7 @@ final class RestApiTest {
     assertThat(run("api-reader", "\ufeffcat /hello\r\n").body()).contains("hello");
     assertThat(run("api", "put --text x /hello --if-etag none").status()).isEqualTo(409);
     assertThat(lab.api("api-reader", "GET", "/api/view", "").body())
-        .contains("\"topology\":\"raft\"");
+        .contains("\"topology\":\"basic\"");
     assertThat(lab.api("api-reader", "GET", "/api/events?follow=false&all=true", "").body())
         .contains("id: 1\ndata: {", "FILE_COMMITTED");
     assertThat(lab.api("api-reader", "GET", "/api/openapi.json", "").body())
@@ -103,23 +101,14 @@ final class RestApiTest {
   }
 
   @Test
-  void aScheduleHasTheLimitsOfItsSender() throws IOException {
-    assertThat(
-            run("api", "nemesis start slow-disks --for 60s --seed 1 --save s.json; nemesis stop")
-                .status())
-        .isEqualTo(200);
-    Path file = folder.resolve("home/remote/s.json");
-    Files.writeString(
-        file,
-        Files.readString(file)
-            .replaceAll("\"disk [^\"]*\"", "\"sample 1KiB ../escaped\"")
-            .replaceAll("\"at\" ?: ?[0-9.]+", "\"at\": 0"));
+  void aScheduleCannotHideAnotherCommandBehindLineBreaks() throws IOException {
+    String schedule =
+"""
+{"version": 1, "steps": [{"at": 0, "lasts": 1, "nemesis": "kills", "end": [],
+  "begin": ["heal\\n\\nsample 1KiB ../escaped"]}]}""";
+    lab.api("api", "PUT", "/files/s.json", schedule);
 
-    run("api", "nemesis replay s.json");
-
-    Awaitility.await().until(() -> lab.ok("nemesis status").contains("outside of its own folder"));
-    lab.ok("nemesis stop");
-    assertThat(folder.resolve("home/escaped")).doesNotExist();
+    assertThat(run("api", "get /s.json; nemesis replay s.json").body()).contains("is not allowed");
   }
 
   @Test

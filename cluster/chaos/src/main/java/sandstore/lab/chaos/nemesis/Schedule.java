@@ -126,7 +126,7 @@ public record Schedule(
     List<String> lines = words(parent, name);
     for (String line : lines) {
       String verb = line.strip().split("\\s", 2)[0];
-      if (!COMMANDS.contains(verb) || line.matches(".*[;&#\\n].*")) {
+      if (!COMMANDS.contains(verb) || line.matches("(?s).*[;&#\\v].*")) {
         String allowed = String.join(", ", COMMANDS);
         throw invalid("\"" + line + "\" is not allowed; a line has one command out of " + allowed);
       }

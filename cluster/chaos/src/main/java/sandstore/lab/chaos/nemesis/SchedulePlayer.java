@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
@@ -32,7 +31,6 @@ public final class SchedulePlayer implements AutoCloseable {
   private static final double MAX_EXTENSION_SECONDS = 15;
 
   private final Lab lab;
-  private final Function<String, CommandResult> runner;
   private final Cluster cluster;
   private final Schedule schedule;
   private final StepPlaceholders placeholders;
@@ -69,12 +67,7 @@ public final class SchedulePlayer implements AutoCloseable {
    * @param listener is called at the start and at the end of each fault
    */
   public SchedulePlayer(
-      Lab lab,
-      Cluster cluster,
-      Schedule schedule,
-      Function<String, CommandResult> runner,
-      Consumer<StepResult> listener) {
-    this.runner = runner;
+      Lab lab, Cluster cluster, Schedule schedule, Consumer<StepResult> listener) {
     this.lab = lab;
     this.cluster = cluster;
     this.schedule = schedule;
@@ -166,7 +159,7 @@ public final class SchedulePlayer implements AutoCloseable {
     }
     List<String> lines = fault.step.begin();
     for (int i = 0; i < lines.size(); i++) {
-      CommandResult result = runner.apply(lines.get(i));
+      CommandResult result = lab.run(lines.get(i), reply -> {});
       if (result.status() != 0) {
         boolean preparation = i == 0 && lines.size() > 1;
         if (mayRetry && !fault.seen && (preparation || result.status() == USAGE_ERROR)) {
@@ -184,10 +177,10 @@ public final class SchedulePlayer implements AutoCloseable {
 
   private void end(ActiveFault fault) throws InterruptedException {
     for (String line : fault.step.end()) {
-      CommandResult result = runner.apply(line);
+      CommandResult result = lab.run(line, reply -> {});
       for (int i = 1; i < TRIES && result.status() != 0 && result.status() != USAGE_ERROR; i++) {
         TimeUnit.SECONDS.sleep(1);
-        result = runner.apply(line);
+        result = lab.run(line, reply -> {});
       }
       if (result.status() != 0 && result.status() != USAGE_ERROR) {
         fault.problem = line + ": " + result.message();
