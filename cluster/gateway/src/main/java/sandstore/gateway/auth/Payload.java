@@ -149,6 +149,9 @@ public final class Payload extends BulkInput {
 
   private void compare(String name, String computed) {
     String sent = trailers.getOrDefault(name, request.declared.getOrDefault(name, computed));
+    S3Error.INVALID_REQUEST.unless(
+        sent.length() == computed.length(),
+        name + " must be the checksum in Base64. Nothing was stored.");
     S3Error.BAD_DIGEST.unless(
         sent.equals(computed), "The body does not match " + name + ". Nothing was stored.");
   }

@@ -31,7 +31,7 @@ public final class Exchange {
   private static final Duration DRAIN = Duration.ofSeconds(10);
 
   private static final CharMatcher NOT_IN_HEADER =
-      CharMatcher.inRange(' ', (char) 0xff).negate().or(CharMatcher.is((char) 0x7f));
+      CharMatcher.forPredicate(c -> c < ' ' || c == 0x7f || c > 0xff).precomputed();
 
   /** A request as the server has read it. */
   public interface Connection {

@@ -20,6 +20,10 @@ import sandstore.proto.Manifest;
 /** The version that a copy reads. */
 record CopySource(ObjectName name, Manifest version) {
   static final String HEADER = "x-amz-copy-source";
+
+  /** A smaller copy keeps its own status for an error. */
+  private static final long LARGE_BYTES = 8 << 20;
+
   private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{1,18})-([0-9]{1,18})");
 
   /** Opens the source, and checks the conditions on it. */
@@ -60,7 +64,9 @@ record CopySource(ObjectName name, Manifest version) {
       Optional<ChecksumAlgorithm> algorithm,
       Map<String, String> attributes)
       throws InterruptedException {
-    request.sender.keepAlive();
+    if (range.length() >= LARGE_BYTES) {
+      request.sender.keepAlive();
+    }
     var md5 =
         new DigestInputStream(
             request.objects.stream(version, range), ChecksumAlgorithm.MD5.begin());

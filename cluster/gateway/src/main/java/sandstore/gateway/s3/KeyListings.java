@@ -15,6 +15,9 @@ import sandstore.proto.ListedObject;
 final class KeyListings {
   private static final BaseEncoding TOKEN = BaseEncoding.base64Url().omitPadding();
 
+  /** The text of a token is this mark and the last key. */
+  private static final String MARK = "after ";
+
   private KeyListings() {}
 
   static S3Response objects(S3Request request) throws InterruptedException {
@@ -29,11 +32,12 @@ final class KeyListings {
       return entries(target, page, xml, "Contents", true);
     }
     String token = target.parameter("continuation-token");
-    S3Error.INVALID_ARGUMENT.unless(TOKEN.canDecode(token), "The continuation token is invalid.");
+    String text =
+        TOKEN.canDecode(token) ? new String(TOKEN.decode(token), StandardCharsets.UTF_8) : "";
+    S3Error.INVALID_ARGUMENT.unless(
+        token.isEmpty() || text.startsWith(MARK), "The continuation token is invalid.");
     String after =
-        token.isEmpty()
-            ? target.parameter("start-after")
-            : new String(TOKEN.decode(token), StandardCharsets.UTF_8);
+        token.isEmpty() ? target.parameter("start-after") : text.substring(MARK.length());
     ListObjectsResponse page = page(request, after, xml);
     String next = next(page);
     xml.add("KeyCount", page.getObjectsCount())
@@ -41,7 +45,7 @@ final class KeyListings {
         .add("ContinuationToken", target.query().get("continuation-token"));
     xml.add(
         "NextContinuationToken",
-        next == null ? null : TOKEN.encode(next.getBytes(StandardCharsets.UTF_8)));
+        next == null ? null : TOKEN.encode((MARK + next).getBytes(StandardCharsets.UTF_8)));
     return entries(
         target, page, xml, "Contents", Boolean.parseBoolean(target.parameter("fetch-owner")));
   }

@@ -38,6 +38,7 @@ final class ObjectTags {
   }
 
   private static void add(Map<String, String> tags, String key, String value) {
+    S3Error.INVALID_TAG.unless(!key.startsWith("aws:"), "The prefix aws: is reserved.");
     S3Error.INVALID_TAG.unless(
         !key.isEmpty() && key.length() <= 128 && value.length() <= 256,
         "The key of a tag has 1 to 128 characters, and its value at most 256.");

@@ -108,9 +108,10 @@ public final class S3Handler implements AutoCloseable {
       return Payload.unreadable(broken);
     }
     if (e instanceof StoreException failure) {
-      event
-          .setUnknown(failure instanceof UnknownOutcome)
-          .addProblems(failure.failure().getMessage());
+      event.setUnknown(failure instanceof UnknownOutcome);
+      if (event.getProblemsCount() == 0) {
+        event.addProblems(failure.failure().getMessage());
+      }
       return S3Exception.of(failure);
     }
     LOG.error("request {} failed", event.getId(), e);

@@ -207,7 +207,7 @@ public final class EventSentence {
   private String request(RequestServed request) {
     return fillTemplate(
             "request {id}, {operation}[ {key}], got {status}[ {error}] after {took_millis} ms")
-        + fillTemplate("[; {chunks:chunk} on {nodes_list}]")
+        + fillTemplate("[; it moved {chunks:chunk}, with {nodes_list}]")
         + (request.getUnknown() ? "; it may have happened" : "");
   }
 

@@ -92,7 +92,7 @@ public final class RequestQuestion implements Question {
                 new UsageException(
                     "the lab has no event of "
                         + (id.isEmpty() ? "a request" : "request " + Style.sanitize(id)),
-                    "under load, quick requests are only counted; events --all --node s3 lists the others"));
+                    "events --all --node s3 lists the requests; under load, quick ones are only counted"));
   }
 
   /**

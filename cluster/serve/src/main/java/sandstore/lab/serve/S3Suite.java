@@ -63,12 +63,12 @@ public final class S3Suite implements BenchmarkSuite {
           turns.compare(
               "put 1,000 x 10 KB",
               0.8,
-              1,
+              3,
               s -> MeasuredStore.time(1000, 8, i -> s.put("small" + i, SMALL)));
           turns.compare(
               "get 1,000 x 10 KB",
               0.8,
-              8,
+              25,
               s -> MeasuredStore.time(1000, 8, i -> s.get("small" + i)));
           turns.smallGets();
           turns.compare(

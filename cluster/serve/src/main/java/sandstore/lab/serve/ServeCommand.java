@@ -62,6 +62,7 @@ public final class ServeCommand implements LabCommand {
   @Option(
       names = "--key",
       paramLabel = "NAME",
+      completionCandidates = Pairs.class,
       description = "the S3 key pair to print: main, second, or reader, which may only read")
   private String pair = "main";
 
@@ -98,6 +99,14 @@ public final class ServeCommand implements LabCommand {
     public Iterator<String> iterator() {
       return List.of("aws", "rclone", "s3cmd", "restic", "boto3", "curl", "prometheus", "grafana")
           .iterator();
+    }
+  }
+
+  /** For completion. */
+  static final class Pairs implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return ServerSettings.PAIRS.iterator();
     }
   }
 

@@ -55,7 +55,9 @@ final class BadRequestsTest {
     "x-amz-content-sha256,x,InvalidArgument",
     "x-amz-copy-source,%25uploads/x,InvalidBucketName",
     "origin,http://other.example,AccessDenied",
-    "if-match,x,NoSuchKey"
+    "if-match,x,NoSuchKey",
+    "x-amz-tagging,aws:a=b,InvalidTag",
+    "x-amz-checksum-sha256,x,InvalidRequest"
   })
   void aHeaderDoesNotFit(String name, String value, String code) throws IOException {
     hasCode(lab.s3("PUT", "/bad/k", "hello", name, value), code);
@@ -122,6 +124,7 @@ final class BadRequestsTest {
         "RequestHeaderSectionTooLarge");
     hasCode(lab.s3("PUT", "/bad/k", "", "x-amz-meta-a", "x".repeat(3000)), "MetadataTooLarge");
     hasCode(lab.s3("PUT", "/bad/%ff", ""), "InvalidURI");
+    hasCode(lab.s3("GET", "/bad?list-type=2&continuation-token=junk", ""), "InvalidArgument");
     hasCode(lab.s3("PUT", "/../k", ""), "InvalidBucketName");
     hasCode(lab.s3("PUT", "/bad/k?retention", ""), "NotImplemented");
     hasCode(

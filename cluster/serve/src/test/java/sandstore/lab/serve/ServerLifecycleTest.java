@@ -83,7 +83,8 @@ final class ServerLifecycleTest {
   void aLongCopySendsWhiteSpaceAndThenItsError() throws Exception {
     try (ServedLab lab =
         new ServedLab(
-            folder, "up basic; mkdir /abc; put --text a /abc/a; hold CommitFile s3 -> node1")) {
+            folder,
+            "up basic; mkdir /abc; sample 8MiB a; put a /abc/a; hold CommitFile s3 -> node1")) {
       var copy =
           SignedClient.of(lab.server())
               .open("PUT", "/abc/b", Map.of("x-amz-copy-source", "abc/a", "if-none-match", "*"));

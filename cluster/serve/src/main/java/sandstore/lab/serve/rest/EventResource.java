@@ -68,5 +68,10 @@ record EventResource(Lab lab, Exchange exchange) {
         cluster.await(view -> view.order() > seen, KEEP_ALIVE);
       }
     }
+    if (follow) {
+      out.write(
+          "event: down\ndata: {\"v\":1,\"kind\":\"down\"}\nid: 0\n\n"
+              .getBytes(StandardCharsets.UTF_8));
+    }
   }
 }
