@@ -24,7 +24,7 @@ public enum SafetySetting {
       NodeRule::getUnsafeDedup,
       NodeRule.Builder::setUnsafeDedup,
       "it applies retries again",
-      "a retry is applied again, as if it were a new request"),
+      "the store does not recognize a retry"),
   FENCING(
       NodeRule::getUnsafeFencing,
       NodeRule.Builder::setUnsafeFencing,

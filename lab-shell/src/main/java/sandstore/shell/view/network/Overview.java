@@ -57,7 +57,7 @@ public final class Overview implements View {
         new LegendEntry("applied", "the last entry whose change the node has made"),
         new LegendEntry("2<", "an older term than that of other nodes"),
         new LegendEntry("■ ✘ □", "a vote that was given, refused, not heard of"),
-        new LegendEntry("quorum 2: 3/3", "a majority is 2 nodes; 3 of 3 reach each other"));
+        new LegendEntry("quorum 2", "a majority is 2 nodes; 3 of 3, or 3/3, reach each other"));
   }
 
   @Override

@@ -51,7 +51,7 @@ public final class Heal implements LinkCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     List<String> named = TypographicCharacters.arrows(words);
-    if (named.equals(List.of("holds"))) {
+    if (named.equals(List.of("holds")) || named.equals(List.of("hold"))) {
       removeHolds(context, rule -> true);
       context.note("the lab holds no more messages");
       return;
