@@ -20,7 +20,7 @@ import sandstore.wire.NodeId;
 /**
  * Gives a starting Raft cluster its first leader without waiting for an election timeout. As soon
  * as a majority can reach each other, the node with the most up-to-date log is asked to campaign.
- * Votes decide as always. If no node wins, the election timers start another election.
+ * Votes decide as always. If no node wins, the next one is asked.
  */
 final class FirstElection {
   private static final Logger LOG = LoggerFactory.getLogger(FirstElection.class);
