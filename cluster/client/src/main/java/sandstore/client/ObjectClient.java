@@ -71,15 +71,15 @@ public final class ObjectClient {
     try {
       download.get(version);
     } catch (DefiniteFailure e) {
-      if (e.code() != Failure.Code.VERSION_GONE) {
-        throw e;
-      }
       download.get(relocate(version.getInfo(), e));
     }
   }
 
   /** Repair may have moved the chunks of a version that is still current. */
   private Manifest relocate(FileInfo version, DefiniteFailure gone) throws InterruptedException {
+    if (gone.code() != Failure.Code.VERSION_GONE) {
+      throw gone;
+    }
     try {
       Manifest now =
           new MetadataReads(client.loop()).manifest(version.getPath(), call()).getManifest();
@@ -97,7 +97,7 @@ public final class ObjectClient {
    * StoreException}.
    */
   public InputStream stream(Manifest version, Range range) {
-    return new VersionStream(client, call(), version, range);
+    return new VersionStream(client, call(), version, range, e -> relocate(version.getInfo(), e));
   }
 
   /**

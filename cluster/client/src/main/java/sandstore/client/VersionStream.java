@@ -4,24 +4,44 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
-import java.util.Iterator;
+import java.util.List;
+import java.util.ListIterator;
 import java.util.Optional;
 import sandstore.proto.Manifest;
+import sandstore.wire.DefiniteFailure;
 
 /** The bytes of one version of a file. It fetches a piece when the reader needs it. */
 final class VersionStream extends InputStream {
   private final ReplicaReader reader;
   private final Deadline deadline;
-  private final Iterator<Piece> pieces;
+  private final Range range;
+  private final Relocation relocation;
+  private ListIterator<Piece> pieces;
   private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-  VersionStream(ClientResources client, CallContext call, Manifest version, Range range) {
-    long length = version.getInfo().getLength();
+  /** Finds the chunks of the version again, or throws the failure. */
+  interface Relocation {
+    Manifest after(DefiniteFailure failure) throws InterruptedException;
+  }
+
+  VersionStream(
+      ClientResources client,
+      CallContext call,
+      Manifest version,
+      Range range,
+      Relocation relocation) {
+    this.range = range;
+    this.relocation = relocation;
     reader =
         new ReplicaReader(
             client, Optional.empty(), call, new TransferMeter(Progress.NONE, -1, "from"));
     deadline = call.deadline();
-    pieces = Piece.within(Piece.of(version), range.from(length), range.to(length)).iterator();
+    pieces = pieces(version, range).listIterator();
+  }
+
+  private static List<Piece> pieces(Manifest version, Range range) {
+    long length = version.getInfo().getLength();
+    return Piece.within(Piece.of(version), range.from(length), range.to(length));
   }
 
   @Override
@@ -39,6 +59,15 @@ final class VersionStream extends InputStream {
     return n;
   }
 
+  private void fetch(Piece piece, byte[] to) throws InterruptedException {
+    try {
+      reader.fetch(piece, to);
+    } catch (DefiniteFailure e) {
+      pieces = pieces(relocation.after(e), range).listIterator(pieces.previousIndex());
+      reader.fetch(pieces.next(), to);
+    }
+  }
+
   private boolean fill() throws IOException {
     if (buffer.hasRemaining()) {
       return true;
@@ -52,7 +81,7 @@ final class VersionStream extends InputStream {
     byte[] bytes = ChunkBuffers.take(piece.length());
     deadline.progressed();
     try {
-      reader.fetch(piece, bytes);
+      fetch(piece, bytes);
     } catch (InterruptedException e) {
       throw new ClosedByInterruptException();
     }

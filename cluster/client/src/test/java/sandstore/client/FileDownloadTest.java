@@ -8,6 +8,7 @@ import io.grpc.Server;
 import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -45,10 +46,26 @@ class FileDownloadTest {
 
   private final Queue<Manifest> manifests = new ConcurrentLinkedQueue<>();
   private long hedgesWon;
+  private boolean asStream;
 
   @Test
   void theSameVersionResumesAndPassesItsSha256() throws Exception {
     assertThat(get(manifest(1, STORED, GONE), manifest(1, STORED, STORED))).isEqualTo("abcabc");
+  }
+
+  @Test
+  void aStreamFollowsMovedChunks() throws Exception {
+    asStream = true;
+    assertThat(get(manifest(1, STORED, GONE, GONE), manifest(1, STORED, STORED, STORED)))
+        .isEqualTo("abcabcabc");
+  }
+
+  @Test
+  void aStreamNeverContinuesInANewVersion() {
+    asStream = true;
+    assertThatThrownBy(() -> get(manifest(1, STORED, GONE), manifest(2, STORED, STORED)))
+        .isInstanceOfSatisfying(
+            DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.VERSION_GONE));
   }
 
   @Test
@@ -115,7 +132,11 @@ class FileDownloadTest {
         StoreClient store = new StoreClient("test", channels, () -> List.of(NODE), Listener.NONE)) {
       channels.follow(AddressBook.of(List.of(address(NODE, server), address(SILENT, silent))));
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      store.get("/f", out, Optional.empty(), Call.DEFAULT, Progress.NONE);
+      if (asStream) {
+        store.objects(Duration.ofMinutes(1)).stream(first, Range.WHOLE).transferTo(out);
+      } else {
+        store.get("/f", out, Optional.empty(), Call.DEFAULT, Progress.NONE);
+      }
       hedgesWon = store.hedged().won();
       return out.toString(StandardCharsets.UTF_8);
     } finally {
