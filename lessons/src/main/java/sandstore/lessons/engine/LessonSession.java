@@ -387,7 +387,10 @@ public final class LessonSession implements SessionExtension {
     }
     List<String> words = RaisedHands.words(List.of(typed.strip().split("\\s+")));
     boolean letter = words.get(0).matches("[a-z]") && (words.size() == 1 || audience.isPresent());
-    return openQuestion().filter(q -> letter).map(q -> "answer " + String.join(" ", words));
+    // Without an open question, answer says so.
+    return letter && (openQuestion().isPresent() || words.get(0).matches("[a-d]"))
+        ? Optional.of("answer " + String.join(" ", words))
+        : Optional.empty();
   }
 
   @Override

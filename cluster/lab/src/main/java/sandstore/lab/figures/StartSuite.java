@@ -28,7 +28,7 @@ public final class StartSuite implements BenchmarkSuite {
     figures.add(prompt(bed));
     figures.addAll(up(bed, 3, 1.5));
     figures.addAll(up(bed, 5, 2.5));
-    figures.addAll(up(bed, 15, 2.5));
+    figures.addAll(up(bed, 15, 12));
     return figures;
   }
 

@@ -173,7 +173,14 @@ public final class EventNotifier {
 
   private boolean isAboutStartingNode(Event event) {
     String peer = event.hasPeerAlive() ? subject(event) : event.getPeerSuspected().getPeer();
-    long silence = TimeUnit.MILLISECONDS.toNanos(event.getPeerSuspected().getSilentMillis());
+    long silentMillis = event.getPeerSuspected().getSilentMillis();
+    if (event.hasPeerDead()
+        && !before.hasNode(
+            new NodeId(subject(event)), n -> n.process() == NodeView.Process.EXITED)) {
+      peer = subject(event);
+      silentMillis = event.getPeerDead().getSilentMillis();
+    }
+    long silence = TimeUnit.MILLISECONDS.toNanos(silentMillis);
     if (event.getNanos() - silence < startedNanos.getOrDefault(peer, Long.MIN_VALUE)) {
       return true;
     }

@@ -79,6 +79,19 @@ class EventNotifierTest {
   }
 
   @Test
+  void aNodeThatStartsSlowlyIsNotCalledDead() {
+    Trace trace = known(new Trace().up("raft", 3).exited(2).exited(3).spawned(3));
+    for (String peer : List.of("node3", "node2")) {
+      var dead = Event.newBuilder();
+      dead.getPeerDeadBuilder().setPeer(peer).setSilentMillis(3000);
+      happens(trace, t -> t.node(1, dead));
+      waits(2_000);
+    }
+
+    assertThat(printed).singleElement().asString().contains("from node2");
+  }
+
+  @Test
   void aBusyMachineIsNamedOnce() {
     Trace trace = known(new Trace().up("raft", 3));
     NodeStalled stall = NodeStalled.newBuilder().setMillis(1300).setBusy(true).build();

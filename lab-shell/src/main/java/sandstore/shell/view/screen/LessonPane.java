@@ -70,7 +70,7 @@ final class LessonPane {
       checks.sort(Comparator.comparing(row -> row.ink() == Ink.GOOD)); // open checks must be seen
     }
     if (panel.suggestion().equals("next")) {
-      checks = List.of(new Row("✔", Ink.GOOD, "done; :next goes on", Ink.GOOD));
+      checks = List.of(new Row("✔", Ink.GOOD, "done; type :next to go on", Ink.GOOD));
     }
     for (Row row : checks) {
       x = line.fitted(x, 0, row.mark() + " " + row.text(), end - x, row.ink()) + 2;
