@@ -113,6 +113,20 @@ final class ObjectReads {
         : Optional.of(new HttpRange(offset, sizes.get(number - 1), info.getLength()));
   }
 
+  /** Adds one page of parts. They are numbered from 1 on, as in a read of one part. */
+  private static void addParts(S3Request request, List<Long> sizes, XmlWriter xml) {
+    int marker = request.numberInHeader("x-amz-part-number-marker", 0);
+    int max = Math.min(1000, request.numberInHeader("x-amz-max-parts", 1000));
+    long end = Math.min(sizes.size(), (long) marker + max);
+    xml.add("PartNumberMarker", marker)
+        .add("NextPartNumberMarker", end)
+        .add("MaxParts", max)
+        .add("IsTruncated", end < sizes.size());
+    for (int i = marker; i < end; i++) {
+      xml.begin("Part").add("PartNumber", i + 1).add("Size", sizes.get(i)).end();
+    }
+  }
+
   static S3Response attributes(S3Request request) throws InterruptedException {
     FileInfo info = request.objects.stat(request.target.object());
     Map<String, String> attributes = ObjectMetadata.of(info);
@@ -131,7 +145,12 @@ final class ObjectReads {
                 .end();
         case "ObjectParts" -> {
           if (attributes.containsKey(ObjectMetadata.PARTS)) {
-            xml.begin(name).add("PartsCount", etag.substring(etag.indexOf('-') + 1)).end();
+            xml.begin(name).add("PartsCount", etag.substring(etag.indexOf('-') + 1));
+            String runs = attributes.getOrDefault(ObjectMetadata.PARTS, "");
+            if (!runs.isEmpty()) {
+              addParts(request, PartSizes.decode(runs), xml);
+            }
+            xml.end();
           }
         }
         default ->

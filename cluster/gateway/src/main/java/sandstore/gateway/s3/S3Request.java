@@ -103,4 +103,8 @@ final class S3Request {
   void requireBucket() throws InterruptedException {
     objects.list(ListObjectsRequest.newBuilder().setBucket(target.folder()).build());
   }
+
+  int numberInHeader(String name, int otherwise) {
+    return S3Target.number(name, header(name), otherwise);
+  }
 }

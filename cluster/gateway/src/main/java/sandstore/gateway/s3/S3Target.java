@@ -60,8 +60,11 @@ record S3Target(String bucket, String key, Map<String, String> query) {
 
   /** A parameter that is a number from 0 on. */
   int number(String name, int otherwise) {
-    Integer value =
-        parameter(name).isEmpty() ? Integer.valueOf(otherwise) : Ints.tryParse(parameter(name));
+    return number(name, parameter(name), otherwise);
+  }
+
+  static int number(String name, String text, int otherwise) {
+    Integer value = text.isEmpty() ? Integer.valueOf(otherwise) : Ints.tryParse(text);
     if (value == null || value < 0) {
       throw S3Error.INVALID_ARGUMENT.because(
           name + " must be a whole number from 0 to 2147483647.");

@@ -277,6 +277,19 @@ final class AwsSdkTest {
 
     String etag = complete(id, parts);
 
+    var page =
+        s3.getObjectAttributes(
+                r ->
+                    r.bucket(bucket)
+                        .key("big")
+                        .objectAttributesWithStrings("ObjectParts")
+                        .partNumberMarker(1))
+            .objectParts();
+    assertThat(page.totalPartsCount()).isEqualTo(2);
+    assertThat(page.parts())
+        .extracting(p -> p.partNumber() + ": " + p.size())
+        .containsExactly("2: 3");
+
     assertThat(etag).matches("\"[0-9a-f]{32}-2\"").isEqualTo(complete(id, parts));
     lab.ok("serve stop; serve all");
     assertThat(complete(id, parts)).isEqualTo(etag);
