@@ -14,6 +14,10 @@
   <name>Sandstore node</name>
   <description>One node of the store</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.sandstore</groupId>

@@ -33,7 +33,7 @@ final class ChaosTest {
       Set.of("", "starting", "clients write", "all is healed", "final checks");
 
   private static final int SCRIPTS = 4;
-  private static final int SHORT_SEEDS = 2;
+
   private static final int SEEDS = 20;
   private static final long ACKNOWLEDGED = 30_000;
 
@@ -41,18 +41,18 @@ final class ChaosTest {
 
   @Test
   void seedsOnRaftBreakNothing() throws Exception {
-    quickSeedsPass(1);
+    quickSeedsPass(1, 1);
   }
 
   @Test
   @Tag("prove")
   void furtherSeedsOnThreeNodes() throws Exception {
-    quickSeedsPass(1 + SHORT_SEEDS);
+    quickSeedsPass(2, 4);
   }
 
-  private void quickSeedsPass(int first) throws Exception {
+  private void quickSeedsPass(int first, int last) throws Exception {
     try (TestLab lab = new TestLab(folder)) {
-      for (int seed = first; seed < first + SHORT_SEEDS; seed++) {
+      for (int seed = first; seed <= last; seed++) {
         passes(run(lab, seeded(seed, 3, QUICK)));
       }
     }

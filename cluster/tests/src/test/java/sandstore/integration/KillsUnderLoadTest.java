@@ -9,16 +9,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nodes are killed for a minute, at moments and in an order drawn by chance, under overwrites and
- * appends: what was acknowledged is there once, and what was refused is not. When the killing is
- * over each chunk comes back to its three copies.
+ * Nodes are killed at moments and in an order drawn by chance, under overwrites and appends: what
+ * was acknowledged is there once, and what was refused is not. When the killing is over each chunk
+ * comes back to its three copies.
  */
 final class KillsUnderLoadTest {
-  private static final Duration LASTS = Duration.ofSeconds(60);
+
   private static final Duration BOUND = Duration.ofSeconds(60);
   private static final long SEED = 20261128;
 
@@ -26,6 +27,16 @@ final class KillsUnderLoadTest {
 
   @Test
   void nothingIsLostAndNothingHappensTwice() throws Exception {
+    killFor(Duration.ofSeconds(20));
+  }
+
+  @Test
+  @Tag("prove")
+  void alsoForAMinute() throws Exception {
+    killFor(Duration.ofMinutes(1));
+  }
+
+  private void killFor(Duration time) throws Exception {
     Random chance = new Random(SEED);
     int kills = 0;
     int majorities = 0;
@@ -33,8 +44,8 @@ final class KillsUnderLoadTest {
       lab.ok("up raft --nodes 5 --chunk-size 64KiB");
       Registers registers = new Registers(lab.cluster().client(), 3, 2);
       try (registers) {
-        long end = System.nanoTime() + LASTS.toNanos();
-        while (System.nanoTime() < end) {
+        long end = System.nanoTime() + time.toNanos();
+        while (System.nanoTime() < end || majorities == 0) {
           more(registers, 1 + chance.nextInt(10));
           List<String> nodes =
               new ArrayList<>(List.of("node1", "node2", "node3", "node4", "node5"));

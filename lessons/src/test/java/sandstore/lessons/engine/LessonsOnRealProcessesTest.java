@@ -17,7 +17,7 @@ import sandstore.TestNodes;
 
 /**
  * Each lesson's solutions lead to its goals, and each wrong path does not, on clusters of real
- * processes. Every build plays a few paths, {@code -Pprove} all. {@code lesson test --all --times
+ * processes. Every build plays the solutions, {@code -Pprove} all. {@code lesson test --all --times
  * 20} is the same, more often.
  */
 @Execution(ExecutionMode.CONCURRENT) // most of the time of a wrong path it waits
@@ -26,22 +26,16 @@ class LessonsOnRealProcessesTest {
 
   @TempDir static Path scratch;
 
-  /** Of each lesson the solutions and one wrong path. */
+  /** The solutions of each lesson. */
   @TestFactory
   Stream<DynamicContainer> goesAsItSays() {
-    return played(LessonsOnRealProcessesTest::aFew);
+    return played(walks -> walks.stream().filter(w -> w.name().equals("solutions")).toList());
   }
 
   @TestFactory
   @Tag("prove")
   Stream<DynamicContainer> everyPathGoesAsItSays() {
     return played(walks -> walks);
-  }
-
-  private static List<LessonTrial.Walk> aFew(List<LessonTrial.Walk> walks) {
-    Stream<LessonTrial.Walk> wrong = walks.stream().filter(w -> w.name().startsWith("wrong"));
-    return Stream.concat(walks.stream().filter(w -> w.name().equals("solutions")), wrong.limit(1))
-        .toList();
   }
 
   private static Stream<DynamicContainer> played(UnaryOperator<List<LessonTrial.Walk>> chosen) {
