@@ -119,7 +119,7 @@ class LessonSessionTest {
     assertThat(types("cc")).isEqualTo("there is no command cc");
     assertThat(types("B."))
         .contains("You said b. It was a) Two", "So it is.", "Between.", "next: Two");
-    assertThat(types("a")).isEqualTo("there is no command a");
+    assertThat(types("a")).isEqualTo("there is no question here");
     assertThat(lab.position()).isEqualTo("sums 1/2");
     assertThat(types("next")).contains("── 2/2 Two", "Will there be a leader?");
     assertThat(home.resolve("lessons.txt"))
@@ -360,7 +360,7 @@ class LessonSessionTest {
     assertThat(types("lesson list")).doesNotContain("predictions");
 
     types("lesson start sums.md");
-    assertThat(types("a 12 b 9")).contains("there is no command a");
+    assertThat(types("a 12 b 9")).contains("there is no question here");
     assertThat(types("answer a 12 b 9")).isEqualTo("type one letter");
     types("next");
     types("a");

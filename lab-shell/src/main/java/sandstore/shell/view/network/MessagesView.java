@@ -35,8 +35,7 @@ public final class MessagesView implements View {
   public List<LegendEntry> legend() {
     return List.of(
         new LegendEntry("3.250", "seconds since the first event; time flows down"),
-        new LegendEntry("──▸", "a call, from its sender to its receiver"),
-        new LegendEntry("··▸", "its reply"),
+        new LegendEntry("──▸ ··▸", "a call, from its sender to its receiver; its reply"),
         new LegendEntry("╳", "lost on the way"),
         new LegendEntry("‖", "held: it waits until deliver or drop names it"),
         new LegendEntry("[A node1.3]", "its kind and its name; A' is the reply to A"),
