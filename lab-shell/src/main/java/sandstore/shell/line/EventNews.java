@@ -24,6 +24,7 @@ final class EventNews implements AutoCloseable {
   private boolean mayBlock;
 
   private long unblockedMillis;
+  private Runnable beforeLine = () -> {};
 
   EventNews(LabSession lab, TerminalOutput output, FailureReporter failures) {
     this.lab = lab;
@@ -43,6 +44,11 @@ final class EventNews implements AutoCloseable {
             ? notifier.takeQuietly(event.event(), after, nowMillis())
             : notifier.take(event.event(), after, nowMillis()))
         .ifPresent(this::print);
+  }
+
+  /** Sets what updates the prompt, so that it does not contradict the line above it. */
+  synchronized void beforeEachLine(Runnable action) {
+    beforeLine = action;
   }
 
   /** Prints lines that were delayed. */
@@ -70,6 +76,7 @@ final class EventNews implements AutoCloseable {
   private void print(EventNotifier.Line line) {
     Style style = line.importance() == EventImportance.LOUD ? Style.BAD : Style.DIM;
     if (!output.viewOpen()) { // else the view shows it
+      beforeLine.run();
       output.printAbove(style.of(line.text()));
     }
   }

@@ -30,6 +30,9 @@ public final class Prompt {
   private static final Logger LOG = LoggerFactory.getLogger(Prompt.class);
   private static final List<String> EXIT_WORDS = List.of("exit", "quit");
 
+  /** An empty line, the prompt and the status line. */
+  private static final int PROMPT_ROWS = 3;
+
   private final LabSession lab;
   private final Terminal terminal;
   private final TerminalAbilities abilities;
@@ -192,6 +195,7 @@ public final class Prompt {
         new PromptRefresher(lab, output, tick(promptPrinter, news), failures)) {
       Optional<String> entered = firstLine(lines); // before other threads write to the terminal
       refresher.start();
+      news.ifPresent(n -> n.beforeEachLine(refresher::refreshSoon));
       Runnable resumed =
           () -> {
             var unused = turnOffEcho();
@@ -207,8 +211,12 @@ public final class Prompt {
               promptPrinter.started(line);
             }
             news.ifPresent(n -> n.onCommand(true));
+            output.takeLineCount();
             CommandResult outcome = running.run(line, printer, resumed);
             news.ifPresent(n -> n.onCommand(false));
+            if (plainPrinter.isEmpty()) {
+              pointToHiddenLines();
+            }
             promptPrinter.takeFullScreenResult().ifPresent(result -> show(result, refresher));
             refresher.refresh();
             return outcome;
@@ -224,6 +232,15 @@ public final class Prompt {
     news.ifPresent(Prompt::close);
     close(replySubscription);
     leave();
+  }
+
+  /** A learner must know if the start of a screen has scrolled away. */
+  private void pointToHiddenLines() {
+    int rows = terminal.getHeight() - PROMPT_ROWS;
+    if (output.takeLineCount() > rows && rows > 0 && !lab.position().isEmpty()) {
+      output.printAbove(
+          Style.DIM.of("(this text begins above the window: scroll up to read it all)"));
+    }
   }
 
   /** Reads lines from the keyboard. Ctrl-C between two lines stops the next command. */

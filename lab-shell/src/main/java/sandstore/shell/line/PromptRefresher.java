@@ -3,6 +3,7 @@ package sandstore.shell.line;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.LabSession;
@@ -45,6 +46,15 @@ final class PromptRefresher implements AutoCloseable {
     failures.attempt("the timer of the prompt", onTick);
     if (++ticks % TICKS_A_REFRESH == 0) {
       refresh();
+    }
+  }
+
+  /** Refreshes without waiting for the next tick. It does not block. */
+  void refreshSoon() {
+    try {
+      clock.execute(this::refresh);
+    } catch (RejectedExecutionException closed) {
+      // The user has left.
     }
   }
 

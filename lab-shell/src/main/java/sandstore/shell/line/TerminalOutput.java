@@ -4,6 +4,7 @@ import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Queues;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
@@ -39,6 +40,7 @@ final class TerminalOutput {
 
   private final Terminal terminal;
   private final LabReader reader;
+  private final AtomicInteger printedLines = new AtomicInteger();
   private final boolean redraws;
   private final boolean colours;
   private Size size;
@@ -93,6 +95,11 @@ final class TerminalOutput {
             print(texts.stream().flatMap(t -> WrappedLines.lines(t, columns()).stream()).toList()));
   }
 
+  /** Returns the number of lines that were printed since the last call. */
+  int takeLineCount() {
+    return printedLines.getAndSet(0);
+  }
+
   /** Prints a line for programs: it is never wrapped. */
   void printUnwrapped(String text) {
     reader.locked(() -> print(List.of(text)));
@@ -103,6 +110,7 @@ final class TerminalOutput {
     if (lines.isEmpty()) {
       return;
     }
+    printedLines.addAndGet(lines.size());
     if (viewOpen) {
       waitingLines.addAll(lines);
     } else if (reader.typing()) {

@@ -88,7 +88,7 @@ final class Proposal implements Closure {
     if (code == RaftError.EPERM && message.contains("stepped down")) {
       return new UnknownOutcome(
           Failure.Code.LEADER_STEPPED_DOWN,
-          "this node stepped down after it proposed the operation");
+          "this node stopped leading before a majority confirmed the change");
     }
     return new UnknownOutcome(Failure.Code.INTERNAL, "raft: " + status);
   }

@@ -116,6 +116,10 @@ public final class EventNotifier {
       // Below the reply of heal, an earlier note would look like the result of heal.
       counted.keySet().removeAll(Set.of(Topic.DEATH, Topic.SUSPICION));
     }
+    if (event.getRoleChanged().getRole() == Role.LEADER && isPartOfTransfer(event)) {
+      // The command names the new leader. A note on the one before would come too late.
+      counted.keySet().removeAll(Set.of(Topic.LEADERSHIP, Topic.ELECTION));
+    }
     if (notify && isNews(event, after)) {
       if (EventImportance.of(event) == EventImportance.LOUD) {
         alarm(EventSentence.of(event));

@@ -54,8 +54,9 @@ final class RaftSentences {
     String named =
         operations.stream().limit(NAMED).collect(Collectors.joining(", "))
             + (operations.size() > NAMED ? " and " + (operations.size() - NAMED) + " more" : "");
-    String struck = e.getNode() + " struck " + entries(gone.getFirst(), gone.getLast());
-    return struck + " out of its log" + (named.isEmpty() ? "" : ": " + named);
+    String struck =
+        e.getNode() + " removed (struck out) " + entries(gone.getFirst(), gone.getLast());
+    return struck + " from its log" + (named.isEmpty() ? "" : ": " + named);
   }
 
   static String entries(long first, long last) {

@@ -108,7 +108,7 @@ class EventSentenceTest {
             ROUTINE: node2 sent RequestVote to node4, term 3
             ROUTINE: node4 answered node2's RequestVote with yes after 0.8 ms
             NOTE: node2 won the election for term 3
-            NOTE: node1 struck entries 17..18 out of its log: CommitFile /a, Remove /b\u00b7
+            NOTE: node1 removed (struck out) entries 17..18 from its log: CommitFile /a, Remove /b\u00b7
             ROUTINE: node2 applied entry 19: /a has 20971520 bytes in 3 chunks, version 2
             ROUTINE: the link node1 -> node2 delays by 200 +- 50 ms, loses 20 %
             ROUTINE: the reply to AppendEntries node1 -> node2 was dropped: cut node1 -> node2
