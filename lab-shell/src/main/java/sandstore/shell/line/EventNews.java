@@ -70,6 +70,12 @@ final class EventNews implements AutoCloseable {
   /** Prints a delayed line now, because a command starts or ends. */
   synchronized void onCommand(boolean running) {
     mayBlock = running;
+    flush();
+  }
+
+  /** Prints a delayed line now, so that it stands above later output. */
+  synchronized void flush() {
+
     notifier.flush(nowMillis()).ifPresent(this::print);
   }
 

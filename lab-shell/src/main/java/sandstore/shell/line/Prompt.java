@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jline.reader.LineReader;
 import org.jline.terminal.Attributes;
@@ -201,6 +202,13 @@ public final class Prompt {
             var unused = turnOffEcho();
             refresher.forget();
           };
+      Consumer<Reply> afterNews =
+          reply -> {
+            if (reply instanceof Reply.Result && !lab.position().isEmpty()) {
+              news.ifPresent(EventNews::flush);
+            }
+            printer.accept(reply);
+          };
       EnteredText.Runner runner =
           line -> {
             if (plainPrinter.isEmpty()) {
@@ -212,7 +220,7 @@ public final class Prompt {
             }
             news.ifPresent(n -> n.onCommand(true));
             output.takeLineCount();
-            CommandResult outcome = running.run(line, printer, resumed);
+            CommandResult outcome = running.run(line, afterNews, resumed);
             news.ifPresent(n -> n.onCommand(false));
             if (plainPrinter.isEmpty()) {
               pointToHiddenLines();
@@ -239,7 +247,7 @@ public final class Prompt {
     int rows = terminal.getHeight() - PROMPT_ROWS;
     if (output.takeLineCount() > rows && rows > 0 && !lab.position().isEmpty()) {
       output.printAbove(
-          Style.DIM.of("(this text begins above the window: scroll up to read it all)"));
+          Style.DIM.of("(more lines are above: scroll up in your terminal, or make it taller)"));
     }
   }
 
