@@ -241,6 +241,6 @@ public final class EventNotifier {
     int others = counted.values().stream().mapToInt(Set::size).sum() - 1;
     counted.clear();
     latest.clear();
-    return others == 0 ? headline : headline + " (type events to see " + others + " more)";
+    return others == 0 ? headline : headline + " (other events: " + others + "; type events)";
   }
 }

@@ -34,7 +34,7 @@ class EventNotifierTest {
     assertThat(printed)
         .containsExactly(
             "10000 NOTE node2 heard nothing from node1 for 500 ms and suspects that it is down",
-            "11000 NOTE node3 won the election for term 2 (type events to see 12 more)");
+            "11000 NOTE node3 won the election for term 2 (other events: 12; type events)");
   }
 
   @Test
@@ -64,7 +64,7 @@ class EventNotifierTest {
             "10000 NOTE node1 made itself primary in term 1",
             "11000 LOUD two primaries, node1 and node2: what one of them acknowledges now"
                 + " will be lost",
-            "12000 NOTE node2 made itself primary in term 2 (type events to see 1 more)");
+            "12000 NOTE node2 made itself primary in term 2 (other events: 1; type events)");
   }
 
   @Test
