@@ -29,6 +29,7 @@ final class NetworkDiagram {
   private static final int REACH = 4_000;
   private static final Place NOWHERE = new Place(0, 0, 0, 0);
 
+  private final List<Label> labels = new ArrayList<>();
   private final Canvas canvas;
   private final Moment moment;
   private final ClusterView view;
@@ -197,7 +198,21 @@ final class NetworkDiagram {
   private void at(NodeId from, NodeId to, double way, String text, Ink ink) {
     Place a = place(from);
     Place b = place(to);
-    canvas.text(a.xToward(b, way) - text.length() / 2, a.yToward(b, way), text, ink);
+    Label label =
+        new Label(a.xToward(b, way) - text.length() / 2, a.yToward(b, way), text.length());
+    // The rest of a covered label would read as a part of the new one.
+    labels.stream()
+        .filter(label::overlaps)
+        .forEach(old -> canvas.text(old.x, old.y, " ".repeat(old.width), Ink.PLAIN));
+    labels.removeIf(label::overlaps);
+    labels.add(label);
+    canvas.text(label.x, label.y, text, ink);
+  }
+
+  private record Label(int x, int y, int width) {
+    boolean overlaps(Label other) {
+      return y == other.y && x < other.x + other.width && other.x < x + width;
+    }
   }
 
   /** The place of a node. All callers pass nodes of {@link #places}. */
