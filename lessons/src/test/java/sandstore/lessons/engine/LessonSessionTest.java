@@ -360,7 +360,7 @@ class LessonSessionTest {
     assertThat(types("lesson list")).doesNotContain("predictions");
 
     types("lesson start sums.md");
-    assertThat(types("a 12 b 9")).contains("there is no question here");
+    assertThat(types("a 12 b 9")).contains("there is no command a");
     assertThat(types("answer a 12 b 9")).isEqualTo("type one letter");
     types("next");
     types("a");
