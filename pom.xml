@@ -58,6 +58,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <!-- JRaft's old generated code runs on protobuf 4.36; on 4.32 and on 3.25 it does not. -->
     <protobuf.version>4.36.2</protobuf.version>
+    <qrcodegen.version>1.8.0</qrcodegen.version>
     <slf4j.version>2.0.20</slf4j.version>
 
     <!-- what builds and tests -->
@@ -73,6 +74,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <!-- The code generator; what it generates runs on any newer gRPC. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
+    <selenium.version>4.54.0</selenium.version>
 
     <!-- Only proto/ has something to generate. -->
     <protobuf.skip>true</protobuf.skip>
@@ -351,6 +353,13 @@
         <version>${lanterna.version}</version>
       </dependency>
 
+      <!-- the address of the web page as a QR code -->
+      <dependency>
+        <groupId>io.nayuki</groupId>
+        <artifactId>qrcodegen</artifactId>
+        <version>${qrcodegen.version}</version>
+      </dependency>
+
       <!-- @NullMarked and @Nullable -->
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -399,6 +408,14 @@
             <artifactId>netty-nio-client</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <!-- drives an installed browser in the tests of the web page. ChromeDriver does not load
+           without selenium-manager, which does not run when a test names the driver. -->
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
+        <scope>test</scope>
       </dependency>
       <!-- who may import whom -->
       <dependency>

@@ -28,6 +28,10 @@
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-log</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-serve</artifactId>
+    </dependency>
 
     <!-- the prompt: editing, history, completion -->
     <dependency>
@@ -39,6 +43,12 @@
     <dependency>
       <groupId>com.googlecode.lanterna</groupId>
       <artifactId>lanterna</artifactId>
+    </dependency>
+
+    <!-- the address of the web page, for phones -->
+    <dependency>
+      <groupId>io.nayuki</groupId>
+      <artifactId>qrcodegen</artifactId>
     </dependency>
 
     <!-- annotations for the checkers and for ServiceLoader -->
@@ -64,6 +74,10 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
     </dependency>
     <!-- for ArchitectureTest; only this module has all others on its class path -->
     <dependency>

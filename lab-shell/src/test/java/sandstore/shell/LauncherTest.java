@@ -31,13 +31,16 @@ class LauncherTest {
   private static final List<String> ONLY_FOR_TESTS =
       List.of(
           "/com/tngtech/archunit/",
+          "/io/opentelemetry/",
           "/net/bytebuddy/",
           "/org/apiguardian/",
           "/org/assertj/",
           "/org/awaitility/",
           "/org/hamcrest/",
+          "/org/jetbrains/",
           "/org/junit/",
-          "/org/opentest4j/");
+          "/org/opentest4j/",
+          "/org/seleniumhq/");
 
   private static final Instant BUILT = Instant.parse("2025-01-01T00:00:00Z");
 
