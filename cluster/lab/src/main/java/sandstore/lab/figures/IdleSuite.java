@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
@@ -15,8 +16,14 @@ import sandstore.wire.NodeId;
 public final class IdleSuite implements BenchmarkSuite {
   private static final Duration IDLE = Duration.ofSeconds(10);
 
-  /** After a start, nodes register, and the JVM compiles the code of a heartbeat. */
+  /** After a start, nodes register. */
   private static final Duration SETTLE = Duration.ofSeconds(30);
+
+  /**
+   * The JVM compiles a method after 200 to 256 calls. For the code of a heartbeat, that takes a
+   * minute or more.
+   */
+  private static final Duration COMPILE = Duration.ofSeconds(60);
 
   @Override
   public String name() {
@@ -42,24 +49,32 @@ public final class IdleSuite implements BenchmarkSuite {
     return bed.onRaftCluster(
         nodes,
         (lab, cluster) -> {
-          long seconds = SETTLE.plus(IDLE.multipliedBy(bed.times())).toSeconds();
+          long seconds = SETTLE.plus(COMPILE).plus(IDLE.multipliedBy(2L * bed.times())).toSeconds();
           bed.progress().accept("leaving " + nodes + " nodes idle for " + seconds + " s");
           cluster.await(view -> false, SETTLE);
-          List<Double> percent = new ArrayList<>();
-          for (int i = 0; i < bed.times(); i++) {
-            double before = TestBed.cpuSeconds(cluster);
-            cluster.await(view -> false, IDLE);
-            percent.add(100 * (TestBed.cpuSeconds(cluster) - before) / IDLE.toSeconds());
-          }
+          List<Double> early = percent(bed, cluster);
+          cluster.await(view -> false, COMPILE);
+          List<Double> later = percent(bed, cluster);
           double memory = 0;
           for (long pid : TestBed.pids(cluster)) {
             memory += ProcessMeter.proportionalMiB(pid);
           }
           String name = nodes + " idle nodes and the lab: ";
           return List.of(
-              new MeasuredFigure(name + "of one core", percent, "%", goalPercent),
+              new MeasuredFigure(name + "of one core", early, "%", goalPercent),
+              new MeasuredFigure(name + "a minute later", later, "%", goalPercent),
               MeasuredFigure.of(name + "memory (PSS)", "MiB", Double.NaN, memory));
         });
+  }
+
+  private static List<Double> percent(TestBed bed, Cluster cluster) throws InterruptedException {
+    List<Double> percent = new ArrayList<>();
+    for (int i = 0; i < bed.times(); i++) {
+      double before = TestBed.cpuSeconds(cluster);
+      cluster.await(view -> false, IDLE);
+      percent.add(100 * (TestBed.cpuSeconds(cluster) - before) / IDLE.toSeconds());
+    }
+    return percent;
   }
 
   private static List<MeasuredFigure> watched(TestBed bed)
