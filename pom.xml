@@ -52,6 +52,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <lanterna.version>3.1.5</lanterna.version>
     <logback.version>1.6.6</logback.version>
+    <mcp.version>2.2.0</mcp.version>
     <metrics.version>4.2.40</metrics.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
@@ -338,6 +339,30 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <!-- the Model Context Protocol, on the lab's version of Jackson. The lab checks the arguments
+           of tools itself, so the validator for JSON Schema and its YAML parser stay out. -->
+      <dependency>
+        <groupId>io.modelcontextprotocol.sdk</groupId>
+        <artifactId>mcp-core</artifactId>
+        <version>${mcp.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-annotations</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.modelcontextprotocol.sdk</groupId>
+        <artifactId>mcp-json-jackson2</artifactId>
+        <version>${mcp.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.networknt</groupId>
+            <artifactId>json-schema-validator</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- the prompt -->
       <dependency>
@@ -723,7 +748,7 @@
       </properties>
     </profile>
 
-    <!-- Only the long tests with other S3 clients: mvn -Pfaces verify -->
+    <!-- Only the long tests with other programs as clients: mvn -Pfaces verify -->
     <profile>
       <id>faces</id>
       <properties>

@@ -14,6 +14,11 @@
   <name>Sandstore shell</name>
   <description>The prompt, the live views and the launcher</description>
 
+  <properties>
+    <!-- These tests mostly wait for other processes. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <!-- what the prompt and the views show and control -->
     <dependency>
@@ -45,12 +50,6 @@
       <artifactId>lanterna</artifactId>
     </dependency>
 
-    <!-- the address of the web page, for phones -->
-    <dependency>
-      <groupId>io.nayuki</groupId>
-      <artifactId>qrcodegen</artifactId>
-    </dependency>
-
     <!-- annotations for the checkers and for ServiceLoader -->
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -62,6 +61,12 @@
     </dependency>
 
     <!-- tests -->
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-lab</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -92,6 +97,15 @@
         <!-- the version, for lab -version -->
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
+        <excludes>
+          <exclude>**/web/*</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <directory>src/main/resources</directory>
+        <includes>
+          <include>**/web/*</include>
+        </includes>
       </resource>
     </resources>
     <testResources>

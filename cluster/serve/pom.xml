@@ -12,7 +12,7 @@
 
   <artifactId>sandstore-serve</artifactId>
   <name>Sandstore serve</name>
-  <description>The command serve: S3, REST and Prometheus for the cluster of a lab</description>
+  <description>The command serve: S3, REST, MCP and Prometheus for the cluster of a lab</description>
 
   <properties>
     <!-- These tests mostly wait for elections and timeouts. -->
@@ -20,6 +20,11 @@
   </properties>
 
   <dependencies>
+    <!-- the address of the web page, for phones -->
+    <dependency>
+      <groupId>io.nayuki</groupId>
+      <artifactId>qrcodegen</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-gateway</artifactId>
@@ -31,6 +36,14 @@
     <dependency>
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.modelcontextprotocol.sdk</groupId>
+      <artifactId>mcp-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.modelcontextprotocol.sdk</groupId>
+      <artifactId>mcp-json-jackson2</artifactId>
     </dependency>
     <!-- tests -->
     <dependency>
@@ -49,4 +62,23 @@
       <artifactId>s3</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <excludes>
+          <exclude>**/version.txt</exclude>
+        </excludes>
+      </resource>
+      <resource>
+        <!-- the version that the MCP server reports -->
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+        <includes>
+          <include>**/version.txt</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
       "lab replay FILE [VIEW]       plays a recording, without a cluster",
       "lab check FILE [OPTIONS]     checks whether a saved history is linearizable",
       "lab soak [OPTIONS]           tests hundreds of clusters with faults",
+      "lab mcp [--act] [--config]   lets an assistant look at the lab of a terminal",
       "lab doctor                   finds problems of this machine"
     },
     optionListHeading = "%n",
@@ -89,6 +90,12 @@ final class Arguments {
       paramLabel = "QUESTION",
       description = "replay: answer one, such as 'leader node3', from the recording, and end.")
   @Nullable String why;
+
+  @Option(names = "--act", description = "mcp: the assistant may change files, nodes and links.")
+  boolean act;
+
+  @Option(names = "--config", description = "mcp: print the settings for assistants, and end.")
+  boolean config;
 
   @Option(names = "--train", hidden = true, description = "Load what a run loads, and end.")
   boolean train;

@@ -30,7 +30,8 @@ record LaunchVerbs(String verb, List<String> program, List<String> own) {
   private static final List<String> COMMANDS = List.of("soak", "help");
 
   /** Verbs of {@link Main}. They have no options of their own. */
-  private static final List<String> MAIN_VERBS = List.of("attach", "watch", "replay", "doctor");
+  private static final List<String> MAIN_VERBS =
+      List.of("attach", "watch", "replay", "doctor", "mcp");
 
   private static LaunchVerbs sort(String[] args, Function<String, Optional<CommandSpec>> commands) {
     CommandSpec program = CommandSpec.forAnnotatedObject(new Arguments());

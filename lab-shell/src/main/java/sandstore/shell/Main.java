@@ -42,6 +42,7 @@ import sandstore.log.LogFile;
 import sandstore.shell.line.Invitation;
 import sandstore.shell.line.Prompt;
 import sandstore.shell.line.TerminalAbilities;
+import sandstore.shell.mcp.McpProgram;
 import sandstore.shell.reply.JsonPrinter;
 import sandstore.shell.reply.PlainPrinter;
 import sandstore.shell.reply.ReplyPrinter;
@@ -154,11 +155,15 @@ public final class Main {
           settings(scratch), nodes.isEmpty() ? Optional.empty() : Optional.of(Path.of(nodes)));
     }
     Path home = HomeFolder.choose(arguments.home, System.getenv(), System.getProperty("user.home"));
+    if ((arguments.act || arguments.config) && !"mcp".equals(arguments.file)) {
+      throw new StartException("--act and --config are options of lab mcp");
+    }
     return switch (arguments.file == null ? "" : arguments.file) {
       case "doctor" -> doctor(home);
       case "attach" -> attach(home);
       case "watch" -> watch(home);
       case "replay" -> replay();
+      case "mcp" -> mcp(home);
       default -> ownLab(home);
     };
   }
@@ -236,6 +241,23 @@ public final class Main {
       lab.endReason().ifPresent(err::println);
       return 0;
     }
+  }
+
+  /** Serves the lab of another process to an assistant. */
+  private int mcp(Path home) throws StartException, IOException, InterruptedException {
+    if (arguments.attachedFile != null || arguments.commands != null) {
+      throw new StartException("mcp takes only --act, --config and --home DIR");
+    }
+    if (arguments.act && arguments.readOnly) {
+      throw new StartException("either --act or --read-only, not both");
+    }
+    McpProgram program = new McpProgram(home, arguments.act);
+    if (arguments.config) {
+      out.print(program.settings());
+    } else {
+      program.serve(out);
+    }
+    return 0;
   }
 
   private int replay() throws StartException, IOException {

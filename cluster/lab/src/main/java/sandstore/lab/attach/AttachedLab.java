@@ -53,14 +53,20 @@ public final class AttachedLab implements LabSession {
   private AttachedLab(
       String holder, Path workingFolder, boolean readOnly, LabHome.AttachAddress address)
       throws IOException {
-    int port = WakeupSocket.requestServerPort(address.port(), address.token());
     this.holder = holder;
     this.readOnly = readOnly;
     this.workingFolder = workingFolder;
-    channels = new Channels(NodeId.CLIENT, address.token(), new LinkGate(), RpcTap.SILENT);
+    channels = openChannels(address);
+    lab = LabServiceGrpc.newStub(channels.free(NodeId.LAB));
+  }
+
+  /** Wakes the server of a lab, and returns channels that reach it. */
+  static Channels openChannels(LabHome.AttachAddress address) throws IOException {
+    int port = WakeupSocket.requestServerPort(address.port(), address.token());
+    Channels channels = new Channels(NodeId.CLIENT, address.token(), new LinkGate(), RpcTap.SILENT);
     var server = Address.newBuilder().setNode(NodeId.LAB.name()).setHost("127.0.0.1").setPort(port);
     channels.follow(AddressBook.of(List.of(server.build())));
-    lab = LabServiceGrpc.newStub(channels.free(NodeId.LAB));
+    return channels;
   }
 
   /**
@@ -101,12 +107,12 @@ public final class AttachedLab implements LabSession {
         .orElseThrow(() -> new UsageException("no lab runs on " + home, hint));
   }
 
-  private static UsageException cannotJoin(Path home, String why) {
+  static UsageException cannotJoin(Path home, String why) {
     return new UsageException("cannot join the lab on " + home + ": " + why);
   }
 
   /** A lab that has just started needs a moment to publish its port. */
-  private static LabHome.AttachAddress awaitAddress(Path home, String holder)
+  static LabHome.AttachAddress awaitAddress(Path home, String holder)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + ADDRESS_TIMEOUT_NANOS;
     Optional<LabHome.AttachAddress> address = LabHome.attachAddress(home);
@@ -159,7 +165,7 @@ public final class AttachedLab implements LabSession {
     }
     RemoteCommand command = new RemoteCommand(replies);
     var typed = Typed.newBuilder().setLine(line).setWorkingFolder(workingFolder.toString());
-    command.start(lab, typed.setOnlyLooks(readOnly).build());
+    command.start(lab::run, typed.setOnlyLooks(readOnly).build());
     CommandResult result = command.await();
     if (jobs) {
       withJobs.add(command);

@@ -5,10 +5,12 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandSource;
 import sandstore.lab.CommandSource.Access;
 import sandstore.lab.Lab;
+import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.RunRequest;
@@ -24,14 +26,16 @@ import sandstore.wire.transport.DaemonThreads;
 final class CommandCall implements StreamObserver<RunRequest> {
   private final Lab lab;
   private final ServerCallStreamObserver<RunResponse> terminal;
+  private final boolean confined;
   private @Nullable Thread command;
   private boolean halfClosed;
   private boolean ended;
   private boolean closed;
 
-  CommandCall(Lab lab, ServerCallStreamObserver<RunResponse> terminal) {
+  CommandCall(Lab lab, ServerCallStreamObserver<RunResponse> terminal, boolean confined) {
     this.lab = lab;
     this.terminal = terminal;
+    this.confined = confined;
     terminal.setOnCancelHandler(this::onDisconnect);
     terminal.setOnReadyHandler(this::wake);
   }
@@ -50,6 +54,13 @@ final class CommandCall implements StreamObserver<RunRequest> {
       refuse("one call is one line");
       return;
     }
+    if (confined) {
+      startThread(
+          () ->
+              new LocalConfinedSession(lab)
+                  .run(typed.getLine(), typed.getOnlyLooks(), this::reply));
+      return;
+    }
     Path folder;
     try {
       folder = Path.of(typed.getWorkingFolder());
@@ -61,13 +72,17 @@ final class CommandCall implements StreamObserver<RunRequest> {
       refuse("working_folder is not absolute");
       return;
     }
-    command = new DaemonThreads("attached-command").newThread(() -> run(typed, folder));
+    Access access = typed.getOnlyLooks() ? Access.READ_ONLY : Access.FULL;
+    startThread(() -> lab.runFrom(new CommandSource(folder, access, this::reply), typed.getLine()));
+  }
+
+  private void startThread(Supplier<CommandResult> line) {
+    command = new DaemonThreads("attached-command").newThread(() -> run(line));
     command.start();
   }
 
-  private void run(Typed typed, Path folder) {
-    Access access = typed.getOnlyLooks() ? Access.READ_ONLY : Access.FULL;
-    var result = lab.runFrom(new CommandSource(folder, access, this::reply), typed.getLine());
+  private void run(Supplier<CommandResult> line) {
+    CommandResult result = line.get();
     synchronized (this) {
       ended = true;
       send(ReplyCodec.of(result));

@@ -24,7 +24,23 @@ final class LabEndpoint extends LabServiceImplBase implements AutoCloseable {
 
   @Override
   public StreamObserver<RunRequest> run(StreamObserver<RunResponse> responses) {
-    return new CommandCall(lab, (ServerCallStreamObserver<RunResponse>) responses);
+    return new CommandCall(lab, (ServerCallStreamObserver<RunResponse>) responses, false);
+  }
+
+  @Override
+  public StreamObserver<RunRequest> runConfined(StreamObserver<RunResponse> responses) {
+    return new CommandCall(lab, (ServerCallStreamObserver<RunResponse>) responses, true);
+  }
+
+  @Override
+  public void peek(WatchRequest request, StreamObserver<WatchResponse> response) {
+    response.onNext(
+        WatchResponse.newBuilder()
+            .setUp(lab.cluster().isPresent())
+            .setOrder(lab.view().order())
+            .setSheet(SidePanelCodec.of(lab.sidePanel()))
+            .build());
+    response.onCompleted();
   }
 
   @Override

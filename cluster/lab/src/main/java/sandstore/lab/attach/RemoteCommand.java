@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.proto.Interrupt;
-import sandstore.proto.LabServiceGrpc.LabServiceStub;
 import sandstore.proto.RunRequest;
 import sandstore.proto.RunResponse;
 import sandstore.proto.Typed;
@@ -37,8 +36,9 @@ final class RemoteCommand implements ClientResponseObserver<RunRequest, RunRespo
     this.replies = replies;
   }
 
-  void start(LabServiceStub lab, Typed typed) {
-    var unused = lab.run(this);
+  /** Sends the line by a method of the stub. */
+  void start(Consumer<RemoteCommand> method, Typed typed) {
+    method.accept(this);
     call().onNext(RunRequest.newBuilder().setTyped(typed).build());
   }
 

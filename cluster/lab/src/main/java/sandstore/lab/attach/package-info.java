@@ -15,6 +15,9 @@
  * <p><b>Events.</b> {@code LabService.Watch} sends a snapshot of the view and then the events. The
  * terminal folds them as the lab does, so prompt, status line and completion use the same code.
  *
+ * <p><b>Programs.</b> A {@link sandstore.lab.attach.ConfinedSession} runs lines with the limits of
+ * the network, which the lab enforces. It subscribes to no events, so an idle cluster stays quiet.
+ *
  * <p><b>Left out.</b> Other machines cannot attach, because commands can read and write the user's
  * files.
  */

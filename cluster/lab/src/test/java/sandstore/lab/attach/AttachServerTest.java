@@ -96,6 +96,18 @@ class AttachServerTest {
   }
 
   @Test
+  void aConfinedSessionHasTheLimitsOfTheNetwork() throws Exception {
+    try (ConfinedSession session = AttachedConfinedSession.connect(home)) {
+      assertThat(session.run("sample 1KiB " + folder.resolve("out"), false, replies::add).message())
+          .contains("no local file outside");
+      assertThat(session.run("up --bind 127.0.0.1", false, replies::add).message())
+          .contains("refused over the network");
+      assertThat(session.run("mkdir /a", true, replies::add).message()).contains("read-only");
+      assertThat(session.run("status", true, replies::add)).isEqualTo(CommandResult.OK);
+    }
+  }
+
+  @Test
   void onlyTheOwnerCanReadWhereItIs() throws IOException {
     for (String file : List.of("door", "token")) {
       assertThat(Files.getPosixFilePermissions(home.resolve(file)))
@@ -192,7 +204,7 @@ class AttachServerTest {
   void everyCallNeedsTheToken() throws Exception {
     LabHome.AttachAddress address = LabHome.attachAddress(home).orElseThrow();
     int port = WakeupSocket.requestServerPort(address.port(), address.token());
-    assertThat(LabServiceGrpc.getServiceDescriptor().getMethods()).hasSize(2);
+    assertThat(LabServiceGrpc.getServiceDescriptor().getMethods()).hasSize(4);
     try (Channels strange =
         new Channels(NodeId.CLIENT, Token.random(), new LinkGate(), RpcTap.SILENT)) {
       strange.follow(

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.attach;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import sandstore.lab.SidePanel;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.LabServiceGrpc;
+import sandstore.proto.Typed;
+import sandstore.proto.WatchRequest;
+import sandstore.proto.WatchResponse;
+import sandstore.wire.Channels;
+import sandstore.wire.NodeId;
+
+/**
+ * A short confined session with the lab of another process. Its side panel is that of its start.
+ */
+public final class AttachedConfinedSession implements ConfinedSession {
+  private static final long PEEK_SECONDS = 10;
+
+  private final Channels channels;
+  private final SidePanel sidePanel;
+
+  private AttachedConfinedSession(Channels channels) {
+    this.channels = channels;
+    sidePanel = SidePanelCodec.of(peek(channels).getSheet());
+  }
+
+  /**
+   * Joins the lab that holds a home now.
+   *
+   * @throws sandstore.lab.syntax.UsageException if no lab runs there, or it does not answer
+   */
+  public static ConfinedSession connect(Path home) throws InterruptedException {
+    Channels channels;
+    try {
+      String hint = "start lab in a terminal, with the same --home, and try again";
+      String holder =
+          LabHome.holder(home)
+              .orElseThrow(() -> new UsageException("no lab runs on " + home, hint));
+      channels = AttachedLab.openChannels(AttachedLab.awaitAddress(home, holder));
+    } catch (IOException e) {
+      throw AttachedLab.cannotJoin(home, String.valueOf(e.getMessage()));
+    }
+    try {
+      return new AttachedConfinedSession(channels);
+    } catch (StatusRuntimeException e) {
+      channels.close();
+      boolean older = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+      throw AttachedLab.cannotJoin(
+          home, older ? "it has an older version; start it again" : "it does not answer");
+    }
+  }
+
+  private static WatchResponse peek(Channels channels) {
+    return LabServiceGrpc.newBlockingStub(channels.free(NodeId.LAB))
+        .withDeadlineAfter(PEEK_SECONDS, TimeUnit.SECONDS)
+        .peek(WatchRequest.getDefaultInstance());
+  }
+
+  @Override
+  public CommandResult run(String line, boolean readOnly, Consumer<Reply> replies) {
+    RemoteCommand command = new RemoteCommand(replies);
+    command.start(
+        LabServiceGrpc.newStub(channels.free(NodeId.LAB))::runConfined,
+        Typed.newBuilder().setLine(line).setOnlyLooks(readOnly).build());
+    CommandResult result = command.await();
+    command.finish();
+    return result;
+  }
+
+  @Override
+  public long lastEvent() {
+    try {
+      return peek(channels).getOrder();
+    } catch (StatusRuntimeException gone) {
+      return 0;
+    }
+  }
+
+  @Override
+  public SidePanel sidePanel() {
+    return sidePanel;
+  }
+
+  @Override
+  public void close() {
+    channels.close();
+  }
+}

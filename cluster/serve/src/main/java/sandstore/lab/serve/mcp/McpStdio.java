@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.serve.mcp;
+
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCMessage;
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCNotification;
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCRequest;
+import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
+import io.modelcontextprotocol.modern.McpSchema.ErrorCodes;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import sandstore.lab.CommandCatalog;
+import sandstore.lab.attach.ConfinedSession;
+import sandstore.wire.transport.DaemonThreads;
+
+/**
+ * MCP over two streams, with one message on each line. Requests run side by side, and the client
+ * can cancel them.
+ */
+public final class McpStdio {
+  private static final int MAX_WAITING = 64;
+
+  private final McpDispatcher dispatcher;
+  private final PrintStream out;
+  private final Map<Object, Future<?>> unanswered = new ConcurrentHashMap<>();
+  private final ExecutorService threads =
+      new ThreadPoolExecutor(
+          ToolRunner.THREADS,
+          ToolRunner.THREADS,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(MAX_WAITING),
+          new DaemonThreads("mcp-request"));
+
+  private McpStdio(McpDispatcher dispatcher, PrintStream out) {
+    this.dispatcher = dispatcher;
+    this.out = out;
+  }
+
+  /**
+   * Serves until the input ends or the output fails. Requests that still run then get one time
+   * limit to finish.
+   *
+   * @param act whether to offer the tools that change the cluster
+   */
+  public static void serve(
+      ConfinedSession.Connector lab, boolean act, InputStream in, PrintStream out)
+      throws IOException, InterruptedException {
+    try (ToolRunner runner = new ToolRunner(lab, ToolRunner.TIME_LIMIT)) {
+      McpCatalog catalog = McpCatalog.of(CommandCatalog.load()::spec, act);
+      new McpStdio(new McpDispatcher(catalog, runner), out).readAll(new BufferedInputStream(in));
+    }
+  }
+
+  private void readAll(InputStream in) throws IOException, InterruptedException {
+    try {
+      for (byte[] line = readLine(in); line.length > 0 && !out.checkError(); line = readLine(in)) {
+        receive(line);
+      }
+      threads.shutdown();
+      threads.awaitTermination(ToolRunner.TIME_LIMIT.toSeconds() + 1, TimeUnit.SECONDS);
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  /** Skips blank lines, and keeps one byte more than a message may have. Empty at the end. */
+  private static byte[] readLine(InputStream in) throws IOException {
+    int next = in.read();
+    while (Character.isWhitespace(next)) {
+      next = in.read();
+    }
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    for (; next >= 0 && next != '\n'; next = in.read()) {
+      if (line.size() <= McpDispatcher.MAX_MESSAGE_BYTES) {
+        line.write(next);
+      }
+    }
+    return line.toByteArray();
+  }
+
+  private void receive(byte[] line) {
+    try {
+      JSONRPCMessage message = McpDispatcher.parse(line);
+      if (message instanceof JSONRPCRequest request) {
+        start(request);
+      } else if (message instanceof JSONRPCNotification note
+          && note.method().equals("notifications/cancelled")) {
+        Optional.ofNullable(McpDispatcher.field(note.params(), "requestId"))
+            .map(unanswered::remove)
+            .ifPresent(call -> call.cancel(true));
+      }
+    } catch (McpDispatcher.BadMessageException e) {
+      send(e.response);
+    }
+  }
+
+  private void start(JSONRPCRequest request) {
+    FutureTask<Boolean> call = new FutureTask<>(() -> answer(request), true);
+    if (unanswered.putIfAbsent(request.id(), call) != null) {
+      // With the id, the client would take this for the answer to the first request.
+      send(McpDispatcher.refusal(null, ErrorCodes.INVALID_REQUEST, "another request has this id"));
+      return;
+    }
+    try {
+      threads.execute(call);
+    } catch (RejectedExecutionException e) {
+      unanswered.remove(request.id());
+      send(
+          McpDispatcher.refusal(
+              request.id(), ErrorCodes.INTERNAL_ERROR, "too many requests are waiting"));
+    }
+  }
+
+  private void answer(JSONRPCRequest request) {
+    JSONRPCResponse response = dispatcher.answer(request);
+    if (unanswered.remove(request.id()) != null) {
+      send(response);
+    }
+  }
+
+  private synchronized void send(JSONRPCResponse response) {
+    out.writeBytes((McpJson.write(response) + "\n").getBytes(StandardCharsets.UTF_8));
+    out.flush();
+  }
+}

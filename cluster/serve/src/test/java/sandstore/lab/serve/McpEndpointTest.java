@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class McpEndpointTest {
+  @TempDir Path folder;
+
+  private static ServedLab.Answer call(ServedLab lab, String key, String tool, String... more)
+      throws IOException {
+    String body =
+        """
+    {"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"%s","arguments":{"remote":"/a"},
+     "_meta":{"io.modelcontextprotocol/protocolVersion":"2026-07-28",
+              "io.modelcontextprotocol/clientCapabilities":{}}}}
+    """
+            .formatted(tool);
+    var usual =
+        Stream.of(
+            "content-type",
+            "application/json",
+            "mcp-protocol-version",
+            "2026-07-28",
+            "mcp-method",
+            "tools/call",
+            "mcp-name",
+            tool);
+    return lab.api(
+        key, "POST", "/mcp", body, Stream.concat(usual, Stream.of(more)).toArray(String[]::new));
+  }
+
+  @Test
+  void onlyAProperRequestWithTheActingKeyChangesTheStore() throws IOException {
+    try (ServedLab lab = new ServedLab(folder, "up basic")) {
+      assertThat(call(lab, "mcp", "ls").body()).contains("serve mcp");
+      assertThat(lab.ok("serve mcp"))
+          .contains(lab.server().settings.token("mcp"))
+          .doesNotContain(lab.server().settings.token("mcp-act"));
+      assertThat(lab.send("POST", "/mcp", Map.of(), "{}").status()).isEqualTo(401);
+      assertThat(call(lab, "api", "mkdir").status()).isEqualTo(403);
+      assertThat(call(lab, "mcp", "mkdir").status()).isEqualTo(400);
+      assertThat(lab.api("mcp-act", "POST", "/api/run", "mkdir /a").status()).isEqualTo(403);
+      assertThat(lab.api("mcp", "GET", "/mcp", "").status()).isEqualTo(405);
+      assertThat(
+              lab.api(
+                      "mcp",
+                      "POST",
+                      "/mcp",
+                      " ".repeat(200_000),
+                      "content-type",
+                      "application/json")
+                  .status())
+          .isEqualTo(413);
+      var refusals =
+          Map.of(
+              "origin",
+              403,
+              "host",
+              403,
+              "content-type",
+              415,
+              "mcp-name",
+              400,
+              "mcp-method",
+              400,
+              "mcp-protocol-version",
+              400);
+      for (var header : refusals.entrySet()) {
+        assertThat(call(lab, "mcp-act", "mkdir", header.getKey(), "other.invalid").status())
+            .as(header.getKey())
+            .isEqualTo(header.getValue());
+      }
+      assertThat(call(lab, "mcp", "ls").body()).contains("\"isError\":true");
+
+      assertThat(call(lab, "mcp-act", "mkdir").body()).contains("\"isError\":false");
+      assertThat(call(lab, "mcp", "ls").body()).contains("\"isError\":false");
+    }
+  }
+}

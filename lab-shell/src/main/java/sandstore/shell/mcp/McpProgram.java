@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.mcp;
+
+import ch.qos.logback.classic.BasicConfigurator;
+import ch.qos.logback.classic.LoggerContext;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import sandstore.lab.attach.AttachedConfinedSession;
+import sandstore.lab.serve.mcp.McpStdio;
+import sandstore.log.LogFile;
+
+/**
+ * Runs {@code lab mcp}. It writes no file, so it can start before the first lab.
+ *
+ * @param act whether the assistant may change the cluster
+ */
+public record McpProgram(Path home, boolean act) {
+  /** Serves until standard input ends. Only the protocol goes to {@code out}. */
+  public void serve(PrintStream out) throws IOException, InterruptedException {
+    System.setOut(System.err); // for the log, and for all that a library may print
+    logWarningsToConsole();
+    if (System.console() != null) {
+      System.err.println(
+          "lab: waiting for an assistant; lab mcp --config prints its settings; Ctrl-D ends");
+    }
+    McpStdio.serve(() -> AttachedConfinedSession.connect(home), act, System.in, out);
+  }
+
+  /** Assistants keep the standard error of a server in their own log. */
+  private static void logWarningsToConsole() {
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      context.reset();
+      BasicConfigurator console = new BasicConfigurator();
+      console.setContext(context);
+      console.configure(context);
+    }
+    LogFile.level("", "WARN");
+  }
+
+  /**
+   * The settings with which assistants start this program. They do not pass on the shell's
+   * environment.
+   */
+  public String settings() {
+    List<String> command = new ArrayList<>();
+    String java = System.getenv().getOrDefault("JAVA_HOME", "");
+    if (!java.isEmpty()) {
+      command.addAll(List.of("env", "JAVA_HOME=" + java));
+    }
+    command.addAll(List.of(launcher(), "mcp", "--home", home.toString()));
+    if (act) {
+      command.add("--act");
+    }
+    return AssistantSettings.of(command);
+  }
+
+  private static String launcher() {
+    String root = System.getProperty("lab.root");
+    if (root == null) {
+      return "lab";
+    }
+    boolean packaged = Files.exists(Path.of(root, "lab.jar"));
+    return Path.of(root, packaged ? "lab" : "lab-shell/lab").toString();
+  }
+}
