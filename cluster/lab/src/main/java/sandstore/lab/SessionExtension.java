@@ -1,6 +1,7 @@
 package sandstore.lab;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.syntax.UsageException;
@@ -19,6 +20,11 @@ public interface SessionExtension extends AutoCloseable {
   /** The text to show beside a live view. May be called at any time. */
   default SidePanel sidePanel() {
     return SidePanel.NONE;
+  }
+
+  /** The questions that a class can answer now, or has just answered; oldest first. */
+  default List<ClassPoll> polls() {
+    return List.of();
   }
 
   /** A local file that the extension provides, by its name without folders. */

@@ -1,5 +1,7 @@
 package sandstore.shell.input;
 
+import sandstore.lab.syntax.CommandLineParser;
+
 /**
  * A possible completion.
  *
@@ -9,6 +11,14 @@ package sandstore.shell.input;
  * @param whole the word is complete, and a space may follow
  */
 public record CompletionOffer(String value, String shown, String about, boolean whole) {
+  /** The line with this offer in place of its last word. */
+  public String applyTo(String line) {
+    String word = value.matches("[\\w/.,<>=|-]+") ? value : CommandLineParser.quoted(value);
+    return line.substring(0, TypedWords.before(line, line.length()).start())
+        + word
+        + (whole ? " " : "");
+  }
+
   static CompletionOffer of(String value) {
     return new CompletionOffer(value, value, "", true);
   }

@@ -92,9 +92,8 @@ public record Moment(
     return sentences;
   }
 
-  /** Seconds from the first saved event to this one. */
+  /** Seconds from the first event to this one. */
   public double seconds(LabEvent event) {
-    long zero = timeline.event(timeline.first()).map(LabEvent::receivedNanos).orElse(0L);
-    return (event.receivedNanos() - zero) / 1e9;
+    return (event.receivedNanos() - timeline.originNanos()) / 1e9;
   }
 }

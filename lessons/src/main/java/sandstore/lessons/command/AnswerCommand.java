@@ -15,14 +15,14 @@ import sandstore.lessons.engine.LessonSession;
     description = "In a lesson: answers the question. You can also type only the letter.",
     footer = {
       "You cannot change an answer. In a lesson for a class (lesson start --present), type each",
-      "letter with its number of votes.",
+      "letter with its number of votes. answer alone counts the answers from the page of serve web.",
       "",
       "  answer b",
       "  b",
       "  a 12 b 7"
     })
 public final class AnswerCommand implements LabCommand {
-  @Parameters(paramLabel = "LETTER", arity = "1..*", description = "a, b, c ..")
+  @Parameters(paramLabel = "LETTER", arity = "0..*", description = "a, b, c ..")
   private List<String> words = List.of();
 
   @Override

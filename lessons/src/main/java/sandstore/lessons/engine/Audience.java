@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import sandstore.lab.ClassPoll;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
@@ -12,6 +13,7 @@ import sandstore.lessons.script.TypedLine;
 /** A class that watches a lesson: its votes, and the solution lines that it has seen. */
 final class Audience {
   private final boolean present;
+  private final Map<String, ClassPoll> polls = new ConcurrentHashMap<>();
   private final Map<String, RaisedHands> votes = new ConcurrentHashMap<>();
   private final Map<String, Integer> linesShown = new ConcurrentHashMap<>();
 
@@ -27,7 +29,8 @@ final class Audience {
   }
 
   /**
-   * Reads the answer to a question: one letter, or the votes of the class.
+   * Reads the answer to a question: one letter, or the votes of the class. It closes the poll, and
+   * adds its votes.
    *
    * @return the letter that got most votes
    * @throws UsageException if the words are no answer to this question; nothing is changed then
@@ -37,7 +40,13 @@ final class Audience {
       throw new UsageException(
           "type one letter", "the votes of a class are counted after lesson start --present");
     }
-    RaisedHands votesNow = RaisedHands.read(words);
+    ClassPoll poll = poll(question);
+    if (words.isEmpty() && poll.answers() == 0) {
+      throw new UsageException(
+          present ? "no browser has answered yet" : "the letter is missing",
+          "answer " + String.join(", ", question.choices().keySet()));
+    }
+    RaisedHands votesNow = words.isEmpty() ? new RaisedHands(Map.of()) : RaisedHands.read(words);
     for (String choice : votesNow.byChoice().keySet()) {
       if (!question.choices().containsKey(choice)) {
         throw new UsageException(
@@ -45,10 +54,35 @@ final class Audience {
             "choices are " + String.join(", ", question.choices().keySet()));
       }
     }
-    if (votesNow.all() > 1) {
-      votes.put(question.id(), votesNow);
+    // A letter alone is the teacher's decision, and no vote.
+    RaisedHands all =
+        new RaisedHands(poll.close(words.size() == 1 ? Map.of() : votesNow.byChoice()));
+    if (all.all() > 1) {
+      votes.put(question.id(), all);
     }
-    return votesNow.mostVoted();
+    return (words.size() == 1 ? votesNow : all).mostVoted();
+  }
+
+  /**
+   * The answers from browsers. A poll without answers begins again when the question gets its
+   * values.
+   */
+  ClassPoll poll(ScreenPart.Question question) {
+    return polls.compute(
+        question.id(),
+        (id, old) ->
+            old != null
+                    && (old.answers() > 0
+                        || (old.question().equals(question.text())
+                            && old.choices().equals(question.choices())))
+                ? old
+                : new ClassPoll(question.text(), question.choices()));
+  }
+
+  /** The poll of a question, if it is closed and has votes. */
+  Optional<ClassPoll> closedPoll(ScreenPart.Question question) {
+    return Optional.ofNullable(polls.get(question.id()))
+        .filter(poll -> !poll.result().orElse(Map.of()).isEmpty());
   }
 
   /** The votes for this question; empty if only a letter was typed. */
@@ -84,6 +118,7 @@ final class Audience {
   /** Forgets all votes and shown lines, because the screen starts again. */
   void reset() {
     votes.clear();
+    polls.clear();
     linesShown.clear();
   }
 }

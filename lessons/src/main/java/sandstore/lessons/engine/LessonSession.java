@@ -1,12 +1,15 @@
 package sandstore.lessons.engine;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.ClassPoll;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.Lab;
@@ -150,7 +153,7 @@ public final class LessonSession implements SessionExtension {
       goOn(context);
     } else if (task.get().byLearner()) {
       throw new UsageException(
-          "this task is not done yet; it waits for: " + missing(task.get()),
+          "this task is not done yet; these checks are open: " + missing(task.get()),
           "task shows it again; hint helps; lesson reset starts the screen again");
     } else {
       player.playToNextInput(context); // checks again
@@ -298,7 +301,7 @@ public final class LessonSession implements SessionExtension {
   public synchronized void answer(CommandContext context, List<String> typed)
       throws InterruptedException {
     ScreenPart.Question question = here(openQuestion(), "there is no question here");
-    String choice = audience.readAnswer(question, RaisedHands.words(typed));
+    String choice = audience.readAnswer(shown(question), RaisedHands.words(typed));
     List<CheckEvent> results = checks.evaluator().answer(question.id(), Optional.of(choice));
     if (question.when().isPresent()) {
       texts.print(context, texts.noted(shown(question), choice));
@@ -373,6 +376,24 @@ public final class LessonSession implements SessionExtension {
   @Override
   public SidePanel sidePanel() {
     return new SidePanelWriter(player).write(position());
+  }
+
+  @Override
+  public List<ClassPoll> polls() {
+    if (!audience.isPresent()) {
+      return List.of();
+    }
+    int screen = position.screen();
+    Optional<String> open = openQuestion().map(ScreenPart.Question::id);
+    List<ClassPoll> polls = new ArrayList<>();
+    for (var question : Iterables.filter(values.shown(screen), ScreenPart.Question.class)) {
+      if (open.equals(Optional.of(question.id()))) {
+        polls.add(audience.poll(question));
+      } else {
+        audience.closedPoll(question).ifPresent(polls::add);
+      }
+    }
+    return polls;
   }
 
   @Override

@@ -107,6 +107,9 @@ record LessonText(IntSupplier columns, Audience audience) {
     String how = audience.isPresent() ? "  votes, as a 12 b 7, or " : "  type ";
     String later = question.when().isPresent() ? "; you see the result after the task" : "";
     lines.add(Style.DIM.of(how + choices(question) + later));
+    if (audience.isPresent()) {
+      lines.add(Style.DIM.of("  with serve web, type answer to count the answers from browsers"));
+    }
     return lines;
   }
 

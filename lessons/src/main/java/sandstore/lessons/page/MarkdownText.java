@@ -33,7 +33,7 @@ public final class MarkdownText {
   private static final int NARROWEST = 20;
 
   private static final List<Extension> TABLES = List.of(TablesExtension.create());
-  private static final Parser PARSER = Parser.builder().extensions(TABLES).build();
+  static final Parser PARSER = Parser.builder().extensions(TABLES).build();
 
   private MarkdownText() {}
 

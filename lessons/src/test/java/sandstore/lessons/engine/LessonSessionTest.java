@@ -178,7 +178,7 @@ class LessonSessionTest {
   void helpComesInStepsAndWhatIsMissingIsSaid() {
     types("lesson start sums.md; a; next; a");
 
-    assertThat(types("next")).isEqualTo("this task is not done yet; it waits for: led");
+    assertThat(types("next")).isEqualTo("this task is not done yet; these checks are open: led");
     assertThat(types("hint")).contains("hint 1 of 2", "Think.");
     assertThat(types("hint")).contains("hint 2 of 2", "kill leader");
     assertThat(types("hint")).contains("hint 2 of 2");

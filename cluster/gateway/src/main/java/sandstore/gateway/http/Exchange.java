@@ -5,6 +5,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,8 @@ public final class Exchange {
     String method();
 
     boolean isTls();
+
+    InetAddress peer();
 
     /** The path and the query, as they were sent. */
     String target();
@@ -76,6 +79,11 @@ public final class Exchange {
 
   public String method() {
     return connection.method();
+  }
+
+  /** Whether the request came over loopback. */
+  public boolean isLocal() {
+    return connection.peer().isLoopbackAddress();
   }
 
   /** Whether the method is GET or HEAD. */

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,11 @@ public final class JdkServer implements HttpListener.Server {
     @Override
     public boolean isTls() {
       return exchange instanceof HttpsExchange;
+    }
+
+    @Override
+    public InetAddress peer() {
+      return exchange.getRemoteAddress().getAddress();
     }
 
     @Override

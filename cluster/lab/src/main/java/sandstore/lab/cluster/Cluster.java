@@ -34,6 +34,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
 import sandstore.proto.HoldRule;
 import sandstore.proto.InvariantJudged;
+import sandstore.proto.NoteAdded;
 import sandstore.proto.Orders;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
@@ -320,6 +321,11 @@ public final class Cluster implements AutoCloseable {
   /** Reports the verdict on an invariant as an event. */
   public void reportVerdict(InvariantJudged judged) {
     labEvents.report(Event.newBuilder().setInvariantJudged(judged));
+  }
+
+  /** Adds a note of the user to the events. */
+  public void reportNote(NoteAdded note) {
+    labEvents.report(Event.newBuilder().setNoteAdded(note));
   }
 
   /**

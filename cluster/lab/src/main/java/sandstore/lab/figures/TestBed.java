@@ -56,7 +56,7 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
   }
 
   /** Processor time of this process and of all nodes, in seconds. */
-  static double cpuSeconds(Cluster cluster) {
+  public static double cpuSeconds(Cluster cluster) {
     return pids(cluster).stream().mapToDouble(ProcessMeter::cpuSeconds).sum();
   }
 

@@ -21,6 +21,7 @@ public final class EventLog implements EventTimeline {
   private ClusterView newest;
   private long begin = 1;
   private long last;
+  private long originNanos;
   private @Nullable RetainedEvents retained;
 
   /** When {@link #awaitAfter} was last called. */
@@ -44,6 +45,9 @@ public final class EventLog implements EventTimeline {
       retained = null;
     }
     last = event.order();
+    if (last == begin) {
+      originNanos = event.receivedNanos();
+    }
     LabEvent dropped = ring[slot(last)];
     if (dropped != null && last - ring.length >= begin) {
       retained = retained == null ? new RetainedEvents() : retained;
@@ -60,6 +64,11 @@ public final class EventLog implements EventTimeline {
   @Override
   public synchronized List<LabEvent> retained() {
     return retained == null ? List.of() : retained.all();
+  }
+
+  @Override
+  public synchronized long originNanos() {
+    return originNanos;
   }
 
   private int slot(long order) {

@@ -24,6 +24,13 @@ public interface EventTimeline {
    */
   ClusterView viewAt(long order);
 
+  /**
+   * Second 0 of the clock that views show, in the lab's nanoseconds: the time of the first event.
+   */
+  default long originNanos() {
+    return event(first()).map(LabEvent::receivedNanos).orElse(0L);
+  }
+
   /** Some events from before {@link #first}, oldest first; see {@link RetainedEvents}. */
   default List<LabEvent> retained() {
     return List.of();

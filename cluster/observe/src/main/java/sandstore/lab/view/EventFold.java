@@ -98,7 +98,7 @@ public final class EventFold {
       case NODE_SPAWNED, NODE_EXITED, NODE_PAUSED, NODE_RESUMED, NODE_LEFT -> {}
       case FAULT_SET, FAULT_CLEARED, INVARIANT_JUDGED -> {}
       case OPERATION_INVOKED, OPERATION_OK, OPERATION_FAILED, OPERATION_UNKNOWN -> {}
-      case REQUEST_SERVED, REQUESTS_COUNTED -> {}
+      case REQUEST_SERVED, REQUESTS_COUNTED, NOTE_ADDED -> {}
       // An event of a later version.
       case KIND_NOT_SET -> {}
       default -> throw new IllegalStateException("the fold has no case for " + e.getKindCase());

@@ -18,7 +18,7 @@ import sandstore.wire.TlsCredentials;
  * The texts that {@code serve} prints. Each is a template in the resources of this package. A line
  * with {@code @AUTHORITY@} is only for TLS.
  */
-record ClientSettings(RunningServer server, AccessKey key) {
+record ClientSettings(RunningServer server, AccessKey key, boolean act) {
   String overview(List<String> kinds) throws IOException {
     StringBuilder text = new StringBuilder();
     for (String kind : kinds) {
@@ -47,6 +47,10 @@ record ClientSettings(RunningServer server, AccessKey key) {
         .replace("@SECRET@", key.secret())
         .replace("@API@", server.settings.token("api"))
         .replace("@READER@", server.settings.token("api-reader"))
+        .replace("@LOCAL@", names.address())
+        .replace("@WEB@", server.settings.token("web"))
+        .replace("@VIEWER@", server.settings.token("web-reader"))
+        .replace("@MCP@", server.settings.token(act ? "mcp-act" : "mcp"))
         .replace("@METRICS@", server.settings.token("metrics"))
         .replace(
             "'@AUTHORITY@'",

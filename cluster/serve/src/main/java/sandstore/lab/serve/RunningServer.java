@@ -9,14 +9,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import sandstore.gateway.auth.SignatureV4;
+import org.jspecify.annotations.Nullable;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.HostNames;
 import sandstore.gateway.http.HttpListener;
@@ -27,6 +30,8 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabServer;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.serve.WebPage.Permission;
+import sandstore.lab.serve.mcp.McpEndpoint;
 import sandstore.lab.serve.metrics.MetricsPage;
 import sandstore.lab.serve.metrics.RequestMetrics;
 import sandstore.lab.serve.rest.RestApi;
@@ -41,10 +46,11 @@ import sandstore.wire.object.ObjectKeys;
  * request with a signature of S3 goes to S3, so a bucket may be named {@code api}.
  */
 final class RunningServer implements LabServer {
+  /** What {@code serve all} starts: the interfaces for programs. */
   static final List<String> INTERFACES = List.of("s3", "api", "metrics");
 
   /** Shorter than the time for which an upload to the store may make no progress. */
-  private static final Duration SILENCE = Duration.ofSeconds(15);
+  static final Duration SILENCE = Duration.ofSeconds(15);
 
   /**
    * Below the ports that systems give to outgoing connections, so that the port is still free at
@@ -66,6 +72,9 @@ final class RunningServer implements LabServer {
   private final S3Handler s3;
   private final RestApi api;
   private final MetricsPage metrics;
+  private volatile @Nullable McpEndpoint mcp;
+  private volatile @Nullable WebPage page;
+  private volatile @Nullable RoomServer room;
 
   RunningServer(Lab lab, ServerBinding binding) throws IOException {
     this.lab = lab;
@@ -111,12 +120,40 @@ final class RunningServer implements LabServer {
         : Optional.empty();
   }
 
-  void enable(List<String> interfaces) {
+  synchronized void enable(List<String> interfaces) {
     for (String kind : interfaces) {
+      if (kind.equals("mcp") && mcp == null) {
+        mcp = new McpEndpoint(lab);
+      }
+      if (kind.equals("web") && page == null) {
+        page =
+            ServiceLoader.load(WebPage.Factory.class)
+                .findFirst()
+                .orElseThrow(() -> new UsageException("only the lab's shell has the web page"))
+                .start(lab);
+      }
       if (enabled.add(kind) && kind.equals("s3")) {
         s3.startSweeping();
       }
     }
+  }
+
+  private WebPage page() {
+    return Objects.requireNonNull(page);
+  }
+
+  /** Opens the page to other machines. */
+  synchronized RoomServer openRoom(ServerBinding wanted) throws IOException {
+    RoomServer open = room;
+    if (open == null) {
+      enable(List.of("web"));
+      open = new RoomServer(lab, wanted, settings, page());
+      room = open;
+    } else if (!open.binding.equals(wanted)) {
+      throw new UsageException(
+          "the page is open at " + open.address() + " with other options", "serve stop first");
+    }
+    return open;
   }
 
   HostNames names() {
@@ -127,9 +164,7 @@ final class RunningServer implements LabServer {
     Optional<String> subdomain = names().subdomain(exchange);
     String path = exchange.rawPath();
     String kind =
-        S3Handler.isSigned(exchange) || !subdomain.orElse("").isEmpty()
-            ? "s3"
-            : path.equals("/metrics") ? "metrics" : RestApi.serves(path) ? "api" : "s3";
+        S3Handler.isSigned(exchange) || !subdomain.orElse("").isEmpty() ? "s3" : interfaceOf(path);
     if (exchange.hasOversizedHeaders()) {
       refuse(
           exchange,
@@ -160,23 +195,35 @@ final class RunningServer implements LabServer {
     }
   }
 
+  private static String interfaceOf(String path) {
+    if (path.equals("/metrics") || path.equals("/mcp")) {
+      return path.substring(1);
+    }
+    return (path + "/").startsWith("/web/") ? "web" : RestApi.serves(path) ? "api" : "s3";
+  }
+
   private void handleWithToken(Exchange exchange, String kind)
       throws IOException, InterruptedException {
-    String sent = exchange.header("authorization").replaceFirst("(?i)^Bearer +", "");
-    String token =
-        ServerSettings.TOKENS.stream()
-            .filter(name -> SignatureV4.same(settings.token(name), sent))
-            .findFirst()
-            .orElse("");
-    if (token.isEmpty()) {
+    String token = settings.tokenOf(exchange);
+    if (kind.equals("web")) {
+      boolean act = token.equals("web") && exchange.isLocal();
+      page()
+          .handle(
+              exchange,
+              act
+                  ? Permission.ACT
+                  : token.equals("web-reader") ? Permission.LOOK : Permission.NONE);
+    } else if (token.isEmpty()) {
       RestApi.refuse(
           exchange.set("www-authenticate", "Bearer"),
           401,
           "send the header Authorization: Bearer KEY; serve " + kind + " prints the key");
+    } else if (!token.startsWith(kind) && !(kind.equals("metrics") && token.startsWith("api"))) {
+      RestApi.refuse(exchange, 403, "this key is only for /" + token.replaceFirst("-.*", ""));
     } else if (kind.equals("metrics")) {
       metrics.handle(exchange);
-    } else if (token.equals("metrics")) {
-      RestApi.refuse(exchange, 403, "this key is only for /metrics");
+    } else if (kind.equals("mcp")) {
+      Objects.requireNonNull(mcp).handle(exchange, token.equals("mcp-act"));
     } else {
       api.handle(exchange, !token.equals("api"));
     }
@@ -193,10 +240,13 @@ final class RunningServer implements LabServer {
   @Override
   public Map<String, String> addresses() {
     Map<String, String> addresses = new LinkedHashMap<>();
-    INTERFACES.stream()
+    Stream.concat(INTERFACES.stream(), Stream.of("mcp", "web"))
         .filter(enabled::contains)
         .forEach(
             kind -> addresses.put(kind, names().address() + (kind.equals("s3") ? "" : "/" + kind)));
+    if (room != null) {
+      addresses.put("room", room.address());
+    }
     return addresses;
   }
 
@@ -249,6 +299,15 @@ final class RunningServer implements LabServer {
     listener.close();
     s3.close();
     requests.close();
+    if (room != null) {
+      room.close();
+    }
+    if (page != null) {
+      page.close();
+    }
+    if (mcp != null) {
+      mcp.close();
+    }
     stopped.countDown();
   }
 }

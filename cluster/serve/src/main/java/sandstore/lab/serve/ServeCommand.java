@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +23,14 @@ import sandstore.lab.syntax.UsageException;
 @Command(
     name = "serve",
     headerHeading = "Cluster",
-    description = "Lets other programs use the cluster: S3, a REST API, Prometheus metrics.",
+    description = "Serves the cluster: a web page, S3, a REST API, Prometheus metrics, MCP.",
     footer = {
       "The port and the keys are the same at the next start. In faults and holds, the S3 server has",
       "the name s3. why request explains a slow or failed request. After the first S3 write, the",
       "first release of the lab no longer opens this home.",
       "",
+      "  serve web",
+      "  serve web --bind 0.0.0.0",
       "  serve s3",
       "  serve s3 --config rclone",
       "  serve metrics",
@@ -40,7 +43,7 @@ public final class ServeCommand implements LabCommand {
       paramLabel = "WHAT",
       arity = "0..1",
       completionCandidates = Kinds.class,
-      description = "s3, api, metrics, all (the default), or stop")
+      description = "s3, api, metrics, all (these three; the default), web, mcp, or stop")
   private String what = "all";
 
   @Option(
@@ -51,6 +54,12 @@ public final class ServeCommand implements LabCommand {
 
   @Option(names = "--wait", description = "stay until Ctrl-C or SIGTERM")
   private boolean stay;
+
+  @Option(names = "--act", description = "for mcp: print the key that may change the cluster")
+  private boolean act;
+
+  @Option(names = "--plain", description = "for web --bind: no TLS")
+  private boolean plain;
 
   @Option(
       names = "--config",
@@ -69,7 +78,7 @@ public final class ServeCommand implements LabCommand {
   @Option(
       names = "--bind",
       paramLabel = "ADDRESS",
-      description = "an address other than loopback; needs --tls")
+      description = "an address other than loopback; needs --tls, except for web")
   private @Nullable String bind;
 
   @Option(
@@ -89,7 +98,7 @@ public final class ServeCommand implements LabCommand {
   static final class Kinds implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of("s3", "api", "metrics", "all", "stop").iterator();
+      return List.of("s3", "api", "metrics", "web", "mcp", "all", "stop").iterator();
     }
   }
 
@@ -132,6 +141,13 @@ public final class ServeCommand implements LabCommand {
             client + " does not use " + what, "serve " + needed + " --config " + client);
       }
     }
+    if (act && !what.equals("mcp")) {
+      throw new UsageException("--act is for MCP", "serve mcp --act");
+    }
+    if (plain && (!isForRoom() || certificates != null)) {
+      throw new UsageException(
+          "--plain is for the page in a room, without --tls", "serve web --bind 0.0.0.0 --plain");
+    }
     boolean own = RunningServer.of(context.lab()).isEmpty();
     RunningServer server = start(context);
     if (own && !context.isTrusted()) { // the server of a lesson ends with its cluster
@@ -140,8 +156,9 @@ public final class ServeCommand implements LabCommand {
           .cluster()
           .ifPresent(cluster -> cluster.resource(RunningServer.class, c -> server));
     }
+    List<String> invitation = isForRoom() ? openRoom(context, server, own) : List.of();
     server.enable(kinds);
-    var settings = new ClientSettings(server, server.settings.pair(pair));
+    var settings = new ClientSettings(server, server.settings.pair(pair), act);
     if (!context.isTrusted()) { // a lesson may be on a projector
       context.result(
           "serve",
@@ -150,15 +167,46 @@ public final class ServeCommand implements LabCommand {
     } else {
       Map<String, Object> fields = settings.fields();
       List<String> text =
-          (client == null ? settings.overview(kinds) : settings.of(client)).lines().toList();
+          isForRoom()
+              ? invitation
+              : (client == null ? settings.overview(kinds) : settings.of(client)).lines().toList();
       fields.put("lines", text);
       context.result("serve", fields, text);
     }
     if (context.lab().cluster().isEmpty()) {
-      context.note("no cluster is up, so requests for files get 503; up starts one");
+      context.note(
+          "no cluster is up"
+              + (what.equals("web") ? "" : ", so requests for files get 503")
+              + "; up starts one");
     }
     if (stay) {
       awaitStop(server, own);
+    }
+  }
+
+  private boolean isForRoom() {
+    return what.equals("web") && bind != null;
+  }
+
+  private List<String> openRoom(CommandContext context, RunningServer server, boolean own)
+      throws IOException {
+    try {
+      InetAddress address = address();
+      Optional<Path> tls =
+          plain
+              ? Optional.empty()
+              : Optional.of(
+                  certificates == null
+                      ? RoomServer.ownCertificates(context.lab())
+                      : context.local(certificates));
+      return server
+          .openRoom(new ServerBinding(address, port, RoomServer.hosts(address, hosts), tls))
+          .invitation();
+    } catch (IOException | UsageException e) {
+      if (own) {
+        server.close();
+      }
+      throw e;
     }
   }
 
@@ -185,14 +233,18 @@ public final class ServeCommand implements LabCommand {
           "a lesson may serve only this machine", "let the learner type --bind and --host");
     }
     var wanted =
-        new ServerBinding(
-            address(), port, hosts, Optional.ofNullable(certificates).map(context::local));
+        isForRoom()
+            ? new ServerBinding(
+                InetAddress.getByName("127.0.0.1"), null, List.of(), Optional.empty())
+            : new ServerBinding(
+                address(), port, hosts, Optional.ofNullable(certificates).map(context::local));
+    wanted.requireTlsBeyondLoopback();
     synchronized (context.lab().server()) {
       RunningServer running = RunningServer.of(context.lab()).orElse(null);
       if (running == null) {
         running = new RunningServer(context.lab(), wanted);
         context.lab().server().set(running);
-      } else if (differs(running, wanted)) {
+      } else if (!isForRoom() && differs(running, wanted)) {
         throw new UsageException(
             "the server runs at " + running.names().address() + " with other options",
             "serve stop first");

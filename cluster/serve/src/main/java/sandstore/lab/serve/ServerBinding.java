@@ -28,11 +28,7 @@ record ServerBinding(
     if (port != null && (port < 0 || port > 65_535)) {
       throw new UsageException("a port is a number up to 65535", "serve s3 --port 9000");
     }
-    if (!address.isLoopbackAddress() && certificates.isEmpty()) {
-      throw new UsageException(
-          "other machines can reach " + address.getHostAddress() + ", so it needs certificates",
-          "certs keys makes them; then add --tls keys");
-    }
+
     hosts = hosts.stream().map(host -> host.toLowerCase(Locale.ROOT)).toList();
     for (String host : hosts) {
       if (!InternetDomainName.isValid(host) && !InetAddresses.isUriInetAddress(host)) {
@@ -40,6 +36,15 @@ record ServerBinding(
             Style.sanitize(host) + " is not a host name",
             "give it without scheme and port: --host lab.example");
       }
+    }
+  }
+
+  /** Refuses an address that other machines can reach without TLS. */
+  void requireTlsBeyondLoopback() {
+    if (!address.isLoopbackAddress() && certificates.isEmpty()) {
+      throw new UsageException(
+          "other machines can reach " + address.getHostAddress() + ", so it needs certificates",
+          "certs keys makes them; then add --tls keys");
     }
   }
 

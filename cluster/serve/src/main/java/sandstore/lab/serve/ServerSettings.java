@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Properties;
 import java.util.TreeMap;
 import sandstore.gateway.auth.AccessKey;
+import sandstore.gateway.auth.SignatureV4;
+import sandstore.gateway.http.Exchange;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
@@ -21,7 +23,8 @@ final class ServerSettings {
   /** The key pairs of S3. The last may only read. */
   static final List<String> PAIRS = List.of("main", "second", "reader");
 
-  static final List<String> TOKENS = List.of("api", "api-reader", "metrics");
+  static final List<String> TOKENS =
+      List.of("api", "api-reader", "metrics", "mcp", "mcp-act", "web", "web-reader");
 
   private static final int MAX_BYTES = 1 << 16;
 
@@ -77,6 +80,15 @@ final class ServerSettings {
 
   String token(String name) {
     return values.getProperty("token." + name);
+  }
+
+  /** The name of the token that a request carries; empty if it has none of them. */
+  String tokenOf(Exchange exchange) {
+    String sent = exchange.header("authorization").replaceFirst("(?i)^Bearer +", "");
+    return TOKENS.stream()
+        .filter(name -> SignatureV4.same(token(name), sent))
+        .findFirst()
+        .orElse("");
   }
 
   void save(int port) throws IOException {

@@ -64,7 +64,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
       Files.write(file, frame(at).lines(), UTF_8);
     } else {
       throw new UsageException(
-          file.getFileName() + " has no known extension", "use .png, .svg, .txt or .cast");
+          file.getFileName() + " has no known extension", "use .png, .svg, .txt, .cast or .html");
     }
   }
 

@@ -4,28 +4,36 @@ import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
 import sandstore.shell.view.draw.FrameSize;
+import sandstore.shell.web.EventRedactor;
+import sandstore.shell.web.ReplayFile;
 
 /** Writes a view as a picture or a film. */
 @AutoService(LabCommand.class)
 @Command(
     name = "export",
     headerHeading = "Looking",
-    description = "Writes a view to a file: a picture (.png .svg .txt), or a film (.cast).",
+    description =
+        "Writes a picture (.png .svg .txt), a film (.cast), or a replay for browsers (.html).",
     footer = {
       "A .cast is for asciinema, and shows all that the lab still remembers.",
+      "A .html has all views in one file that plays offline; run.html#t=12.5 opens it at that second.",
       "",
       "  export /tmp/now.png",
-      "  export /tmp/story.txt messages --size 160x60"
+      "  export /tmp/story.txt messages --size 160x60",
+      "  export /tmp/run.html --from 10s --to 30s"
     })
 public final class ExportCommand implements LabCommand {
   @Parameters(index = "0", paramLabel = "FILE", description = "a local file")
@@ -49,10 +57,29 @@ public final class ExportCommand implements LabCommand {
   @Option(names = "--theme", paramLabel = "THEME", defaultValue = "", description = "as of watch")
   private String theme = "";
 
+  @Option(names = "--from", paramLabel = "SECONDS", description = "where a replay begins")
+  private @Nullable String from;
+
+  @Option(names = "--to", paramLabel = "SECONDS", description = "where a replay ends")
+  private @Nullable String to;
+
+  @Option(
+      names = "--no-contents",
+      description = "leave the contents of short files out of a replay")
+  private boolean noContents;
+
   @Override
   public void run(CommandContext context) throws IOException {
     Path path = context.local(file);
     ViewOptions options = ViewSettings.options(view, theme);
+    if (ReplayFile.isNameOf(path)) {
+      writeReplay(context, path);
+      return;
+    }
+    if (from != null || to != null || noContents) {
+      throw new UsageException(
+          "--from, --to and --no-contents are for a replay", "export run.html");
+    }
     try {
       new Export(context.cluster().events(), FrameSize.of(size), options)
           .write(path, System.nanoTime());
@@ -60,5 +87,41 @@ public final class ExportCommand implements LabCommand {
       throw new UsageException("cannot write " + path + ": there is no such folder", "");
     }
     context.result("export", Map.of("file", path.toString(), "view", view), "wrote " + path);
+  }
+
+  private void writeReplay(CommandContext context, Path path) throws IOException {
+    long begin = from == null ? 0 : TypedMoment.millis(from, "--from");
+    long end = to == null ? Long.MAX_VALUE : TypedMoment.millis(to, "--to");
+    var redactor =
+        new EventRedactor(
+            List.of(context.lab().home(), context.lab().settings().workingFolder()), !noContents);
+    context.cluster().settle();
+    ReplayFile.Written written =
+        new ReplayFile(context.cluster().events(), begin, end, redactor).write(path);
+    if (written.earlierGone()) {
+      context.note("the lab no longer has the events before " + written.from() + " s");
+    }
+    context.result(
+        "export",
+        Map.of(
+            "file",
+            path.toString(),
+            "view",
+            view,
+            "from",
+            written.from(),
+            "to",
+            written.to(),
+            "bytes",
+            written.bytes(),
+            "contents",
+            !noContents),
+        "wrote %s (%s): second %s to %s"
+            .formatted(path, Quantities.bytes(written.bytes()), written.from(), written.to()),
+        "It has the events, your notes, and the names of files in the store.",
+        noContents
+            ? "It has no contents of files."
+            : "It has the contents of files up to 24 bytes; --no-contents leaves them out.",
+        "It has no key, local path, user name or host name.");
   }
 }

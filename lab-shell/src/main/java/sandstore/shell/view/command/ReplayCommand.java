@@ -6,14 +6,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jline.terminal.Terminal;
 import sandstore.lab.SidePanel;
 import sandstore.lab.explain.Explanation;
 import sandstore.lab.explain.Questions;
 import sandstore.lab.record.Recording;
-import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewCatalog;
@@ -23,10 +20,11 @@ import sandstore.shell.view.draw.FrameSize;
 import sandstore.shell.view.screen.Frame;
 import sandstore.shell.view.terminal.RecordingPlayer;
 import sandstore.shell.view.terminal.Watch;
+import sandstore.shell.web.EventRedactor;
+import sandstore.shell.web.ReplayFile;
 
 /** {@code lab replay FILE}: shows a recording without a cluster. */
 public final class ReplayCommand {
-  private static final Pattern SECONDS = Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?)s?");
 
   private final Recording recording;
   private final String view;
@@ -44,16 +42,10 @@ public final class ReplayCommand {
       throw new UsageException("there is no recording " + file, "record FILE makes one");
     }
     this.view = ViewCatalog.named(view.isEmpty() ? "overview" : view).name();
-    this.at = at.isEmpty() ? -1 : RecordingPlayer.position(recording, seconds(at));
-  }
-
-  private static double seconds(String typed) {
-    Matcher m = SECONDS.matcher(typed);
-    if (!m.matches()) {
-      throw new UsageException(
-          Style.sanitize(typed) + " is not a time", "give seconds, as in --at 12.5s");
-    }
-    return Double.parseDouble(m.group(1));
+    this.at =
+        at.isEmpty()
+            ? -1
+            : RecordingPlayer.position(recording, TypedMoment.millis(at, "--at") / 1e3);
   }
 
   private long place() {
@@ -87,8 +79,12 @@ public final class ReplayCommand {
     explanation.chain().forEach(b -> out.println(String.format("%8s", b.id()) + "  " + b.says()));
   }
 
-  /** Writes a picture or a film. */
+  /** Writes a picture, a film or a web page. */
   public void export(Path to, String size, String theme) throws IOException {
+    if (ReplayFile.isNameOf(to)) {
+      new ReplayFile(recording, 0, Long.MAX_VALUE, new EventRedactor(List.of(), true)).write(to);
+      return;
+    }
     new Export(recording, FrameSize.of(size), ViewSettings.options(view, theme)).write(to, place());
   }
 

@@ -46,6 +46,7 @@ public final class EventList {
           VOTE_CAST,
           FILE_COMMITTED,
           FILE_REMOVED,
+          NOTE_ADDED,
           OPERATION_FAILED,
           RPC_RELEASED ->
           true;
@@ -76,7 +77,7 @@ public final class EventList {
   /** Columns of {@link #clock}. */
   public static final int CLOCK = 8;
 
-  /** Seconds since the first saved event. */
+  /** Seconds since the first event. */
   public static String clock(Moment moment, LabEvent e) {
     return String.format(Locale.ROOT, "%8.3f", moment.seconds(e));
   }

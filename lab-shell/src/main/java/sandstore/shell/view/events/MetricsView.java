@@ -31,7 +31,7 @@ public final class MetricsView implements View {
       new ViewMemory<>(PerSecondCounts::new, PerSecondCounts::add);
 
   /** One line: its label, and how to compute it. */
-  private record Measure(String label, String unit, Ink ink, ToDoubleFunction<Second> value) {
+  record Measure(String label, String unit, Ink ink, ToDoubleFunction<Second> value) {
     String format(double v) {
       if (unit.equals("bytes/s")) {
         return Amounts.of(Math.round(v), 0, "bytes") + "/s";
@@ -42,7 +42,7 @@ public final class MetricsView implements View {
     }
   }
 
-  private static final List<Measure> MEASURES =
+  static final List<Measure> MEASURES =
       List.of(
           new Measure("operations done", "/s", Ink.GOOD, s -> s.ok),
           new Measure("operations failed", "/s", Ink.WARN, s -> s.failed),

@@ -52,7 +52,7 @@ final class HeartbeatAges {
   /**
    * @param primaryOf the primary of each backup; its heartbeats are those of the membership
    */
-  private static boolean fromLeader(Event e, Map<String, String> primaryOf) {
+  static boolean fromLeader(Event e, Map<String, String> primaryOf) {
     return switch (e.getKindCase()) {
       case ELECTION_TIMER_RESET -> true;
       case RPC_RECEIVED ->

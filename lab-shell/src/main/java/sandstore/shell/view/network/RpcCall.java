@@ -46,7 +46,7 @@ final class RpcCall {
     }
   }
 
-  private RpcCall(String from, String to, String kind) {
+  RpcCall(String from, String to, String kind) {
     this.from = from;
     this.to = to;
     this.kind = kind;
@@ -129,17 +129,23 @@ final class RpcCall {
   /** The calls in these events, in the order of their first event. */
   static List<RpcCall> in(Iterable<LabEvent> events) {
     Map<String, RpcCall> calls = new LinkedHashMap<>();
-    events.forEach(event -> add(event, calls));
+    events.forEach(event -> add(event, (id, from, to, kind) -> call(calls, id, from, to, kind)));
     return List.copyOf(calls.values());
   }
 
-  private static void add(LabEvent at, Map<String, RpcCall> calls) {
+  /** Finds or creates the call that an event belongs to. */
+  interface Lookup {
+    RpcCall find(long id, String from, String to, String kind);
+  }
+
+  /** Adds an event to its call. Other events do nothing. */
+  static void add(LabEvent at, Lookup calls) {
     Event e = at.event();
     String by = e.getNode();
     switch (e.getKindCase()) {
       case RPC_HELD -> {
         var rpc = e.getRpcHeld();
-        RpcCall call = call(calls, rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
+        RpcCall call = calls.find(rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
         Wait wait = new Wait(HeldMessagesView.Held.id(by, rpc), at);
         if (rpc.getReply()) {
           call.replyWait = wait;
@@ -151,7 +157,7 @@ final class RpcCall {
       }
       case RPC_RELEASED -> {
         var rpc = e.getRpcReleased().getMessage();
-        RpcCall call = call(calls, rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
+        RpcCall call = calls.find(rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
         call.asked = rpc.getReply() ? call.asked : rpc.getDetail();
         Wait wait = rpc.getReply() ? call.replyWait : call.requestWait;
         if (wait != null) {
@@ -165,29 +171,29 @@ final class RpcCall {
       }
       case RPC_SENT -> {
         var rpc = e.getRpcSent();
-        RpcCall call = call(calls, rpc.getId(), by, rpc.getTo(), rpc.getKind());
+        RpcCall call = calls.find(rpc.getId(), by, rpc.getTo(), rpc.getKind());
         call.sent = at;
         call.asked = rpc.getDetail();
         call.delayMillis = rpc.getDelayMillis();
       }
       case RPC_RECEIVED -> {
         var rpc = e.getRpcReceived();
-        call(calls, rpc.getId(), rpc.getFrom(), by, rpc.getKind()).received = at;
+        calls.find(rpc.getId(), rpc.getFrom(), by, rpc.getKind()).received = at;
       }
       case RPC_ANSWERED -> {
         var rpc = e.getRpcAnswered();
-        RpcCall call = call(calls, rpc.getId(), by, rpc.getTo(), rpc.getKind());
+        RpcCall call = calls.find(rpc.getId(), by, rpc.getTo(), rpc.getKind());
         call.answered = rpc.getDetail();
         call.end(at, Fate.ANSWERED);
       }
       case RPC_DROPPED -> {
         var rpc = e.getRpcDropped();
-        RpcCall call = call(calls, rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
+        RpcCall call = calls.find(rpc.getId(), rpc.getFrom(), rpc.getTo(), rpc.getKind());
         call.end(at, rpc.getReply() ? Fate.REPLY_DROPPED : Fate.DROPPED);
       }
       case RPC_FAILED -> {
         var rpc = e.getRpcFailed();
-        RpcCall call = call(calls, rpc.getId(), by, rpc.getTo(), rpc.getKind());
+        RpcCall call = calls.find(rpc.getId(), by, rpc.getTo(), rpc.getKind());
         if (call.fate != Fate.DROPPED && call.fate != Fate.REPLY_DROPPED) {
           call.end(at, Fate.FAILED);
         }

@@ -25,6 +25,7 @@ public final class ViewHelp {
           new LegendEntry(": Enter", "opens a line for any command: kill leader"),
           new LegendEntry("space", "freezes the picture; the cluster goes on"),
           new LegendEntry(", .", "1 event back, forward (frozen: arrows too); < > 50 events"),
+          new LegendEntry("w", "walks through the last election or fault, step by step"),
           new LegendEntry("End", "live again"),
           new LegendEntry("/ b T", "filter events; heartbeats too; another theme"),
           new LegendEntry("q Esc", "leaves"));

@@ -1,9 +1,9 @@
 package sandstore.shell.view.storage;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.ChunkId;
@@ -40,12 +40,16 @@ final class ChunkMap {
     String path = "";
     boolean removed;
     long newest;
+
+    /** Whether the events show its write. If not, nodes can have copies that this map lacks. */
+    boolean seenWritten;
   }
 
   final Map<String, Upload> uploads = new LinkedHashMap<>();
-  private final Map<String, List<String>> current = new HashMap<>();
+  private final NavigableMap<String, List<String>> current = new TreeMap<>();
 
-  void add(LabEvent at) {
+  /** Returns whether the event is about chunks or files. */
+  boolean add(LabEvent at) {
     Event e = at.event();
     switch (e.getKindCase()) {
       case CHUNK_STARTED -> set(at, e.getChunkStarted().getId(), Copy.WRITING);
@@ -60,12 +64,30 @@ final class ChunkMap {
           committed(e.getFileCommitted().getUploadsList(), e.getFileCommitted().getPath());
       case FILE_REMOVED -> removed(e.getFileRemoved().getPath());
       case FILE_RENAMED -> renamed(e.getFileRenamed().getFrom(), e.getFileRenamed().getTo());
-      default -> {}
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Forgets the oldest uploads. */
+  void trim(int kept) {
+    while (uploads.size() > kept) {
+      var oldest = uploads.entrySet().iterator().next();
+      uploads.remove(oldest.getKey());
+      current.computeIfPresent(
+          oldest.getValue().path,
+          (path, ids) -> ids.stream().anyMatch(uploads::containsKey) ? ids : null);
     }
   }
 
   private Chunk chunk(LabEvent at, ChunkId id) {
     Upload upload = uploads.computeIfAbsent(id.getUpload(), u -> new Upload());
+    upload.seenWritten |=
+        upload.newest == 0
+            && upload.path.isEmpty()
+            && (at.event().hasChunkStarted() || at.event().hasChunkStored());
     upload.newest = at.order();
     return upload.chunks.computeIfAbsent(id.getIndex(), i -> new Chunk());
   }
@@ -92,8 +114,15 @@ final class ChunkMap {
   }
 
   private void removed(String path) {
-    current.getOrDefault(path, List.of()).forEach(this::markRemoved);
-    current.remove(path);
+    take(path).values().forEach(ids -> ids.forEach(this::markRemoved));
+  }
+
+  /** Removes and returns a file, or all files of a folder. */
+  private Map<String, List<String>> take(String path) {
+    Map<String, List<String>> files = new TreeMap<>(current.subMap(path, true, path, true));
+    files.putAll(current.subMap(path + '/', path + (char) ('/' + 1)));
+    files.keySet().forEach(current::remove);
+    return files;
   }
 
   private void markRemoved(String id) {
@@ -104,9 +133,6 @@ final class ChunkMap {
   }
 
   private void renamed(String from, String to) {
-    List<String> ids = current.remove(from);
-    if (ids != null) {
-      committed(ids, to);
-    }
+    take(from).forEach((path, ids) -> committed(ids, to + path.substring(from.length())));
   }
 }

@@ -2,6 +2,7 @@ package sandstore.shell.view.storage;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ public final class ChunksView implements View {
    *
    * @param live complete copies on running nodes
    */
-  private record Row(Upload upload, int first, int last, Chunk chunk, long live) {}
+  record Row(Upload upload, int first, int last, Chunk chunk, long live) {}
 
   @Override
   public Info info() {
@@ -128,9 +129,13 @@ public final class ChunksView implements View {
   }
 
   private List<Row> rows(Moment moment) {
-    ClusterView view = moment.view();
+    return rows(memory.at(moment).uploads.values(), moment.view());
+  }
+
+  /** The least safe chunks come first. */
+  static List<Row> rows(Collection<Upload> uploads, ClusterView view) {
     List<Row> rows = new ArrayList<>();
-    for (Upload upload : memory.at(moment).uploads.values()) {
+    for (Upload upload : uploads) {
       Row run = null;
       for (Map.Entry<Integer, Chunk> c : upload.chunks.entrySet()) {
         Chunk chunk = c.getValue();
@@ -161,7 +166,7 @@ public final class ChunksView implements View {
         .count();
   }
 
-  private static boolean runs(ClusterView view, String node) {
+  static boolean runs(ClusterView view, String node) {
     return view.node(new NodeId(node)).map(NodeView::alive).orElse(false);
   }
 
@@ -188,7 +193,7 @@ public final class ChunksView implements View {
     canvas.fitted(x, y, copies + repair, canvas.width() - x, row.live() < 2 ? Ink.WARN : Ink.DIM);
   }
 
-  private static String file(Upload upload) {
+  static String file(Upload upload) {
     return upload.path.isEmpty()
         ? "(in no file)"
         : upload.path + (upload.removed ? " (an old version)" : "");

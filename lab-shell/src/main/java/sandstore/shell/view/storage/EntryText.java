@@ -32,12 +32,17 @@ final class EntryText {
         .or(() -> written(moment, index));
   }
 
+  /** The name of an operation, with its purpose if no user has asked for it. */
+  static String explained(String name) {
+    return name + PURPOSES.getOrDefault(name, "");
+  }
+
   /** The operation's name from the event of the append. */
   private static Optional<String> written(Moment moment, long index) {
     return newest(moment, e -> names(e.getEntriesAppended(), index))
         .map(Event::getEntriesAppended)
         .map(a -> a.getOperations((int) (index - a.getFirst())))
-        .map(name -> name + PURPOSES.getOrDefault(name, ""));
+        .map(EntryText::explained);
   }
 
   private static Optional<Event> newest(Moment moment, Predicate<Event> wanted) {

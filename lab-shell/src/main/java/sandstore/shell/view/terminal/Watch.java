@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import org.jline.terminal.Terminal;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.SidePanel;
@@ -46,6 +47,7 @@ public final class Watch {
   private final Optional<CommandBar> commands;
   private ViewOptions options;
   private boolean repaint;
+  private @Nullable WalkthroughPlayer walkthrough;
 
   /** Views that failed. */
   private final Set<String> failed = new HashSet<>();
@@ -115,6 +117,9 @@ public final class Watch {
     ScreenPainter painter = new ScreenPainter(screen);
     while (options.mode() != Mode.LEAVING && source.ended().isEmpty()) {
       repaint |= screen.doResizeIfNecessary() != null || backed.resumed();
+      if (walkthrough != null) {
+        options = options.frozenAt(walkthrough.order(System.nanoTime()));
+      }
       Moment moment = moment();
       draw(screen.getTerminalSize(), painter, moment);
       drawn.accept(options, moment.order());
@@ -144,6 +149,8 @@ public final class Watch {
       bar.resize(size.getColumns());
       below = bar.draw(size.getColumns(), size.getRows() / 2);
       cursor = bar.cursor().withRelativeRow(size.getRows() - below.height());
+    } else if (walkthrough != null && !options.help()) {
+      below = walkthrough.draw(Math.max(1, size.getColumns()), moment);
     }
     int rows = below == null ? 0 : below.height();
     follow(source.sidePanel());
@@ -265,6 +272,9 @@ public final class Watch {
       commands.get().type(key.character());
       return;
     }
+    if (options.mode() == Mode.LOOKING && controlsWalkthrough(key)) {
+      return;
+    }
     ViewOptions before = options;
     options = KeyActions.press(options, key, moment());
     if (options.mode() == Mode.COMMANDING && before.mode() != Mode.COMMANDING) {
@@ -279,6 +289,27 @@ public final class Watch {
     }
     source.frozenAt(options.frozenAt());
     commands.ifPresent(bar -> bar.frozenAt(options.frozenAt()));
+  }
+
+  /**
+   * Starts, steps or ends the walk through the last election. Returns whether the key is used up.
+   */
+  private boolean controlsWalkthrough(KeyPress key) {
+    if (walkthrough == null) {
+      if (key.is('w')) {
+        walkthrough = new WalkthroughPlayer(source.newest(), System.nanoTime());
+      }
+      return key.is('w');
+    }
+    boolean ends = key.is('w') || key.is(Key.ESCAPE) || key.is(Key.END);
+    if (ends || key.is(':') || key.is(Key.ENTER)) {
+      walkthrough = null;
+      options = options.frozenAt(0);
+      source.frozenAt(0);
+      commands.ifPresent(bar -> bar.frozenAt(0));
+      return ends;
+    }
+    return walkthrough.press(key);
   }
 
   /** Whether the key is a choice of a question that the screen shows. */

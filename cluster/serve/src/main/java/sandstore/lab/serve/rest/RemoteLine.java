@@ -15,12 +15,14 @@ import sandstore.gateway.http.Exchange;
 import sandstore.lab.CommandSource;
 import sandstore.lab.Lab;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.Style;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextLines;
 
 /** Runs the line of one request. The body is the line as text, or {@code {"line": ".."}}. */
-final class RemoteLine {
+public final class RemoteLine {
   private static final int MAX_LINE_BYTES = 64 << 10;
   private static final int MAX_ANSWER_BYTES = 16 << 20;
 
@@ -28,10 +30,20 @@ final class RemoteLine {
   private final Exchange exchange;
   private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
   private boolean closed;
+  private boolean asText;
 
   RemoteLine(Lab lab, Exchange exchange) {
     this.lab = lab;
     this.exchange = exchange;
+  }
+
+  /**
+   * Runs a line with the key that may act. Each result has the lines that a terminal would show.
+   */
+  public static void runAsText(Lab lab, Exchange exchange) throws IOException {
+    RemoteLine line = new RemoteLine(lab, exchange);
+    line.asText = true;
+    line.run(false);
   }
 
   void run(boolean readOnly) throws IOException {
@@ -44,7 +56,14 @@ final class RemoteLine {
     Path folder = Files.createDirectories(lab.home().resolve("remote"));
     var access = readOnly ? CommandSource.Access.REMOTE_READ_ONLY : CommandSource.Access.REMOTE;
     CommandResult result =
-        lab.runFrom(new CommandSource(folder, access, Optional.empty(), true, this::collect), line);
+        lab.runFrom(
+            new CommandSource(
+                folder,
+                access,
+                Optional.empty(),
+                !asText,
+                reply -> collect(asText ? text(reply) : reply)),
+            line);
     int status =
         switch (result.status()) {
           case 0 -> 200;
@@ -73,6 +92,19 @@ final class RemoteLine {
     } catch (BadTextException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
+  }
+
+  private static Reply text(Reply reply) {
+    if (reply instanceof Reply.Result result) {
+      List<String> lines =
+          result.json()
+              ? List.of(JsonLines.line(result))
+              : result.text().stream().map(Style::strip).toList();
+      return new Reply.Result(result.kind(), Map.of("text", String.join("\n", lines)), List.of());
+    }
+    return reply instanceof Reply.Note note
+        ? new Reply.Result("note", Map.of("text", Style.strip(note.text())), List.of())
+        : reply;
   }
 
   private synchronized void collect(Reply reply) {

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.command;
+
+import com.google.auto.service.AutoService;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.NoteAdded;
+
+@AutoService(LabCommand.class)
+@Command(
+    name = "note",
+    headerHeading = "Cluster",
+    description = "Pins a text to a moment. The web page and replays show it there.",
+    footer = {"  note \"here the vote splits\"", "  note --at 12.5s \"the leader dies\""})
+public final class NoteCommand implements LabCommand {
+  private static final int MAX_LENGTH = 500;
+
+  @Parameters(paramLabel = "TEXT", arity = "1..*", description = "up to 500 characters")
+  private List<String> words = List.of();
+
+  @Option(
+      names = "--at",
+      paramLabel = "SECONDS",
+      description = "an earlier moment, by the clock of the views")
+  private @Nullable String at;
+
+  @Override
+  public void run(CommandContext context) {
+    String text = String.join(" ", words).strip();
+    if (text.isEmpty() || text.length() > MAX_LENGTH) {
+      throw new UsageException("a note has 1 to " + MAX_LENGTH + " characters");
+    }
+    Cluster cluster = context.cluster();
+    long now = (System.nanoTime() - cluster.events().originNanos()) / 1_000_000;
+    long millis = at == null ? now : TypedMoment.millis(at, "--at");
+    if (millis > now) {
+      throw new UsageException("that moment is in the future; the clock shows " + now / 1e3 + " s");
+    }
+    cluster.reportNote(NoteAdded.newBuilder().setText(text).setAgoMillis(now - millis).build());
+    cluster.settle();
+    context.result(
+        "pinned",
+        Map.of("seconds", millis / 1e3, "text", text),
+        "pinned to " + millis / 1e3 + " s");
+  }
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.network;
+
+import com.google.common.collect.ImmutableMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.HeldMessagesView;
+import sandstore.lab.view.InvariantSummary;
+import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SafetySetting;
+import sandstore.proto.LinkRule;
+import sandstore.proto.Role;
+import sandstore.shell.view.FaultSummary;
+import sandstore.shell.view.NodeSymbol;
+import sandstore.shell.view.PageSection;
+import sandstore.shell.view.PageState;
+import sandstore.wire.NodeId;
+
+/** The nodes, faults and votes of the web page. */
+public final class ClusterSection implements PageSection {
+  private static final int MAX_HELD = 50;
+
+  private ClusterView shown = ClusterView.EMPTY;
+
+  @Override
+  public void add(PageState state, LabEvent event, boolean listed) {
+    if (HeartbeatAges.fromLeader(event.event(), Map.of())) {
+      state.set("heard", event.event().getNode(), state.millis(event.receivedNanos()));
+    }
+  }
+
+  @Override
+  public void update(PageState state, ClusterView view, long nanos) {
+    shown.nodes().keySet().stream()
+        .filter(id -> !view.nodes().containsKey(id))
+        .forEach(id -> state.set("nodes", id.name(), null));
+    for (NodeView node : view.nodes().values()) {
+      if (!node.equals(shown.nodes().get(node.id()))) {
+        state.set("nodes", node.id().name(), node(node));
+      }
+    }
+    shown = view;
+    state.replace("cluster", cluster(view));
+  }
+
+  private static Map<String, Object> node(NodeView node) {
+    return ImmutableMap.<String, Object>builder()
+        .put("sign", String.valueOf(NodeSymbol.of(node).glyph))
+        .put("state", NodeSymbol.word(node))
+        .put("leads", node.alive() && node.leads())
+        .put("term", node.term())
+        .put("votedFor", node.votedFor().map(NodeId::name).orElse(""))
+        .put("firstIndex", node.firstIndex())
+        .put("lastIndex", node.lastIndex())
+        .put("commitIndex", node.commitIndex())
+        .put("appliedIndex", node.appliedIndex())
+        .put("snapshotIndex", node.snapshotIndex())
+        .put(
+            "terms",
+            node.terms().stream().map(run -> List.of(run.getFirst(), run.getTerm())).toList())
+        .put("chunks", node.chunks())
+        .put("chunkBytes", node.chunkBytes())
+        .put(
+            "timeout",
+            HeartbeatAges.waits(node) && node.role() == Role.FOLLOWER
+                ? node.electionTimeoutMillis()
+                : 0)
+        .buildOrThrow();
+  }
+
+  private static Map<String, Object> cluster(ClusterView view) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("topology", view.topology());
+    fields.put("term", view.leaderTerm());
+    fields.put("voters", names(view.voters()));
+    fields.put("majority", view.majority());
+    fields.put("faults", FaultSummary.of(view));
+    fields.put("unsafe", SafetySetting.words(view));
+    fields.put("invariants", InvariantSummary.of(view).text());
+    fields.put("links", view.faults().stream().map(ClusterSection::link).toList());
+    fields.put(
+        "held",
+        view.heldMessages().held().stream().limit(MAX_HELD).map(ClusterSection::held).toList());
+    view.files().ifPresent(n -> fields.put("files", n));
+    view.chunks().ifPresent(n -> fields.put("chunks", n));
+    view.underReplicated().ifPresent(n -> fields.put("underReplicated", n));
+    if (!view.elections().isEmpty()) {
+      fields.put("election", election(view.elections().get(view.elections().size() - 1)));
+    }
+    return fields;
+  }
+
+  private static Map<String, Object> link(LinkRule rule) {
+    String fault =
+        rule.getCut()
+            ? "cut"
+            : rule.getLoss() > 0
+                ? "loses " + Math.round(100 * rule.getLoss()) + " %"
+                : rule.getDelayMillis() > 0 ? "+" + rule.getDelayMillis() + " ms" : "faulty";
+    return Map.of("from", rule.getFrom(), "to", rule.getTo(), "fault", fault);
+  }
+
+  private static String held(HeldMessagesView.Held held) {
+    return "%s: %s%s from %s to %s"
+        .formatted(
+            held.id(),
+            held.message().getReply() ? "the reply to " : "",
+            held.message().getKind(),
+            held.from(),
+            held.to());
+  }
+
+  private static Map<String, Object> election(ClusterView.Election election) {
+    Map<String, Object> votes = new TreeMap<>();
+    election.candidates().forEach(candidate -> votes.put(candidate.name(), List.of()));
+    election.tally().forEach((candidate, voters) -> votes.put(candidate.name(), names(voters)));
+    String outcome =
+        election
+            .leader()
+            .map(leader -> "won by " + leader)
+            .orElse(election.outcome().equals("none") ? "no winner" : "open");
+    return Map.of("term", election.term(), "outcome", outcome, "votes", votes);
+  }
+
+  private static List<String> names(List<NodeId> nodes) {
+    return nodes.stream().map(NodeId::name).toList();
+  }
+}

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import sandstore.lab.event.EventTimeline;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventImportance;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.EventFold;
+import sandstore.shell.view.PageSection;
+import sandstore.shell.view.PageState;
+import sandstore.shell.view.Walkthrough;
+import sandstore.shell.view.events.EventSection;
+import sandstore.shell.view.events.MetricSection;
+import sandstore.shell.view.network.ClusterSection;
+import sandstore.shell.view.network.MessageSection;
+import sandstore.shell.view.storage.ChunkSection;
+import sandstore.shell.view.storage.LogSection;
+
+/**
+ * Turns the events of one cluster into frames. Not thread-safe. A frame has these fields:
+ *
+ * <ul>
+ *   <li>{@code n}, {@code t}, {@code e}: its number, its time in milliseconds, and the last event
+ *       in it
+ *   <li>{@code patch}, or {@code view} with the whole state
+ *   <li>{@code says}: the sentence of its event; a shared frame has none
+ *   <li>{@code mark}, {@code election}: a new mark, and the frames of the last election
+ * </ul>
+ *
+ * <p>Heartbeats share frames; each other event has its own. Under load, all events share frames,
+ * except for faults and elections. The state includes all events in both cases.
+ */
+final class FrameWriter {
+  private static final double BURST = 1500;
+  private static final double FRAMES_A_SECOND = 60;
+  private static final long SHARED_MILLIS = 100;
+
+  final PageState state;
+  final TimeMarks marks = new TimeMarks();
+  private final FrameHistory history;
+  private final Consumer<byte[]> frames;
+  private final Walkthrough walkthrough = new Walkthrough();
+  private final List<PageSection> sections =
+      List.of(
+          new ClusterSection(),
+          new MessageSection(),
+          new LogSection(),
+          new ChunkSection(),
+          new EventSection(),
+          new MetricSection());
+  private ClusterView view = ClusterView.EMPTY;
+  private long order;
+  private long nanos;
+  private long number;
+  private long frameMillis;
+  private double credit = BURST;
+  private boolean pending;
+
+  /**
+   * @param frames gets each frame as a patch
+   */
+  FrameWriter(long originNanos, FrameHistory history, Consumer<byte[]> frames) {
+    state = new PageState(originNanos);
+    nanos = originNanos;
+    this.history = history;
+    this.frames = frames;
+  }
+
+  /** The last event that was added. */
+  long order() {
+    return order;
+  }
+
+  /** Whether events have begun to share frames. */
+  boolean isUnderLoad() {
+    return credit < FRAMES_A_SECOND;
+  }
+
+  /** The event to add next. After a gap, it is the oldest one whose view the timeline still has. */
+  Optional<LabEvent> next(EventTimeline timeline) {
+    if (order == 0 || order + 1 < timeline.first()) {
+      order = timeline.first() - 1;
+      view = timeline.viewAt(order);
+      while (order > 0 && order < timeline.last() && view.topology().isEmpty()) {
+        order = Math.max(order + 1, timeline.first());
+        view = timeline.viewAt(order);
+      }
+    }
+    return timeline.event(order + 1);
+  }
+
+  /** Adds an event to the state, without a frame and without a place in the lists. */
+  void skip(LabEvent event) {
+    fold(event, false);
+  }
+
+  private void fold(LabEvent event, boolean listed) {
+    view = EventFold.fold(view, event.event());
+    order = event.order();
+    nanos = Math.max(nanos, event.receivedNanos());
+    sections.forEach(section -> section.add(state, event, listed));
+  }
+
+  void add(LabEvent event) {
+    flushBefore(event.receivedNanos());
+    credit =
+        Math.min(
+            BURST, credit + Math.max(0, event.receivedNanos() - nanos) / 1e9 * FRAMES_A_SECOND);
+    long millis = state.millis(Math.max(nanos, event.receivedNanos()));
+    Map<String, Object> fields = new LinkedHashMap<>();
+    marks.add(event.event(), millis).ifPresent(mark -> fields.put("mark", mark));
+    if (walkthrough.add(event, number + 1)) {
+      fields.put("election", walkthrough.lastElection());
+    }
+    boolean heartbeat = MessageSection.isHeartbeat(event.event());
+    boolean own =
+        !heartbeat
+            && (credit >= 1
+                || !fields.isEmpty()
+                || EventImportance.of(event.event()) == EventImportance.LOUD);
+    fold(event, own || heartbeat);
+    pending = true;
+    if (own) {
+      credit = Math.max(0, credit - 1);
+      fields.put("says", EventSection.sentence(event.event()));
+      write(fields);
+    } else if (!heartbeat) {
+      state.set("load", "leftOutAt", millis);
+    }
+  }
+
+  /** Writes the shared frame before an event at this time, if it has waited long enough. */
+  private void flushBefore(long nextNanos) {
+    if (state.millis(nextNanos) - frameMillis >= SHARED_MILLIS) {
+      flush();
+    }
+  }
+
+  /** Writes a frame for the events that have none yet. */
+  void flush() {
+    if (pending) {
+      write(new LinkedHashMap<>());
+    }
+  }
+
+  /** Writes a frame for a change that is no event. */
+  void writeAt(long nowNanos) {
+    flush();
+    nanos = Math.max(nanos, nowNanos);
+    write(new LinkedHashMap<>());
+  }
+
+  /** Shows that the cluster is down. */
+  void end(long nowNanos) {
+    flush();
+    view = ClusterView.EMPTY;
+    writeAt(nowNanos);
+  }
+
+  private void write(Map<String, Object> fields) {
+    sections.forEach(section -> section.update(state, view, nanos));
+    pending = false;
+    frameMillis = state.millis(nanos);
+    fields.put("n", ++number);
+    fields.put("t", frameMillis);
+    fields.put("e", order);
+    fields.put("patch", state.takePatch());
+    byte[] patch = PageJson.line(fields);
+    frames.accept(patch);
+    fields.remove("patch");
+    fields.put("view", state.whole());
+    history.add(number, frameMillis, patch, () -> PageJson.line(fields));
+  }
+
+  /** The last frame with the whole state and all marks. Call {@link #flush} first. */
+  Map<String, Object> whole() {
+    return new LinkedHashMap<>(
+        Map.of(
+            "n",
+            number,
+            "t",
+            frameMillis,
+            "e",
+            order,
+            "view",
+            state.whole(),
+            "marks",
+            marks.all(),
+            "election",
+            walkthrough.lastElection(),
+            "begin",
+            history.firstMillis()));
+  }
+}

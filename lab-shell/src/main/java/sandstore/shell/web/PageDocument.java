@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import com.google.common.base.Splitter;
+import com.google.common.hash.Hashing;
+import com.google.common.io.Resources;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.stream.Collectors;
+
+/**
+ * Joins the page, its style and its scripts into one HTML document. Its security policy allows only
+ * that script and style.
+ */
+final class PageDocument {
+  private static final String COMMON =
+      "dom frames player timeline overview logs messages chunks metrics ";
+  private static final String LIVE_SCRIPT =
+      script(COMMON + "stream lab-source lesson actions main");
+  private static final String STYLE = resource("page.css");
+
+  /** The policy of the live page: it may call its own server. */
+  static final String LIVE_POLICY = policy(LIVE_SCRIPT) + "; connect-src 'self'; worker-src 'self'";
+
+  private PageDocument() {}
+
+  static byte[] live() {
+    return html(LIVE_POLICY, LIVE_SCRIPT, "");
+  }
+
+  /**
+   * @param data Base64, so that no text of the cluster can end its element
+   */
+  static byte[] replay(String data) {
+    String script = script(COMMON + "file-source main");
+    return html(policy(script), script, data);
+  }
+
+  /** The script of the worker that reads one stream for all tabs. */
+  static byte[] worker() {
+    return script("stream worker").getBytes(StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Joins scripts, without their comment lines and indentation. No string in them has several
+   * lines.
+   */
+  private static String script(String names) {
+    return Splitter.on(' ')
+        .splitToStream(names)
+        .flatMap(name -> resource(name + ".js").lines())
+        .map(String::strip)
+        .filter(line -> !line.matches("|//.*|/\\*.*\\*/"))
+        .collect(Collectors.joining("\n", "'use strict';\n", ""));
+  }
+
+  private static String policy(String script) {
+    return "default-src 'none'; base-uri 'none'; form-action 'none'; img-src data:; script-src "
+        + hash(script)
+        + "; style-src "
+        + hash(STYLE);
+  }
+
+  private static byte[] html(String policy, String script, String data) {
+    return resource("page.html")
+        .replace("@POLICY@", policy)
+        .replace("@STYLE@", STYLE)
+        .replace("@SCRIPT@", script)
+        .replace("@DATA@", data)
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static String hash(String text) {
+    return "'sha256-"
+        + Base64.getEncoder()
+            .encodeToString(Hashing.sha256().hashString(text, StandardCharsets.UTF_8).asBytes())
+        + "'";
+  }
+
+  private static String resource(String name) {
+    try {
+      // A browser changes line ends before it compares the hash.
+      return Resources.toString(
+              Resources.getResource(PageDocument.class, name), StandardCharsets.UTF_8)
+          .replace("\r", "");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

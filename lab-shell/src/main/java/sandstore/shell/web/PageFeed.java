@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.event.EventTimeline;
+import sandstore.wire.transport.DaemonThreads;
+
+/**
+ * Records the lab's cluster as frames, and sends them to the viewers. One thread makes each frame
+ * once. A new cluster begins a new run.
+ */
+final class PageFeed implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PageFeed.class);
+  private static final long HISTORY_BYTES = 32 << 20;
+  private static final Duration POLL = Duration.ofMillis(200);
+  private static final long BATCH_MILLIS = 20;
+  private static final long LOADED_BATCH_MILLIS = 120;
+  private static final long CLOCK_NANOS = 1_000_000_000;
+
+  final Broadcast viewers = new Broadcast();
+  private final Lab lab;
+  private final LessonSection lesson;
+  private final Thread thread = new DaemonThreads("web-feed").newThread(this::record);
+  private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+  private FrameHistory history = new FrameHistory(HISTORY_BYTES);
+  private FrameWriter writer = new FrameWriter(System.nanoTime(), history, batch::writeBytes);
+  private String run = UUID.randomUUID().toString();
+  private @Nullable Cluster cluster;
+  private long clockSentNanos = System.nanoTime();
+  private long lessonReadNanos = System.nanoTime() - POLL.toNanos();
+
+  PageFeed(Lab lab) {
+    this.lab = lab;
+    lesson = new LessonSection(lab);
+    advance();
+    thread.start();
+  }
+
+  private void record() {
+    try {
+      while (true) {
+        Optional<Cluster> watched = lab.cluster().filter(up -> viewers.size() > 0);
+        watched.ifPresent(Cluster::keepLive);
+        advance();
+        Thread.sleep(
+            watched.isEmpty()
+                ? POLL.toMillis()
+                : writer.isUnderLoad() ? LOADED_BATCH_MILLIS : BATCH_MILLIS);
+        if (watched.isPresent()) {
+          watched.get().await(view -> view.order() > writer.order(), POLL);
+        }
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
+      LOG.error("the web page no longer follows the cluster", e);
+    }
+  }
+
+  /** False after an error. The page must not show an old state as live then. */
+  boolean isRunning() {
+    return thread.isAlive();
+  }
+
+  private synchronized void advance() {
+    Cluster up = lab.cluster().filter(c -> c.events().last() > 0).orElse(null);
+    boolean begins = up != null && up != cluster;
+    if (up != null && begins) {
+      history = new FrameHistory(HISTORY_BYTES);
+      writer = new FrameWriter(up.events().originNanos(), history, batch::writeBytes);
+      run = UUID.randomUUID().toString();
+    } else if (up == null && cluster != null) {
+      addEvents(cluster.events());
+      writer.end(System.nanoTime());
+    }
+    cluster = up;
+    if (up != null) {
+      addEvents(up.events());
+    }
+    long now = System.nanoTime();
+    if (begins || now - lessonReadNanos >= POLL.toNanos()) {
+      lessonReadNanos = now;
+      if (lesson.update(writer.state)) {
+        writer.writeAt(now);
+      }
+    }
+    if (now - clockSentNanos >= CLOCK_NANOS) {
+      clockSentNanos = now;
+      batch.writeBytes(
+          PageJson.line(Map.of("now", writer.state.millis(now), "begin", history.firstMillis())));
+    }
+    if (batch.size() > 0) {
+      viewers.send(begins ? whole() : batch.toByteArray(), this::whole);
+      batch.reset();
+    }
+  }
+
+  private void addEvents(EventTimeline events) {
+    for (long last = events.last(); writer.order() < last; ) {
+      writer.next(events).ifPresent(writer::add);
+    }
+    writer.flush();
+  }
+
+  private byte[] whole() {
+    Map<String, Object> frame = writer.whole();
+    frame.put("run", run);
+    frame.put("now", writer.state.millis(System.nanoTime()));
+    return PageJson.line(frame);
+  }
+
+  /** Adds a viewer. Remove it with {@link Broadcast#leave}. */
+  synchronized BlockingQueue<byte[]> join() {
+    return viewers.join(whole());
+  }
+
+  /** See {@link FrameHistory#find}. The moments of an earlier run are gone. */
+  synchronized Optional<FrameHistory.Segment> segment(String ofRun, boolean byTime, long value) {
+    return run.equals(ofRun) ? history.find(byTime, value) : Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

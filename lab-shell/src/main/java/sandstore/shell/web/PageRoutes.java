@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import com.google.auto.service.AutoService;
+import com.google.common.base.Preconditions;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.Permission;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import sandstore.gateway.http.Exchange;
+import sandstore.gateway.http.UriText;
+import sandstore.lab.Lab;
+import sandstore.lab.RemoteLimits;
+import sandstore.lab.serve.WebPage;
+import sandstore.lab.serve.rest.RemoteLine;
+import sandstore.lab.serve.rest.RestApi;
+import sandstore.lab.syntax.UsageException;
+import sandstore.shell.input.Completion;
+import sandstore.shell.input.FolderListing;
+import sandstore.shell.input.RemoteFolder;
+
+/**
+ * Answers the requests of the page. Only the page itself and its worker need no key; they have no
+ * data.
+ */
+public final class PageRoutes implements WebPage {
+  /** Each stream has a thread of the server. */
+  private static final int MAX_STREAMS = 200;
+
+  private static final int MAX_OFFERS = 100;
+  private static final String JSON = "application/json";
+  private static final String LINES = "application/x-ndjson";
+
+  private final Lab lab;
+  private final PageFeed feed;
+  private final byte[] page = PageDocument.live();
+  private final Semaphore streams = new Semaphore(MAX_STREAMS);
+
+  /** Lets {@code serve} find the page. */
+  @AutoService(WebPage.Factory.class)
+  public static final class Provider implements WebPage.Factory {
+    @Override
+    public WebPage start(Lab lab) {
+      return new PageRoutes(lab);
+    }
+  }
+
+  private PageRoutes(Lab lab) {
+    this.lab = lab;
+    feed = new PageFeed(lab);
+  }
+
+  @Override
+  public void handle(Exchange exchange, Permission permission)
+      throws IOException, InterruptedException {
+    exchange
+        .set("cache-control", "no-store")
+        .set("referrer-policy", "no-referrer")
+        .set("x-frame-options", "DENY")
+        .set("cross-origin-resource-policy", "same-origin")
+        .set("content-security-policy", PageDocument.LIVE_POLICY + "; frame-ancestors 'none'");
+    String route = exchange.method() + " " + exchange.rawPath();
+    try {
+      if (route.matches("(GET|HEAD) /(web/?)?")) {
+        exchange.send(200, "text/html; charset=utf-8", page);
+      } else if (route.equals("GET /web/worker.js")) {
+        exchange.send(200, "text/javascript; charset=utf-8", PageDocument.worker());
+      } else if (permission == Permission.NONE) {
+        RestApi.refuse(
+            exchange.set("www-authenticate", "Bearer"),
+            401,
+            "the key is missing or wrong; open the whole address that serve web prints");
+      } else {
+        route(exchange, route, permission == Permission.ACT);
+      }
+    } catch (IllegalArgumentException e) {
+      RestApi.refuse(exchange, 400, "the request is malformed: " + e.getMessage());
+    } catch (UsageException e) {
+      RestApi.refuse(exchange, 409, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void route(Exchange exchange, String route, boolean act)
+      throws IOException, InterruptedException {
+    Map<String, String> query = UriText.query(exchange.rawQuery());
+    switch (route) {
+      case "GET /web/access" -> exchange.send(200, JSON, PageJson.line(Map.of("act", act)));
+      case "GET /web/frames" -> stream(exchange);
+      case "GET /web/past" -> past(exchange, query);
+      case "POST /web/answer" -> answer(exchange, query);
+      case "POST /web/run", "GET /web/complete" -> {
+        if (!act) {
+          RestApi.refuse(exchange, 403, "this key is read-only; nothing ran");
+        } else if (exchange.onlyReads()) {
+          complete(exchange, query.getOrDefault("line", ""));
+        } else {
+          RemoteLine.runAsText(lab, exchange);
+        }
+      }
+      default -> RestApi.refuse(exchange, 404, "the page is at /web");
+    }
+  }
+
+  private void stream(Exchange exchange) throws IOException, InterruptedException {
+    if (!feed.isRunning() || !streams.tryAcquire()) {
+      RestApi.refuse(
+          exchange,
+          503,
+          feed.isRunning()
+              ? MAX_STREAMS + " browsers are already watching"
+              : "the page has failed; lab.log says why");
+      return;
+    }
+    BlockingQueue<byte[]> batches = feed.join();
+    try {
+      OutputStream out = exchange.set("content-type", LINES).begin(200, -1);
+      while (feed.isRunning()) {
+        byte[] batch = batches.poll(2, TimeUnit.SECONDS);
+        if (batch != null) {
+          out.write(batch);
+          out.flush();
+        }
+      }
+    } finally {
+      feed.viewers.leave(batches);
+      streams.release();
+    }
+  }
+
+  private void past(Exchange exchange, Map<String, String> query) throws IOException {
+    boolean byTime = query.containsKey("t");
+    long value = Long.parseLong(query.getOrDefault(byTime ? "t" : "n", ""));
+    var segment = feed.segment(query.getOrDefault("run", ""), byTime, value);
+    if (segment.isEmpty()) {
+      RestApi.refuse(exchange, 410, "that moment is gone: the lab no longer has it");
+    } else {
+      exchange.set("content-encoding", "gzip").send(200, LINES, segment.get().gzip().toByteArray());
+    }
+  }
+
+  private void answer(Exchange exchange, Map<String, String> query) throws IOException {
+    String voter = query.getOrDefault("voter", "");
+    Preconditions.checkArgument(
+        voter.matches("[\\w-]{8,64}"), "voter is a word of 8 to 64 letters");
+    LessonSection.polls(lab).stream()
+        .filter(poll -> poll.id().equals(query.get("poll")))
+        .findFirst()
+        .orElseThrow(() -> new UsageException("this question takes no more answers"))
+        .vote(voter, query.getOrDefault("choice", ""));
+    exchange.send(200, JSON, PageJson.line(Map.of()));
+  }
+
+  private void complete(Exchange exchange, String line) throws IOException {
+    List<String> commands =
+        lab.commands().stream()
+            .filter(name -> lab.spec(name).filter(RemoteLimits::allows).isPresent())
+            .toList();
+    var completion =
+        new Completion(
+            () -> commands,
+            lab::spec,
+            lab::view,
+            new RemoteFolder(lab),
+            (path, begin) -> new FolderListing.Names(List.of(), false));
+    var offers =
+        completion.offers(line).stream()
+            .limit(MAX_OFFERS)
+            .map(
+                offer ->
+                    Map.of(
+                        "line",
+                        offer.applyTo(line),
+                        "word",
+                        offer.shown(),
+                        "about",
+                        offer.about()));
+    exchange.send(200, JSON, PageJson.line(offers.toList()));
+  }
+
+  @Override
+  public void close() {
+    feed.close();
+  }
+}

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.auto.service.AutoService;
+import com.google.common.collect.Iterables;
+import com.google.common.io.ByteStreams;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.figures.BenchmarkSuite;
+import sandstore.lab.figures.MeasuredFigure;
+import sandstore.lab.figures.TestBed;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.wire.transport.DaemonThreads;
+
+/**
+ * Measures what viewers of the page cost the lab and five nodes. The viewers are threads that read
+ * the stream; their time counts, too.
+ */
+@AutoService(BenchmarkSuite.class)
+public final class WebSuite implements BenchmarkSuite {
+  private static final int NODES = 5;
+  private static final int CLASS = 30;
+  private static final Duration PERIOD = Duration.ofSeconds(8);
+  private static final String PUTS = "bench puts --size 8MiB --threads 2 --warm-up 1s --seconds 5s";
+
+  @Override
+  public String name() {
+    return "web";
+  }
+
+  @Override
+  public int order() {
+    return 61;
+  }
+
+  @Override
+  public boolean runsByDefault() {
+    return false;
+  }
+
+  @Override
+  public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
+    return bed.onRaftCluster(
+        NODES,
+        (lab, cluster) -> {
+          List<Double> one = new ArrayList<>();
+          List<Double> thirty = new ArrayList<>();
+          List<Double> puts = new ArrayList<>();
+          for (int i = 1; i <= bed.times(); i++) {
+            bed.progress().accept("idle nodes, " + i + " of " + bed.times());
+            double alone = idlePercent(cluster);
+            one.add(watched(lab, 1, () -> idlePercent(cluster)) - alone);
+            thirty.add(watched(lab, CLASS, () -> idlePercent(cluster)) - alone);
+          }
+          TestBed.Action<Double> rate = () -> putRate(lab);
+          watched(lab, CLASS, rate); // warms up
+          for (int i = 1; i <= bed.times(); i++) {
+            bed.progress().accept("puts, " + i + " of " + bed.times());
+            double before = rate.run();
+            puts.add(2 * watched(lab, CLASS, rate) / (before + rate.run()));
+          }
+          return List.of(
+              new MeasuredFigure("one viewer: more of one core", one, "%", 10),
+              new MeasuredFigure("30 viewers: more of one core", thirty, "%", 15),
+              new MeasuredFigure("puts with 30 viewers : without the page", puts, "", 0.95));
+        });
+  }
+
+  private static double idlePercent(Cluster cluster) throws InterruptedException {
+    Thread.sleep(PERIOD.toMillis()); // until nodes without a viewer defer their events
+    double before = TestBed.cpuSeconds(cluster);
+    Thread.sleep(PERIOD.toMillis());
+    return 100 * (TestBed.cpuSeconds(cluster) - before) / PERIOD.toSeconds();
+  }
+
+  private static double putRate(Lab lab) throws IOException {
+    return new ObjectMapper().valueToTree(run(lab, PUTS).fields()).findPath("perSecond").asDouble();
+  }
+
+  private static Reply.Result run(Lab lab, String line) throws IOException {
+    List<Reply> replies = new CopyOnWriteArrayList<>();
+    CommandResult result = lab.run(line, replies::add);
+    if (result.status() != 0) {
+      throw new IOException(line + ": " + result.message());
+    }
+    return Objects.requireNonNull(Iterables.getLast(Iterables.filter(replies, Reply.Result.class)));
+  }
+
+  private static double watched(Lab lab, int viewers, TestBed.Action<Double> measurement)
+      throws IOException, InterruptedException {
+    URI page =
+        URI.create(
+            run(lab, "serve web").text().stream()
+                .filter(line -> line.startsWith("http"))
+                .findFirst()
+                .orElseThrow());
+    ExecutorService readers = Executors.newFixedThreadPool(viewers, new DaemonThreads("viewer"));
+    try {
+      for (int i = 0; i < viewers; i++) {
+        var connection =
+            page.resolve("/web/frames").toURL().openConnection(java.net.Proxy.NO_PROXY);
+        connection.setRequestProperty(
+            "authorization", page.getFragment().replace("key=", "Bearer "));
+        InputStream frames = connection.getInputStream();
+        var unused =
+            readers.submit(
+                () -> {
+                  try (frames) {
+                    return ByteStreams.exhaust(frames);
+                  }
+                });
+      }
+      return measurement.run();
+    } finally {
+      readers.shutdown();
+      run(lab, "serve stop");
+    }
+  }
+}

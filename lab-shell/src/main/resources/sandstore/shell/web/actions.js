@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the acting key can do. Each action is a line of the lab, and the output shows that line.
+
+const OUTPUT_CHARACTERS = 20000;
+/** Each running line keeps one of the browser's six connections. */
+const MAX_RUNNING = 3;
+
+class Actions {
+  /** The line that the pointer is drawing from a node. */
+  drag;
+  #source;
+  #player;
+  #output = '';
+  #running = 0;
+  #history = [];
+  #recalled = 0;
+
+  constructor(source, player) {
+    this.#source = source;
+    this.#player = player;
+    $('console').hidden = false;
+    $('command').onsubmit = event => {
+      event.preventDefault();
+      const line = $('line').value.trim();
+      if (line) this.run(line);
+      this.#type('');
+    };
+    $('line').oninput = () => this.#offer();
+    $('line').onkeydown = event => this.#press(event);
+    addEventListener('pointerup', event => this.#endDrag(event));
+    addEventListener('pointercancel', () => this.drag = undefined);
+    addEventListener('pointermove', event => this.drag && (this.drag.to = this.#point(event)));
+  }
+
+  async run(line) {
+    this.#recalled = this.#history.push(line);
+    this.#print(`› ${line}`);
+    if (this.#running === MAX_RUNNING) return this.#print(`It did not run: ${MAX_RUNNING} commands are still running.`);
+    this.#player.goLive();
+    this.#running++;
+    this.#print();
+    let texts;
+    try {
+      const response = await this.#source.fetch('run', {method: 'POST', body: JSON.stringify({line})});
+      texts = parseLines(await response.text()).flatMap(reply => [reply.text, reply.message, reply.hint]);
+    } catch {
+      texts = ['The lab did not answer. The command may have happened.'];
+    }
+    this.#running--;
+    this.#print(...texts);
+  }
+
+  #print(...texts) {
+    this.#output = [this.#output, ...texts].filter(Boolean).join('\n').slice(-OUTPUT_CHARACTERS);
+    render($('output'), this.#output, this.#running > 0 && '\nrunning …');
+    $('output').scrollTop = $('output').scrollHeight;
+  }
+
+  #type(line) {
+    $('line').value = line;
+    $('line').focus();
+    this.#offer();
+  }
+
+  /** Shows and returns the completions of the line; none if it has changed meanwhile. */
+  async #offer() {
+    const line = $('line').value;
+    const offers = line ? await this.#source.call('complete', {line}).then(response => response.json(), () => []) : [];
+    if (line !== $('line').value) return [];
+    render($('offers'), offers.map(offer => h('button', {title: offer.about, onclick: () => this.#type(offer.line)}, offer.word)));
+    return offers;
+  }
+
+  async #press(event) {
+    const direction = {ArrowUp: -1, ArrowDown: 1}[event.key];
+    if (direction) {
+      event.preventDefault();
+      this.#recalled = Math.max(0, Math.min(this.#history.length, this.#recalled + direction));
+      this.#type(this.#history[this.#recalled] ?? '');
+    } else if (event.key === 'Tab' && !event.shiftKey && $('line').value) {
+      event.preventDefault();
+      const line = $('line').value;
+      const offers = await this.#offer();
+      if (offers.length === 1) this.#type(offers[0].line);
+      else if (line === $('line').value) ($('offers').firstChild ?? $('line').nextElementSibling).focus();
+    }
+  }
+
+  /** The attributes that make a node a button. */
+  onNode(id) {
+    return {
+      role: 'button',
+      tabindex: 0,
+      onclick: () => this.#openMenu(id),
+      onpointerdown: event => event.button === 0 && (this.drag = {from: id, to: this.#point(event)}),
+      onkeydown: event => {
+        if (event.key !== 'Enter' && event.key !== ' ') return;
+        event.preventDefault();
+        this.#openMenu(id);
+      },
+    };
+  }
+
+  #point(event) {
+    return new DOMPoint(event.clientX, event.clientY).matrixTransform($('dots')?.getScreenCTM().inverse());
+  }
+
+  #endDrag(event) {
+    const from = this.drag?.from;
+    const to = document.elementFromPoint(event.clientX, event.clientY)?.closest('.node')?.id;
+    this.drag = undefined;
+    if (from && to && from !== to) this.run(this.#linkCommand(from, to));
+  }
+
+  #linkCommand(a, b) {
+    const faulty = this.#source.newest.view.cluster.links.some(({from, to}) => (from === a && to === b) || (from === b && to === a));
+    return `${faulty ? 'heal' : 'cut'} ${a} <-> ${b}`;
+  }
+
+  /** Offers what is possible now, also while the picture shows the past. */
+  #openMenu(id) {
+    const {view} = this.#source.newest;
+    const state = view.nodes[id]?.state ?? 'gone';
+    const verbs = {dead: ['start'], paused: ['resume', 'kill'], gone: []}[state] ?? ['kill', 'pause', 'isolate'];
+    const button = line => h('button', {onclick: () => this.run(line)}, line);
+    render($('menu'), h('form', {method: 'dialog'},
+      h('h2', {id: 'menu-title'}, `${id} now: ${state}`),
+      h('p', {class: 'row'}, [...verbs, 'heal'].map(verb => button(`${verb} ${id}`))),
+      h('p', {class: 'row'}, nodesOf(view).filter(node => node.id !== id).map(node => button(this.#linkCommand(id, node.id)))),
+      h('button', {autofocus: true}, 'Close')));
+    $('menu').showModal();
+  }
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which node has which copy of the newest chunks.
+
+const COPIES = {
+  '●': ['stored', 'good'], '~': ['being written', 'warn'], '!': ['damaged', 'bad'],
+  x: ['on a node that does not run', 'bad'], '○': ['in the trash', 'dim'], '–': ['no copy', 'dim'], '?': ['not in the saved events', 'dim'],
+};
+
+function drawChunks(view) {
+  const nodes = nodesOf(view);
+  const {files, chunks, underReplicated} = view.cluster;
+  const rows = Object.values(view.chunks ?? {}).sort((a, b) => a.old - b.old || a.live - b.live || a.file.localeCompare(b.file) || a.first - b.first);
+  return [
+    h('p', {}, files === undefined ? 'The leader has not counted the files yet.' : [count(files, 'file'),
+      chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} with too few copies`]),
+    scrolling('Chunks', h('table', {class: 'grid'},
+      h('tr', {}, ['file', 'chunk'].map(name => h('th', {scope: 'col'}, name)),
+        nodes.map(node => nodeHeading(node, count(node.chunks, 'chunk'), bytes(node.chunkBytes))), h('th', {scope: 'col'}, 'live copies')),
+      rows.map(row => h('tr', {class: row.old && 'dim'},
+        h('td', {}, row.file || '(no known file)'),
+        h('td', {}, row.first === row.last ? row.first : `${row.first} to ${row.last}`),
+        nodes.map(node => drawCopy(row.copies[node.id] ?? '–')),
+        h('td', {}, Object.values(row.copies).includes('?') && 'at least ', row.live, row.repair && ', repair is queued'))))),
+    legend(...Object.entries(COPIES).map(([sign, [meaning]]) => `${sign} ${meaning}`), 'the table has the newest uploads, the least safe chunks first'),
+  ];
+}
+
+function drawCopy(sign) {
+  const [meaning, tone] = COPIES[sign];
+  return h('td', {}, h('b', {class: tone, role: 'img', title: meaning, 'aria-label': meaning}, sign));
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// The text and the checks of a lesson, and the questions for a class.
+
+const CHECKS = {ticked: ['✔ done:', 'good'], open: ['☐ open:', 'dim'], broken: ['✘ must not happen:', 'bad'], typed: ['The lesson ran', 'dim']};
+
+/** Draws the tree that MarkdownTree.java makes. */
+const prose = nodes => nodes.map(node => Array.isArray(node) ? h(node[0], {}, prose(node.slice(1))) : node);
+
+function drawLesson(lesson) {
+  if (!lesson?.title) return false;
+  const asked = lesson.polls.some(poll => !poll.counts) && lesson.pieces.findLast(([kind]) => kind === 'question');
+  return [
+    h('h2', {}, `${lesson.position} · ${lesson.title}`),
+    lesson.pieces.filter(piece => piece !== asked && piece[0] !== 'onward').map(([kind, text]) =>
+      h('div', {class: CHECKS[kind] ? `row ${CHECKS[kind][1]}` : kind}, CHECKS[kind]?.[0], prose(text))),
+    legend('The lesson goes on in the terminal.'),
+  ];
+}
+
+class Polls {
+  #source;
+  /** By poll: the letter that this browser chose, and why an answer was not taken. */
+  #chosen = JSON.parse(stored('localStorage', 'answer') ?? '{}');
+  #problems = {};
+  #voter = stored('localStorage', 'voter') ?? stored('localStorage', 'voter', crypto.getRandomValues(new Uint32Array(4)).join('-'));
+
+  constructor(source) {
+    this.#source = source;
+  }
+
+  /** Draws the newest questions first, also while the picture shows the past. */
+  draw() {
+    const polls = [...this.#source.newest.view.lesson?.polls ?? []].reverse();
+    render($('polls'), polls.map(poll => h('div', {}, h('h2', {}, prose(poll.question)), this.#choices(poll), h('p', {role: 'status', class: 'legend'}, this.#state(poll)))));
+  }
+
+  #choices(poll) {
+    const chosen = this.#chosen[poll.id];
+    return Object.entries(poll.choices).map(([letter, text]) => h('button',
+      {'aria-pressed': String(chosen === letter), disabled: Boolean(chosen || poll.counts), onclick: () => this.#answer(poll.id, letter)},
+      h('b', {}, `${letter}) `), prose(text), poll.counts && h('b', {}, ` — ${count(poll.counts[letter] ?? 0, 'vote')}`)));
+  }
+
+  #state({id, counts, answers}) {
+    if (counts) return 'This question is closed.';
+    const own = this.#chosen[id] ? `Your answer is ${this.#chosen[id]}.` : this.#problems[id] ?? 'Choose one. Your answer has no name.';
+    return `${own} ${count(answers, 'answer')} so far.`;
+  }
+
+  async #answer(poll, choice) {
+    try {
+      await this.#source.call('answer', {poll, choice, voter: this.#voter}, 'POST');
+      this.#chosen[poll] = choice;
+      stored('localStorage', 'answer', JSON.stringify(Object.fromEntries(Object.entries(this.#chosen).slice(-5))));
+    } catch (error) {
+      this.#problems[poll] = error.message;
+    }
+    this.draw();
+  }
+}

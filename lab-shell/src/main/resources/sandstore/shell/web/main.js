@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// Starts the page, and draws the parts whose state has changed.
+
+const FRAME_MILLIS = 1000 / 30;
+const STILL_FRAME_MILLIS = 500;
+
+/** Each view, and the sections of the state that it shows besides the nodes and the cluster. */
+const VIEWS = {
+  Overview: [drawOverview],
+  Logs: [drawLogs, 'entries', 'struck'],
+  Messages: [drawMessages, 'messages', 'labels'],
+  Chunks: [drawChunks, 'chunks'],
+  Metrics: [drawMetrics, 'seconds'],
+};
+
+const fragment = () => new URLSearchParams(location.hash.slice(1));
+
+/** Moves the key from the address bar into the storage of this tab. */
+function takeKey() {
+  const key = fragment().get('key')?.replace(/[^\w-]/g, '');
+  if (key) history.replaceState(null, '', location.pathname);
+  return stored('sessionStorage', 'key', key) ?? '';
+}
+
+const source = $('recording').textContent ? new FileSource($('recording').textContent) : new LabSource(takeKey());
+const player = new Player(source);
+const polls = source.isLive && new Polls(source);
+const calm = matchMedia('(prefers-reduced-motion)');
+const drawnFrom = {};
+let actions;
+let shownView = 'Overview';
+
+/** Whether a part has other inputs than at its last drawing. `merge` keeps unchanged sections identical. */
+function changed(part, ...inputs) {
+  const before = drawnFrom[part];
+  drawnFrom[part] = inputs;
+  return inputs.some((input, i) => !before || input !== before[i]);
+}
+
+function draw() {
+  const {mode, moment, time} = player;
+  const {view} = moment;
+  const [drawView, ...sections] = VIEWS[shownView];
+  const fresh = changed('picture', shownView, innerWidth, view.cluster, view.nodes, ...sections.map(name => view[name]));
+  if (fresh && view.cluster) {
+    render($('status'), drawStatus(view));
+    render($('tabs'), Object.keys(VIEWS).map((name, i) =>
+      h('button', {'aria-pressed': String(name === shownView), 'aria-keyshortcuts': i + 1, onclick: () => shownView = name}, name)));
+    render($('picture'), nodesOf(view).length ? drawView(view, actions) : h('p', {}, source.isLive ? 'No cluster is up. The command "up raft" starts one.' : 'No node has started yet.'));
+  }
+  const moves = changed('motion', mode, actions?.drag?.to, calm.matches && !isStill(mode) ? Math.floor(time / STILL_FRAME_MILLIS) : time + moment.n);
+  if ((fresh || moves) && $('dots')) drawMotion(player, actions);
+  const loaded = time - view.load?.leftOutAt < 5000;
+  if (changed('events', view.events, loaded)) render($('events'), drawEvents(view, loaded));
+  if (polls && changed('lesson', view.lesson)) {
+    render($('lesson'), drawLesson(view.lesson));
+    $('lesson').scrollTop = $('lesson').scrollHeight;
+  }
+  if (polls && changed('polls', source.newest.view.lesson)) polls.draw();
+  if (changed('time', mode, player.speed, player.problem, source.marks, Math.round(source.end / 1000), mode !== 'live' && time + moment.n)) drawTime(source, player);
+  render($('problem'), source.problem);
+  if (changed('event', moment.e)) document.body.dataset.event = moment.e;
+  if (!source.isLive && changed('link', mode === 'paused' && time, shownView)) linkSoon();
+}
+
+function drawStatus(view) {
+  const {topology, term, faults, unsafe, invariants} = view.cluster;
+  if (!topology) return 'no cluster';
+  const nodes = nodesOf(view);
+  const leaders = nodes.filter(node => node.leads).map(node => `★ ${node.id} leads${node.term ? ` in term ${node.term}` : ''}`);
+  return [
+    h('span', {}, `${topology}, ${count(nodes.length, 'node')}`),
+    h('strong', {class: leaders.length !== 1 && 'bad'}, leaders.join(', ') || `no leader, term ${term}`),
+    h('span', {class: (faults || unsafe) && 'warn'}, [faults && `▲ ${faults}`, unsafe].filter(Boolean).join(', ') || 'no faults'),
+    h('span', {}, invariants),
+  ];
+}
+
+function drawEvents(view, loaded) {
+  return [
+    loaded && h('li', {class: 'warn'}, 'Under load, lists leave events out. The numbers include all.'),
+    Object.entries(view.events ?? {}).reverse().map(([order, [t, tone, text]]) =>
+      h('li', {title: `event e${order}`}, h('span', {class: 'dim'}, seconds(t, 2)), h('span', {class: tone}, text))),
+  ];
+}
+
+let linkTimer;
+
+/** Makes the address of a paused replay a link to its moment. Browsers limit how often a page may do that. */
+function linkSoon() {
+  clearTimeout(linkTimer);
+  const link = `#t=${Math.floor(player.time) / 1000}${shownView === 'Overview' ? '' : `&view=${shownView.toLowerCase()}`}`;
+  if (player.mode === 'paused') linkTimer = setTimeout(() => history.replaceState(null, '', link), 300);
+}
+
+async function followLink() {
+  const link = fragment();
+  if (link.has('key') && source.isLive) return location.reload();
+  clearTimeout(linkTimer);
+  shownView = Object.keys(VIEWS).find(name => name.toLowerCase() === link.get('view')) ?? shownView;
+  const time = Math.round(1000 * parseFloat(link.get('t')?.replace(',', '.')));
+  if (source.isLive) return;
+  await player.seek(Number.isNaN(time) ? source.begin : time);
+  if (Number.isNaN(time) && !calm.matches) player.togglePause();
+}
+
+function connectTheme() {
+  const system = matchMedia('(prefers-color-scheme: dark)');
+  $('theme').value = stored('localStorage', 'theme') ?? 'light dark';
+  $('theme').onchange = system.onchange = () => {
+    const theme = stored('localStorage', 'theme', $('theme').value);
+    document.documentElement.classList.toggle('dark', theme === 'dark' || (theme !== 'light' && system.matches));
+  };
+  $('theme').onchange();
+}
+
+function animate(lastDrawn) {
+  requestAnimationFrame(now => {
+    // An event is drawn at once; only the motion is limited to 30 frames a second.
+    const news = player.mode === 'live' && source.newest.view.nodes !== player.moment.view.nodes;
+    const due = news || now - lastDrawn > FRAME_MILLIS - 4;
+    animate(due ? now : lastDrawn);
+    if (!due) return;
+    player.advance(Math.max(0, Math.min(now - lastDrawn, 250)));
+    draw();
+  });
+}
+
+async function start() {
+  connectTheme();
+  addEventListener('hashchange', followLink);
+  await source.open();
+  if (source.mayAct) actions = new Actions(source, player);
+  connectTimeControls(source, player);
+  addEventListener('keydown', event => {
+    if (isShortcut(event)) shownView = Object.keys(VIEWS)[event.key - 1] ?? shownView;
+  });
+  await followLink();
+  document.querySelector('main').hidden = false;
+  animate(performance.now());
+}
+
+start().catch(error => render($('problem'), error.message));

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+// The nodes in a ring, with their links, messages and votes.
+
+const BOX = {width: 132, height: 82};
+/** A real message takes about a millisecond, which the eye cannot follow. */
+const FLIGHT_MILLIS = 300;
+const NODE_TONES = {dead: 'bad', quarantined: 'bad', paused: 'warn', starting: 'warn', candidate: 'warn'};
+const MESSAGE_TONES = {H: 'dim', P: 'warn', V: 'warn', T: 'warn', A: 'accent', C: 'good', S: 'good'};
+const LETTERS = 'P pre-vote, V vote, A log entries, C chunk, S snapshot, R read check, T take over, M other';
+
+/** Places the nodes on an ellipse. Clients are in its middle. */
+function ringLayout(view) {
+  const ids = Object.keys(view.nodes ?? {}).sort(byName);
+  const ry = Math.max(140, 26 * ids.length);
+  const rx = ry * (innerWidth < 640 ? 1.1 : 2);
+  const places = new Map(ids.map((id, i) => {
+    const angle = 2 * Math.PI * i / ids.length;
+    return [id, {x: rx * Math.sin(angle), y: -ry * Math.cos(angle)}];
+  }));
+  const bottom = Math.max(0, ...[...places.values()].map(place => place.y));
+  const viewBox = [-rx - BOX.width / 2 - 4, -ry - BOX.height / 2 - 4, 2 * rx + BOX.width + 8, ry + bottom + BOX.height + 8].join(' ');
+  return {viewBox, at: id => places.get(id) ?? {x: 0, y: 0}};
+}
+
+/** A point between the edges of two boxes; `part` goes from 0 to 1. */
+function between(a, b, part) {
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const edge = Math.min(0.45, (BOX.width / 2 + 8) / Math.abs(dx), (BOX.height / 2 + 8) / Math.abs(dy));
+  const [start, end] = [a.x || a.y ? edge : 0, b.x || b.y ? 1 - edge : 1];
+  const way = start + part * (end - start);
+  return {x: a.x + dx * way, y: a.y + dy * way};
+}
+
+const translate = ({x, y}) => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
+const lineOf = (a, b, style) => h('line', {x1: a.x, y1: a.y, x2: b.x, y2: b.y, class: style});
+
+function drawOverview(view, actions) {
+  const {viewBox, at} = ringLayout(view);
+  const nodes = nodesOf(view);
+  const {links, held} = view.cluster;
+  return [
+    h('div', {class: 'ring'},
+      h('svg', {viewBox, role: 'group', 'aria-label': 'Nodes'},
+        h('g', {}, nodes.map((a, i) => nodes.slice(0, i).map(b => lineOf(at(a.id), at(b.id), 'faint')))),
+        h('text', {class: 'dim halo', y: 4}, 'clients'),
+        h('g', {}, links.map(link => drawLink(link, links, at))),
+        h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions)))),
+      h('svg', {id: 'dots', viewBox, 'aria-hidden': 'true'})),
+    drawVotes(view.cluster),
+    held.length > 0 && h('p', {class: 'warn'}, `The lab holds ${held.join('; ')}`),
+    legend('term: the number of the election', 'log: its last entry', 'commit: entries up to here are final',
+      'bar: time without a heartbeat; after the tick, the node may start an election',
+      `● request, ○ reply, ✖ lost, all drawn slower than they are: a small one is a heartbeat, ${LETTERS}`),
+    actions && legend('Click a node to kill, pause or start it. Drag from one node to another to cut or heal their link.'),
+  ];
+}
+
+function drawNode(node, place, actions) {
+  const vote = node.votedFor && `voted for ${node.votedFor === node.id ? 'itself' : node.votedFor}`;
+  const facts = [`${node.state}, term ${node.term}`, `log ${node.lastIndex}, commit ${node.commitIndex}`, vote];
+  const tone = NODE_TONES[node.state];
+  return h('g', {
+      id: node.id, class: `node ${node.leads ? 'leads' : tone ?? 'accent'}`, transform: translate(place),
+      role: 'img', 'aria-label': [node.id, ...facts].filter(Boolean).join(', '), ...actions?.onNode(node.id),
+    },
+    h('rect', {class: tone ? 'box dashed' : 'box', x: -BOX.width / 2, y: -BOX.height / 2, rx: 10, ...BOX}),
+    h('text', {class: 'name', y: -21}, `${node.sign} ${node.id}`),
+    facts.map((fact, i) => h('text', {class: 'fact', y: 14 * i - 5, textLength: fact.length > 19 && BOX.width - 8, lengthAdjust: 'spacingAndGlyphs'}, fact)));
+}
+
+function drawLink({from, to, fault}, links, at) {
+  const both = links.some(other => other.from === to && other.to === from && other.fault === fault);
+  if (both && from > to) return false;
+  const label = `link from ${from} to ${to}${both ? ' and back' : ''}: ${fault}`;
+  return h('g', {class: fault === 'cut' ? 'link bad' : 'link warn', 'stroke-width': 2.5, role: 'img', 'aria-label': label},
+    lineOf(at(from), at(to), 'dashed'),
+    h('text', {class: 'halo', ...between(at(from), at(to), both ? 0.5 : 0.3)}, both ? fault : `${fault} to ${to}`));
+}
+
+function drawVotes({election, majority, voters}) {
+  if (!election || !voters.length) return false;
+  return h('p', {id: 'votes'},
+    h('strong', {}, `Election of term ${election.term}: ${election.outcome}. `), `It takes ${majority} of ${voters.length} votes. `,
+    Object.entries(election.votes).map(([candidate, votes]) => `${candidate} has ${votes.length}${votes.length ? ': ' : ''}${votes.join(', ')}. `));
+}
+
+/** Draws what moves: timers and messages. It has its own layer, so the rest is not painted again. */
+function drawMotion(player, actions) {
+  const {view} = player.moment;
+  const {at} = ringLayout(view);
+  const calls = [...Object.values(view.heartbeats ?? {}), ...Object.values(view.messages ?? {})];
+  render($('dots'),
+    h('g', {}, nodesOf(view).map(node => node.timeout > 0 && drawTimer(node, at(node.id), player.time - view.heard?.[node.id]))),
+    h('g', {}, calls.map(call => drawDot(call, isStill(player.mode) ? stillProgress(call, player) : progress(call, player), at))),
+    actions?.drag && lineOf(at(actions.drag.from), actions.drag.to, 'bad dashed'));
+}
+
+function drawTimer(node, place, silence) {
+  const width = Math.round(Math.min(100, Math.max(0, 50 * silence / node.timeout))) || 0;
+  return h('g', {transform: translate(place), class: width > 50 ? 'bad' : 'dim'},
+    h('path', {d: 'M-50 32h100M0 28v8'}), h('rect', {class: 'solid', x: -50, y: 30, height: 4, width}));
+}
+
+/** How far a call was seen to get: 0 to 1 is the request's way, 1 to 2 the reply's. */
+function reach(call) {
+  return {open: call.received ? 1 : 0.9, held: 0.2, lost: 0.5, failed: 0.5, 'reply held': 1.2, 'reply lost': 1.5}[call.fate] ?? 2;
+}
+
+/** Where the dot of a call is; undefined if it has none now. */
+function progress(call, {time, speed, moment}) {
+  // A held message ends without an event when its node dies.
+  if (call.fate.endsWith('held') && call.letter !== 'H' && moment.view.cluster.held.length) return reach(call);
+  const flight = FLIGHT_MILLIS * Math.min(1, speed);
+  const age = time - call.t;
+  const request = Math.max(flight, call.delay);
+  const replyAge = age - Math.max(request, call.took ?? 0);
+  if (replyAge < flight) return Math.min(reach(call), Math.min(1, age / request) + Math.max(0, replyAge / flight));
+}
+
+/** A still picture shows the calls that are open, and the one that has just ended. */
+function stillProgress(call, player) {
+  if (call.letter === 'H' && call.fate !== 'open') return undefined;
+  if (call.ended) return call.ended === player.moment.e ? reach(call) : undefined;
+  return progress(call, player) === undefined ? undefined : call.fate === 'open' && !call.received ? 0.5 : reach(call);
+}
+
+function drawDot(call, way, at) {
+  if (way === undefined) return false;
+  const reply = way > 1;
+  const small = call.letter === 'H';
+  const lost = /lost|failed/.test(call.fate) && way >= reach(call);
+  const word = call.fate.endsWith('held') ? 'held' : reply && /yes|no/.test(call.fate) ? call.fate : small ? '' : call.letter;
+  return h('g', {class: lost ? 'bad' : MESSAGE_TONES[call.letter], transform: translate(between(at(call.from), at(call.to), reply ? 2 - way : way))},
+    h('circle', {r: lost ? 0 : word ? 7 + 3 * word.length : 3.5, class: reply ? 'hollow' : 'solid'}),
+    h('text', {y: 4.5, class: !reply && !lost && 'inverse'}, lost ? '✖' : word));
+}

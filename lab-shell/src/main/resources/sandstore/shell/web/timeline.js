@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// The controls of time: the slider with its marks, the buttons, and the sentence of the shown moment.
+
+const MARKS = {election: ['★', 'accent'], fault: ['▲', 'warn'], failed: ['✖', 'bad'], note: ['✎', 'good']};
+const NOTE_MILLIS = 4000;
+
+function connectTimeControls(source, player) {
+  const clicks = {
+    back: () => player.step(-1),
+    play: () => player.togglePause(),
+    forward: () => player.step(1),
+    live: () => player.goLive(),
+    walk: () => player.walkThroughElection(),
+  };
+  for (const id in clicks) $(id).onclick = clicks[id];
+  $('live').hidden = !source.isLive;
+  $('speed').onchange = () => player.setSpeed(+$('speed').value);
+  $('slider').oninput = () => player.seek(Math.min(source.end, Math.round(1000 * $('slider').value)));
+  addEventListener('keydown', event => {
+    const action = clicks[{',': 'back', ' ': 'play', '.': 'forward', l: 'live', w: 'walk'}[event.key]];
+    if (!action || !isShortcut(event) || (event.key === ' ' && event.target.closest('button, [role=button]'))) return;
+    event.preventDefault();
+    action();
+  });
+}
+
+const isShortcut = event => !(event.ctrlKey || event.metaKey || event.altKey || event.target.closest('#line, select, dialog'));
+
+function drawTime(source, player) {
+  const {begin, end} = source;
+  const {mode, time} = player;
+  Object.assign($('slider'), {min: begin / 1000, max: end / 1000});
+  if (!$('slider').matches(':active')) $('slider').value = time / 1000;
+  $('slider').ariaValueText = mode === 'live' ? 'now' : seconds(time);
+  $('speed').value = player.speed;
+  $('walk').disabled = !source.election.length;
+  $('live').setAttribute('aria-pressed', mode === 'live');
+  render($('play'), mode === 'paused' ? 'Play' : 'Pause');
+  render($('clock'), mode === 'live' ? seconds(time, 0) : `${seconds(time, mode === 'playing' && player.speed >= 1 ? 1 : 3)} of ${seconds(end, 0)}`);
+  render($('says'), captions(source, player).filter(Boolean).join('\n'));
+  render($('marks'), source.marks.filter(mark => mark.t >= begin).sort((a, b) => a.t - b.t).map(mark => {
+    const [sign, tone] = MARKS[mark.kind];
+    const title = `${seconds(mark.t)}: ${mark.text}`;
+    const left = `${(100 * (mark.t - begin) / Math.max(1, end - begin)).toFixed(1)}%`;
+    return h('button', {class: `${mark.kind} ${tone}`, left, title, 'aria-label': title, onclick: () => player.seek(mark.t)}, sign);
+  }));
+}
+
+function captions(source, {mode, moment, time, walk, problem}) {
+  const notes = source.marks.filter(mark => mark.kind === 'note' && time >= mark.t && time < mark.t + NOTE_MILLIS);
+  const step = walk.includes(moment.n) ? `Step ${walk.indexOf(moment.n) + 1} of ${walk.length}` : `Event e${moment.e}`;
+  const sentence = moment.says ? `${step}: ${moment.says}` : source.isLive && 'The picture is paused. The cluster goes on.';
+  return [problem || (isStill(mode) && sentence), ...notes.map(note => `✎ ${note.text}`)];
+}
+
+const isStill = mode => mode === 'paused' || mode === 'walking';

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Assumptions;
+import org.openqa.selenium.By;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogType;
+
+/** The installed Chromium, without a window. It can resolve no host name. */
+final class Browser implements AutoCloseable {
+  private static final File BINARY = new File("/usr/bin/chromium");
+  private static final File DRIVER = new File("/usr/bin/chromedriver");
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  final ChromeDriver driver;
+
+  /** Skips the test if there is no browser. */
+  Browser() {
+    Assumptions.assumeTrue(
+        BINARY.canExecute() && DRIVER.canExecute(),
+        "skipped: the packages chromium and chromium-driver are not installed");
+    ChromeOptions options = new ChromeOptions();
+    options.setBinary(BINARY).setAcceptInsecureCerts(true);
+    options.addArguments(
+        "--headless",
+        "--no-sandbox",
+        "--disable-gpu",
+        "--disable-dev-shm-usage",
+        "--no-proxy-server",
+        "--window-size=1280,900",
+        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.*");
+    driver =
+        new ChromeDriver(
+            new ChromeDriverService.Builder().usingDriverExecutable(DRIVER).build(), options);
+    driver.manage().timeouts().implicitlyWait(PATIENCE);
+  }
+
+  void open(String address) {
+    driver.get("about:blank");
+    driver.get(address);
+  }
+
+  WebElement find(String selector) {
+    return driver.findElement(By.cssSelector(selector));
+  }
+
+  void click(String button) {
+    driver.findElement(By.xpath("//button[starts-with(., '" + button + "')]")).click();
+  }
+
+  /** The value of an expression in the page, as text. */
+  String value(String expression) {
+    return String.valueOf(driver.executeScript("return " + expression));
+  }
+
+  String text(String selector) {
+    return value("document.querySelector('" + selector + "')?.textContent");
+  }
+
+  void awaitText(String selector, String... parts) {
+    eventually(() -> assertThat(text(selector)).contains(parts));
+  }
+
+  static void eventually(org.awaitility.core.ThrowingRunnable assertion) {
+    await().atMost(PATIENCE).pollDelay(Duration.ZERO).untilAsserted(assertion);
+  }
+
+  /** The errors in the console since the last call. */
+  List<String> errors() {
+    return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+        .map(Object::toString)
+        .filter(line -> line.contains("SEVERE"))
+        .toList();
+  }
+
+  void setOffline(boolean offline) {
+    driver.executeCdpCommand("Network.enable", Map.of());
+    driver.executeCdpCommand(
+        "Network.emulateNetworkConditions",
+        Map.of("offline", offline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
+  }
+
+  @Override
+  public void close() {
+    driver.quit();
+  }
+}

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.TextFormat;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import sandstore.lab.event.LabEvent;
+import sandstore.proto.Event;
+import sandstore.proto.OperationOk;
+import sandstore.shell.view.PageState;
+
+/** Patches, the history and the broadcast, without a browser. */
+final class FramesTest {
+  private static String text(byte[] bytes) {
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void aPatchHasOnlyWhatChanged() {
+    PageState state = new PageState(0);
+    state.append("s", "a", 1, 2);
+    state.append("s", "b", Map.of("same", 1, "gone", 2), 2);
+    state.takePatch();
+    state.append("s", "b", Map.of("same", 1), 2);
+    state.append("s", "c", List.of(3), 2);
+    assertThat(text(PageJson.line(state.takePatch())))
+        .isEqualTo("{\"s\":{\"b\":{\"gone\":null},\"c\":[3],\"a\":null}}\n");
+    assertThat(state.takePatch()).isEmpty();
+  }
+
+  @Test
+  void aViewerThatDoesNotReadGetsTheWholeState() {
+    Broadcast broadcast = new Broadcast();
+    byte[] whole = {1};
+    byte[] batch = {2};
+    var reading = broadcast.join(whole);
+    var stalled = broadcast.join(new byte[0]);
+    for (int i = 0; i < Broadcast.QUEUED_BATCHES; i++) {
+      reading.remove();
+      broadcast.send(batch, () -> whole);
+    }
+    assertThat(reading.remove()).isSameAs(batch);
+    assertThat(stalled).containsExactly(whole);
+  }
+
+  @Test
+  void theOldestMomentsGoFirst() {
+    FrameHistory history = new FrameHistory(700_000);
+    byte[] noise = new byte[300_000];
+    new Random(1).nextBytes(noise);
+    for (int n = 1; n <= 5; n++) {
+      history.add(n, 10L * n, noise, () -> noise);
+    }
+    assertThat(history.firstMillis()).isEqualTo(30);
+    assertThat(history.find(true, 29)).isEmpty();
+    assertThat(history.find(true, 49).orElseThrow().n()).isEqualTo(4);
+    assertThat(history.find(false, 5).orElseThrow().t()).isEqualTo(50);
+  }
+
+  @Test
+  void underLoadEventsShareFramesAndAllAreCounted() {
+    List<byte[]> frames = new ArrayList<>();
+    FrameWriter writer = new FrameWriter(0, new FrameHistory(1 << 20), frames::add);
+    Event ok =
+        Event.newBuilder()
+            .setNode("client")
+            .setOperationOk(OperationOk.getDefaultInstance())
+            .build();
+    for (int i = 0; i < 30_000; i++) {
+      writer.add(new LabEvent(i + 1, i * 100_000L, ok));
+    }
+    writer.flush();
+    assertThat(frames).hasSizeLessThan(2000);
+    assertThat(text(PageJson.line(writer.whole())))
+        .contains("\"e\":30000", "\"1000\":[10000.0,", "leftOutAt");
+  }
+
+  @Test
+  void copiesFromBeforeTheEventsAreUnknown() throws IOException {
+    FrameWriter writer = new FrameWriter(0, new FrameHistory(1 << 20), frame -> {});
+    for (String event :
+        List.of(
+            "node: 'lab' node_spawned { node: 'node2' }",
+            "node: 'node1' replica_corrupt { id { upload: 'u' } }")) {
+      writer.add(new LabEvent(writer.order() + 1, 0, TextFormat.parse(event, Event.class)));
+    }
+    assertThat(text(PageJson.line(writer.whole()))).contains("{\"node1\":\"!\",\"node2\":\"?\"}");
+  }
+
+  @Test
+  void chunksFollowTheirFolder() throws IOException {
+    FrameWriter writer = new FrameWriter(0, new FrameHistory(1 << 20), frame -> {});
+    for (String event :
+        List.of(
+            "chunk_stored { id { upload: 'u' } }",
+            "file_committed { path: '/a/f' uploads: 'u' }",
+            "file_renamed { from: '/a' to: '/b' }",
+            "file_removed { path: '/b' }")) {
+      writer.add(
+          new LabEvent(
+              writer.order() + 1, 0, TextFormat.parse("node: 'node1' " + event, Event.class)));
+    }
+    assertThat(text(PageJson.line(writer.whole()))).contains("/b/f (an old version)");
+  }
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.TextFormat;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sandstore.lab.event.EventLog;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.view.ClusterView;
+import sandstore.proto.Event;
+
+/** What a replay holds, and what it must not hold. */
+final class ReplayFileTest {
+  @TempDir Path folder;
+  private final EventLog log = new EventLog(100, ClusterView.EMPTY);
+
+  /** All data of a replay, unpacked. */
+  static String data(Path file) throws IOException {
+    String html = Files.readString(file);
+    int begin = html.indexOf('>', html.indexOf("id=\"recording\"")) + 1;
+    StringBuilder text = new StringBuilder();
+    for (String part : html.substring(begin, html.indexOf('<', begin)).lines().toList()) {
+      try (var in =
+          new GZIPInputStream(new ByteArrayInputStream(Base64.getDecoder().decode(part)))) {
+        text.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+    return text.toString();
+  }
+
+  /** Adds events, one each second. */
+  private void add(String... events) throws IOException {
+    for (String text : events) {
+      log.add(
+          new LabEvent(
+              log.last() + 1,
+              log.last() * 1_000_000_000,
+              TextFormat.parse("node: 'lab' " + text, Event.class)),
+          ClusterView.EMPTY);
+    }
+  }
+
+  private String export(long from, long to) throws IOException {
+    Path file = folder.resolve("run.html");
+    new ReplayFile(
+            log,
+            from,
+            to,
+            new EventRedactor(
+                List.of(Path.of("/srv/my lab")), List.of("student7", "laptop-3"), true))
+        .write(file);
+    return data(file);
+  }
+
+  @Test
+  void nothingOfTheMachineIsInIt() throws IOException {
+    add(
+        "node_exited { node: 'node1' cause: 'exit status 3: cannot open /mnt/tax return/x' }",
+        "operation_failed { kind: 'get' path: '/a/b' failure { message: '/a is no folder; gateway.example/10.1.2.3:77 is silent' } }",
+        "note_added { text: 'Student7 on laptop-3 keeps "
+            + "ab".repeat(20)
+            + " in /srv/my lab/keys' }");
+    assertThat(export(0, 9000))
+        .contains(
+            "cannot open (removed)",
+            "/a is no folder; (removed) is silent",
+            "(removed 1) on (removed 2) keeps (removed 3) in (removed 4)\"")
+        .doesNotContain("tax", "return", "10.1", "laptop");
+  }
+
+  @Test
+  void aCutHasOnlyItsOwnEventsAndNotes() throws IOException {
+    add(
+        "note_added { text: 'too early' }",
+        "note_added { text: 'inside' }",
+        "note_added { text: 'pinned before' ago_millis: 2000 }",
+        "note_added { text: 'too late' }",
+        "note_added { text: 'pinned inside' ago_millis: 2500 }");
+    assertThat(export(500, 2500))
+        .contains("note: inside", "pinned inside", "\"t\":1500", "\"begin\":500")
+        .doesNotContain("too ", "pinned before");
+    assertThatThrownBy(() -> export(5000, 6000)).hasMessageContaining("nothing was written");
+  }
+}

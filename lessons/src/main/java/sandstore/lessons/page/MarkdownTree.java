@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.page;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.commonmark.ext.gfm.tables.TableBlock;
+import org.commonmark.ext.gfm.tables.TableCell;
+import org.commonmark.ext.gfm.tables.TableRow;
+import org.commonmark.node.BulletList;
+import org.commonmark.node.Code;
+import org.commonmark.node.Emphasis;
+import org.commonmark.node.FencedCodeBlock;
+import org.commonmark.node.Heading;
+import org.commonmark.node.IndentedCodeBlock;
+import org.commonmark.node.Link;
+import org.commonmark.node.ListItem;
+import org.commonmark.node.Node;
+import org.commonmark.node.OrderedList;
+import org.commonmark.node.Paragraph;
+import org.commonmark.node.StrongEmphasis;
+import org.commonmark.node.Text;
+import sandstore.lab.reply.Style;
+
+/**
+ * Converts Markdown for the web page. A node is a string, or a list of a tag and its children. It
+ * has no attribute, so a lesson can bring no link, image or script.
+ */
+public final class MarkdownTree {
+  private static final Map<Class<?>, String> TAGS =
+      Map.of(
+          Paragraph.class,
+          "p",
+          Heading.class,
+          "h3",
+          BulletList.class,
+          "ul",
+          OrderedList.class,
+          "ol",
+          ListItem.class,
+          "li",
+          StrongEmphasis.class,
+          "strong",
+          Emphasis.class,
+          "em",
+          TableBlock.class,
+          "table",
+          TableRow.class,
+          "tr",
+          TableCell.class,
+          "td");
+
+  private MarkdownTree() {}
+
+  /** The blocks of a text. */
+  public static List<Object> of(String markdown) {
+    List<Object> blocks = new ArrayList<>();
+    addChildren(MarkdownText.PARSER.parse(Style.strip(markdown)), blocks);
+    return blocks;
+  }
+
+  private static void addChildren(Node parent, List<Object> to) {
+    for (Node node = parent.getFirstChild(); node != null; node = node.getNext()) {
+      String tag = TAGS.get(node.getClass());
+      if (tag != null) {
+        List<Object> element = new ArrayList<>(List.of(tag));
+        addChildren(node, element);
+        to.add(element);
+      } else if (node instanceof Text text) {
+        to.add(text.getLiteral());
+      } else if (node instanceof Code code) {
+        to.add(List.of("code", code.getLiteral()));
+      } else if (node instanceof FencedCodeBlock code) {
+        to.add(List.of("pre", code.getLiteral()));
+      } else if (node instanceof IndentedCodeBlock code) {
+        to.add(List.of("pre", code.getLiteral()));
+      } else {
+        addChildren(node, to);
+        to.add(node instanceof Link link ? " (" + link.getDestination() + ")" : " ");
+      }
+    }
+  }
+}
