@@ -67,6 +67,14 @@ public interface Journal extends AutoCloseable {
   /** Whether this node believes that it leads. */
   boolean leads();
 
+  /**
+   * Whether this node leads, and its namespace has all earlier changes. After a restart, a Raft
+   * node can win an election while it still applies its log.
+   */
+  default boolean isCaughtUpLeader() {
+    return leads();
+  }
+
   /** Fills in role, term, vote, log indexes, state hash, voters and replicators. */
   void describe(NodeState.Builder state);
 

@@ -84,6 +84,11 @@ public final class UnsafeJournal implements Journal {
   }
 
   @Override
+  public boolean isCaughtUpLeader() {
+    return journal.isCaughtUpLeader();
+  }
+
+  @Override
   public void describe(NodeState.Builder state) {
     journal.describe(state);
   }

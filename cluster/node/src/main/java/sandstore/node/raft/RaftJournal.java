@@ -314,6 +314,11 @@ public final class RaftJournal implements Journal {
   }
 
   @Override
+  public boolean isCaughtUpLeader() {
+    return leads() && roles.isCaughtUpLeader();
+  }
+
+  @Override
   public void describe(NodeState.Builder to) {
     to.setElectionTimeoutMillis(settings.manual() ? 0 : settings.electionTimeout().toMillis());
     RaftMember m = lastMember;

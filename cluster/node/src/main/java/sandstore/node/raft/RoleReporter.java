@@ -36,6 +36,7 @@ final class RoleReporter {
   private String leader = "";
   private long ledTerm; // the newest in which this node led
   private boolean steppedDown = true; // from ledTerm
+  private long appliedTerm; // the newest in which it has applied its first entry as the leader
   private boolean forced;
   private @Nullable Observation mismatch; // JRaft's state at the last poll, if it differed
   private long lastContact = System.nanoTime();
@@ -70,7 +71,14 @@ final class RoleReporter {
     }
   }
 
+  /** Whether this node leads, and has applied the entries of all earlier terms. */
+  synchronized boolean isCaughtUpLeader() {
+    return role == Role.LEADER && appliedTerm == term;
+  }
+
+  /** JRaft calls this when the leader has applied the first entry of its term. */
   synchronized void onLeaderStart(long newTerm) {
+    appliedTerm = newTerm;
     if (newTerm == ledTerm && newTerm == term && steppedDown) {
       steppedDown = false;
       become(Role.LEADER, newTerm, Peers.name(self), "the leadership transfer failed");

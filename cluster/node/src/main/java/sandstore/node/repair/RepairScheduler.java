@@ -127,7 +127,8 @@ public final class RepairScheduler implements AutoCloseable {
       long nowNanos = System.nanoTime();
       replicaReporter.tick(nowNanos);
       scrubIfDue(nowNanos);
-      if (journal.leads()) {
+      // An old namespace lists chunks that are long deleted. They would seem lost.
+      if (journal.isCaughtUpLeader()) {
         lead(nowNanos);
       } else {
         repair.clear();
@@ -202,6 +203,9 @@ public final class RepairScheduler implements AutoCloseable {
   /** Receives a node's report about its replicas. The leader keeps it until another node leads. */
   public CompletableFuture<ReportResponse> report(ReportRequest report) {
     requireLeader();
+    if (!journal.isCaughtUpLeader()) { // the node would compare its disk with an old namespace
+      throw new DefiniteFailure(Failure.Code.NO_LEADER, settings.node() + " still applies its log");
+    }
     return CompletableFuture.supplyAsync(() -> accept(report), thread);
   }
 

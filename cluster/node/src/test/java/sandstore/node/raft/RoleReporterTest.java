@@ -63,6 +63,17 @@ class RoleReporterTest {
   }
 
   @Test
+  void aLeaderIsCaughtUpOnlyAfterTheFirstEntryOfItsOwnTerm() {
+    for (long term = 1; term <= 2; term++) {
+      roles.onCandidate(term);
+      roles.onLeading(term);
+      assertThat(roles.isCaughtUpLeader()).isFalse();
+      roles.onLeaderStart(term);
+      assertThat(roles.isCaughtUpLeader()).isTrue();
+    }
+  }
+
+  @Test
   void anElection() {
     roles.preVoteSent(OTHER, 1);
     roles.preVoteSent(THIRD, 1);
