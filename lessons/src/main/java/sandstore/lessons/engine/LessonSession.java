@@ -271,6 +271,12 @@ public final class LessonSession implements SessionExtension {
     if (question.isPresent()) {
       checks.report(context, checks.evaluator().answer(question.get().id(), Optional.empty()));
     }
+    if (position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t)).isPresent()) {
+      texts.print(
+          context,
+          List.of(
+              "You skipped the task. The text below describes a run in which it was done.", ""));
+    }
     position.current(ScreenPart.Task.class).ifPresent(t -> hints.skip(t.id()));
     goOn(context);
   }

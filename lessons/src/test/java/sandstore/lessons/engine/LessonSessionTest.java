@@ -187,7 +187,7 @@ class LessonSessionTest {
     assertThat(types("back")).contains("── 1/2 One", "First.");
     assertThat(types("back")).isEqualTo("this is the first screen");
     assertThat(types("next")).contains("Do something.");
-    assertThat(types("skip")).contains("Last.", "── done Sums", "sum");
+    assertThat(types("skip")).contains("You skipped the task", "Last.", "── done Sums", "sum");
     assertThat(types("next")).isEqualTo("this lesson is over");
     assertThat(home.resolve("lessons.txt")).content().contains("done sums", "hints 2");
   }
