@@ -113,7 +113,11 @@ final class FrameWriter {
             BURST, credit + Math.max(0, event.receivedNanos() - nanos) / 1e9 * FRAMES_A_SECOND);
     long millis = state.millis(Math.max(nanos, event.receivedNanos()));
     Map<String, Object> fields = new LinkedHashMap<>();
-    marks.add(event.event(), millis).ifPresent(mark -> fields.put("mark", mark));
+    long marked =
+        event.event().hasNoteAdded()
+            ? state.millis(event.event().getNoteAdded().getNanos())
+            : millis;
+    marks.add(event.event(), marked).ifPresent(mark -> fields.put("mark", mark));
     if (walkthrough.add(event, number + 1)) {
       fields.put("election", walkthrough.lastElection());
     }

@@ -92,15 +92,12 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
                   e.event().hasNoteAdded()
                       && pinnedAt(writer, e) >= begin
                       && pinnedAt(writer, e) <= end)
-          .ifPresent(
-              e ->
-                  writer.marks.add(
-                      redactor.redact(e).event(), writer.state.millis(e.receivedNanos())));
+          .ifPresent(e -> writer.marks.add(redactor.redact(e).event(), pinnedAt(writer, e)));
     }
   }
 
   private static long pinnedAt(FrameWriter writer, LabEvent note) {
-    return writer.state.millis(note.receivedNanos()) - note.event().getNoteAdded().getAgoMillis();
+    return writer.state.millis(note.event().getNoteAdded().getNanos());
   }
 
   private void readUntil(FrameWriter writer, long millis, long last, Consumer<LabEvent> action) {

@@ -32,8 +32,7 @@ final class TimeMarks {
     }
     lastMillis.put(kind, t);
     String text = event.hasNoteAdded() ? event.getNoteAdded().getText() : EventSentence.of(event);
-    Map<String, Object> mark =
-        Map.of("kind", kind, "t", t - event.getNoteAdded().getAgoMillis(), "text", text);
+    Map<String, Object> mark = Map.of("kind", kind, "t", t, "text", text);
     var marks = byKind.computeIfAbsent(kind, k -> new ArrayDeque<>());
     marks.add(mark);
     if (marks.size() > MAX_OF_A_KIND) {

@@ -11,7 +11,7 @@ function drawChunks(view) {
   const {files, chunks, underReplicated} = view.cluster;
   const rows = Object.values(view.chunks ?? {}).sort((a, b) => a.old - b.old || a.live - b.live || a.file.localeCompare(b.file) || a.first - b.first);
   return [
-    h('p', {}, files === undefined ? 'The leader has not counted the files yet.' : [count(files, 'file'),
+    h('p', {}, files === undefined ? 'The number of files is not known now.' : [count(files, 'file'),
       chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} with too few copies`]),
     scrolling('Chunks', h('table', {class: 'grid'},
       h('tr', {}, ['file', 'chunk'].map(name => h('th', {scope: 'col'}, name)),

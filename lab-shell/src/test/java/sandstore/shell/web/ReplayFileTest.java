@@ -83,10 +83,10 @@ final class ReplayFileTest {
   void aCutHasOnlyItsOwnEventsAndNotes() throws IOException {
     add(
         "note_added { text: 'too early' }",
-        "note_added { text: 'inside' }",
-        "note_added { text: 'pinned before' ago_millis: 2000 }",
-        "note_added { text: 'too late' }",
-        "note_added { text: 'pinned inside' ago_millis: 2500 }");
+        "note_added { text: 'inside' nanos: 1000000000 }",
+        "note_added { text: 'pinned before' nanos: 0 }",
+        "note_added { text: 'too late' nanos: 3000000000 }",
+        "note_added { text: 'pinned inside' nanos: 1500000000 }");
     assertThat(export(500, 2500))
         .contains("note: inside", "pinned inside", "\"t\":1500", "\"begin\":500")
         .doesNotContain("too ", "pinned before");

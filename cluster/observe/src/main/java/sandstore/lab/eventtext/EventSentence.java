@@ -189,7 +189,7 @@ public final class EventSentence {
           event.getInvariantJudged().getBroken()
               ? fillTemplate("{invariant} is broken: {sentence}")
               : fillTemplate("{invariant} is watched: {sentence}");
-      case NOTE_ADDED -> fillTemplate("note[ on the moment {ago_millis} ms ago]: {text}");
+      case NOTE_ADDED -> fillTemplate("note: {text}");
       case NODE_STATE -> fillTemplate("{self} reported its whole state");
       case EVENTS_LOST -> {
         long lost = event.getEventsLost().getLast() - event.getEventsLost().getFirst() + 1;

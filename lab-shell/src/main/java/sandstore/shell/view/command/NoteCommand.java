@@ -44,7 +44,11 @@ public final class NoteCommand implements LabCommand {
     if (millis > now) {
       throw new UsageException("that moment is in the future; the clock shows " + now / 1e3 + " s");
     }
-    cluster.reportNote(NoteAdded.newBuilder().setText(text).setAgoMillis(now - millis).build());
+    cluster.reportNote(
+        NoteAdded.newBuilder()
+            .setText(text)
+            .setNanos(cluster.events().originNanos() + millis * 1_000_000)
+            .build());
     cluster.settle();
     context.result(
         "pinned",
