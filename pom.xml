@@ -61,6 +61,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <zstd.version>1.6.0-1</zstd.version>
 
     <!-- what builds and tests -->
     <archunit.version>1.5.0</archunit.version>
@@ -327,6 +328,12 @@
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
+      </dependency>
+      <!-- compresses the blocks of chunks -->
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
       </dependency>
       <!-- latencies, with their tails -->
       <dependency>

@@ -19,6 +19,10 @@
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-wire</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+    </dependency>
     <!-- tests -->
     <dependency>
       <groupId>org.sandstore</groupId>

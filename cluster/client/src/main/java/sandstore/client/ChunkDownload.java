@@ -18,6 +18,7 @@ import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.DataFrame;
 import sandstore.proto.Failure;
 import sandstore.proto.ReadChunkRequest;
+import sandstore.proto.Waited;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
@@ -41,6 +42,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   private static final int MIN_ZERO_COPY_BYTES = 1 << 20;
 
   private final byte[] buffer;
+  private final int start;
   private final int length;
   private final ClientCall<ReadChunkRequest, DataFrame> call;
   private final NodeId node;
@@ -64,13 +66,16 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
   static final class Race {
     private final Piece piece;
     private final byte[] buffer;
+    private final int start;
     private final boolean zeroCopy;
     private @Nullable ChunkDownload winner;
 
     /**
+     * @param start where the bytes go in the buffer
      * @param zeroCopy lets the node send the bytes without verifying them, since the client does
      */
-    Race(Piece piece, byte[] buffer, boolean zeroCopy) {
+    Race(Piece piece, byte[] buffer, int start, boolean zeroCopy) {
+      this.start = start;
       this.piece = piece;
       this.buffer = buffer;
       this.zeroCopy = zeroCopy;
@@ -108,6 +113,7 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     this.node = node;
     this.race = race;
     this.buffer = race.buffer;
+    this.start = race.start;
     this.length = race.piece.length();
     long nanos = deadline.remaining(LIMIT).toNanos();
     CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
@@ -156,15 +162,28 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     }
   }
 
+  /** Waits for the first reply or the end of the call. Returns false after the timeout. */
+  boolean awaitReply(Duration timeout) throws InterruptedException {
+    return race.await(timeout, () -> answered || closed);
+  }
+
+  /** Reports how long the node took to reply, and ends the download. */
+  void release(NodeLatencyReporter latencies) {
+    if (hasLatency()) {
+      latencies.record(node, Waited.For.READ, TimeUnit.NANOSECONDS.toMicros(waitedNanos()));
+    }
+    release();
+  }
+
   /** False if the call failed without a reply. Its duration then is not a latency. */
-  boolean hasLatency() {
+  private boolean hasLatency() {
     synchronized (race) {
       return answered || !closed;
     }
   }
 
   /** Ends the download. It does not write to the buffer again. */
-  void release() {
+  private void release() {
     boolean whole;
     synchronized (race) {
       released = true;
@@ -226,8 +245,8 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
     }
     int crc;
     if (frame.getLength() == 0) {
-      frame.getData().copyTo(buffer, filled);
-      crc = Crc32c.of(buffer, filled, size);
+      frame.getData().copyTo(buffer, start + filled);
+      crc = Crc32c.of(buffer, start + filled, size);
     } else {
       crc = receive(size);
     }
@@ -247,8 +266,9 @@ final class ChunkDownload extends ClientCall.Listener<DataFrame> {
    */
   private int receive(int size) throws InterruptedException {
     CRC32C crc = new CRC32C();
-    for (int at = filled; at < filled + size; at += SLICE_BYTES) {
-      int slice = Math.min(SLICE_BYTES, filled + size - at);
+    int end = start + filled + size;
+    for (int at = start + filled; at < end; at += SLICE_BYTES) {
+      int slice = Math.min(SLICE_BYTES, end - at);
       receive(ByteBuffer.wrap(buffer, at, slice));
       crc.update(buffer, at, slice);
     }

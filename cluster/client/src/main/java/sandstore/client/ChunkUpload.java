@@ -3,9 +3,11 @@ package sandstore.client;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
@@ -18,15 +20,24 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.ChunkSender;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * Writes a chunk to its replicas. If too few nodes of the chain store it, the client gets a new
  * chain without the failed node, and sends the chunk again under a new attempt number. The minimum
- * number of replicas is enough, because repair adds the others.
+ * number of replicas is enough, because repair adds the others. It first compresses the chunk, if
+ * the policy says so and that helps.
  */
 record ChunkUpload(
-    ClientResources client, UploadPlan plan, String upload, CallContext call, TransferMeter meter) {
+    ClientResources client,
+    UploadPlan plan,
+    StoragePolicy policy,
+    String upload,
+    CallContext call,
+    TransferMeter meter) {
   private static final int MAX_ATTEMPTS = 5;
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
 
@@ -39,6 +50,25 @@ record ChunkUpload(
    * @throws StoreException definite: INSUFFICIENT_REPLICAS, NO_SPACE or TIMEOUT
    */
   ChunkRef store(int index, byte[] bytes, int length) throws InterruptedException {
+    if (!policy.compress()) {
+      return write(index, bytes, length);
+    }
+    byte[] buffer = ChunkBuffers.take(BlockCompression.bufferBytes(bytes.length));
+    int compressed = BlockCompression.compress(bytes, length, buffer);
+    ChunkRef chunk =
+        compressed < 0
+            ? write(index, bytes, length)
+            : write(index, buffer, compressed).toBuilder().setPlain(length).build();
+    ChunkBuffers.release(buffer);
+    meter.moved(
+        length - chunk.getLength(),
+        index,
+        ChunkRefs.nodes(chunk).stream().map(NodeId::new).toList());
+    return chunk;
+  }
+
+  private ChunkRef write(int index, byte[] bytes, int length) throws InterruptedException {
+    Redundancy redundancy = policy.redundancy().forLength(length);
     List<ReplicaOutcome> failed = new ArrayList<>();
     int minReplicas = 1;
     for (int attempt = 0; attempt < MAX_ATTEMPTS && !call.deadline().passed(); attempt++) {
@@ -48,21 +78,28 @@ record ChunkUpload(
         call.deadline().pause(Duration.ofMillis(millis));
       }
       ChunkKey key = new ChunkKey(upload, index, attempt);
-      List<NodeId> chain = plan.chain(index);
-      minReplicas = plan.minReplicas(index);
+      List<NodeId> planned = plan.chain(index);
+      List<NodeId> chain =
+          planned.subList(0, Math.min(planned.size(), redundancy.nodes(planned.size())));
+      minReplicas = redundancy.equals(policy.redundancy()) ? plan.minReplicas(index) : 2;
       Sent sent = new Sent();
-      List<ReplicaOutcome> outcomes = send(key, chain, bytes, length, sent);
+      List<ReplicaOutcome> outcomes =
+          redundancy.isCoded()
+              ? sendFragments(key, chain, bytes, length, sent)
+              : send(key, chain, bytes, length, sent);
       List<String> stored =
           outcomes.stream().filter(ReplicaOutcome::getStored).map(ReplicaOutcome::getNode).toList();
       List<ReplicaOutcome> notStored = outcomes.stream().filter(o -> !o.getStored()).toList();
-      if (!notStored.isEmpty()) {
-        plan.avoid(notStored.get(0).getNode()); // later nodes may have failed because of this one
-      }
+      // Later nodes of a chain may have failed because of the first one.
+      notStored.stream()
+          .limit(redundancy.isCoded() ? chain.size() : 1)
+          .forEach(o -> plan.avoid(o.getNode()));
       if (stored.size() >= minReplicas && sent.length == length) {
         call.trace().transferred(length, stored.stream().map(NodeId::new).toList());
         call.deadline().progressed();
         ChunkRef.Builder ref = ChunkRef.newBuilder().setId(key.toProto()).setLength(length);
-        return ref.setCrc32C(sent.crc32c).addAllReplicas(stored).build();
+        ref.setCrc32C(sent.crc32c).setData(redundancy.data()).setParity(redundancy.parity());
+        return ref.addAllReplicas(redundancy.isCoded() ? byFragment(outcomes) : stored).build();
       }
       plan.invalidate();
       meter.moved(-length, index, chain);
@@ -71,10 +108,34 @@ record ChunkUpload(
           .findFirst()
           .ifPresent(o -> call.trace().retried(o.getNode(), o.getProblem()));
     }
-    throw failure(index, minReplicas, failed);
+    throw failure(index, redundancy, minReplicas, failed);
   }
 
-  private DefiniteFailure failure(int index, int minReplicas, List<ReplicaOutcome> failed) {
+  private List<String> byFragment(List<ReplicaOutcome> outcomes) {
+    List<String> nodes = new ArrayList<>(Collections.nCopies(policy.redundancy().nodes(0), ""));
+    for (int i = 0; i < outcomes.size(); i++) {
+      nodes.set(i, outcomes.get(i).getStored() ? outcomes.get(i).getNode() : "");
+    }
+    return nodes;
+  }
+
+  private List<ReplicaOutcome> sendFragments(
+      ChunkKey key, List<NodeId> nodes, byte[] bytes, int length, Sent sent)
+      throws InterruptedException {
+    IntConsumer progress =
+        more -> {
+          sent.add(more, Crc32c.of(bytes, sent.length, more));
+          meter.moved(more, key.index(), nodes);
+        };
+    var outcomes =
+        new FragmentUpload(client, policy.redundancy(), nodes)
+            .send(key, bytes, length, call.deadline().remaining(LIMIT), progress);
+    meter.moved(length - sent.length, key.index(), nodes);
+    return outcomes;
+  }
+
+  private DefiniteFailure failure(
+      int index, Redundancy redundancy, int minReplicas, List<ReplicaOutcome> failed) {
     String problems =
         failed.stream()
             .map(o -> o.getNode() + ": " + o.getProblem())
@@ -84,6 +145,12 @@ record ChunkUpload(
     String nodes = minReplicas + (minReplicas == 1 ? " node" : " nodes");
     String within = late ? " within " + call.deadline().timeoutText() : "";
     String why = problems.isEmpty() ? "" : " (" + problems + ")";
+    if (redundancy.isCoded()) {
+      return new DefiniteFailure(
+          late ? Failure.Code.TIMEOUT : code(failed),
+          "%s needs %s live nodes to write, and fewer took chunk %s%s%s; nothing was stored"
+              .formatted(redundancy.describe(0), minReplicas, index + 1, within, why));
+    }
     return new DefiniteFailure(
         late ? Failure.Code.TIMEOUT : code(failed),
         "chunk %s was not stored on %s%s%s; nothing is visible"

@@ -11,16 +11,23 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
+import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
+import sandstore.proto.Policy;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.error.ErrorText;
 
 /**
  * Splits a stream into chunks and stores a few at a time. While the nodes sync one chunk, the
  * client sends the next. Nothing is visible before the commit.
+ *
+ * @param changes to the policy of the path's folder
  */
-record ChunkedUpload(ClientResources client, CallContext call, String path) {
+record ChunkedUpload(ClientResources client, CallContext call, String path, Policy changes) {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private static final int MAX_CHUNK_SIZE = 64 << 20;
@@ -32,17 +39,31 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
    * @param chunks in file order
    * @param length the bytes of all chunks
    */
-  record Stored(List<ChunkRef> chunks, long length, int chunkSize, ByteString sha256) {}
+  record Stored(
+      List<ChunkRef> chunks, long length, int chunkSize, ByteString sha256, StoragePolicy policy) {
+    /** A commit of these chunks, without its path. They are packed, if they are many. */
+    CommitFile.Builder toCommit() {
+      CommitFile.Builder commit =
+          CommitFile.newBuilder().setLength(length).setChunkSize(chunkSize).setSha256(sha256);
+      if (!policy.isDefault()) {
+        commit.setPolicy(policy.toProto());
+      }
+      return chunks.size() > PackedChunkList.MAX_UNPACKED
+          ? commit.setPacked(PackedChunkList.pack(chunks))
+          : commit.addAllChunks(chunks);
+    }
+  }
 
   /**
    * @param length the bytes in {@code from}; -1 if unknown
    * @param firstChunk the position of the first chunk in the file
-   * @param chunkSize in bytes; 0 for the cluster's setting
+   * @param chunkSize in bytes; 0 for that of the policy or the cluster
    */
   Stored store(InputStream from, long length, int firstChunk, int chunkSize, Progress progress)
       throws InterruptedException {
     String upload = HexFormat.of().toHexDigits(RANDOM.nextLong());
-    UploadPlan plan = new UploadPlan(client.loop(), path, upload, call);
+    UploadPlan plan = new UploadPlan(client.loop(), path, upload, changes, call);
+    StoragePolicy policy = plan.policy(firstChunk);
     int configured = plan.chunkSize(firstChunk);
     int size = chunkSize > 0 ? chunkSize : chunkSizeFor(configured, length);
     TransferMeter meter = new TransferMeter(progress, length, "on");
@@ -51,7 +72,7 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
       checkCount(firstChunk + chunks);
       meter.chunks(Math.toIntExact(firstChunk + chunks));
     }
-    ChunkUpload chunkUpload = new ChunkUpload(client, plan, upload, call, meter);
+    ChunkUpload chunkUpload = new ChunkUpload(client, plan, policy, upload, call, meter);
     MessageDigest sha = Sha256.begin();
     List<ChunkRef> stored = new ArrayList<>();
     long total = 0;
@@ -81,8 +102,12 @@ record ChunkedUpload(ClientResources client, CallContext call, String path) {
     if (length >= 0 && total != length) {
       throw badRequest("the source gave " + total + " bytes instead of " + length, null);
     }
-    stored.stream().mapToInt(ChunkRef::getReplicasCount).min().ifPresent(progress::stored);
-    return new Stored(List.copyOf(stored), total, size, ByteString.copyFrom(sha.digest()));
+    stored.stream()
+        .mapToInt(chunk -> ChunkRefs.nodes(chunk).size())
+        .min()
+        .ifPresent(progress::stored);
+    progress.storedAs(List.copyOf(stored));
+    return new Stored(List.copyOf(stored), total, size, ByteString.copyFrom(sha.digest()), policy);
   }
 
   /** Doubles the chunk size until the file has few enough chunks, up to 64 MiB. */

@@ -8,6 +8,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkSender;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * Sends chunks that the nodes discard. This opens the connections of the chains, and lets each JVM
@@ -23,7 +24,8 @@ record DryRunUpload(ClientResources client, CallContext call) {
   private static final int FRAME_BYTES = 4 << 10;
 
   void run() throws InterruptedException {
-    UploadPlan plan = new UploadPlan(client.loop(), "/", UPLOAD, call);
+    UploadPlan plan =
+        new UploadPlan(client.loop(), "/", UPLOAD, StoragePolicy.DEFAULT.toProto(), call);
     for (int index = 0; index < CHUNKS; index++) {
       send(index, plan.chain(index));
     }

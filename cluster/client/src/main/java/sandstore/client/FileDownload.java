@@ -8,11 +8,11 @@ import java.security.MessageDigest;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
+import sandstore.proto.ManifestRequest;
 import sandstore.proto.ManifestResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
@@ -36,16 +36,16 @@ final class FileDownload {
   private final Range range;
   private final OutputStream to;
   private final CallContext call;
-  private final CRC32C chunkCrc = new CRC32C();
+  private final LargeChunkCheck largeChunks;
   private @Nullable MessageDigest sha;
   private long written;
-  private int piecesWritten;
 
   FileDownload(ClientResources client, Range range, OutputStream to, CallContext call) {
     this.client = client;
     this.range = range;
     this.to = to;
     this.call = call;
+    largeChunks = new LargeChunkCheck(client);
   }
 
   /**
@@ -61,10 +61,17 @@ final class FileDownload {
    * written yet.
    */
   Read get(String path, Optional<NodeId> from, Progress progress) throws InterruptedException {
-    ManifestResponse response = new MetadataReads(client.loop()).manifest(path, call);
+    return get(ManifestRequest.newBuilder().setPath(path).build(), from, progress);
+  }
+
+  /** The same for the version that a request names. */
+  Read get(ManifestRequest file, Optional<NodeId> from, Progress progress)
+      throws InterruptedException {
+    String path = file.getPath();
+    ManifestResponse response = new MetadataReads(client.loop()).manifest(file, call);
     FileInfo info = response.getManifest().getInfo();
     TransferMeter meter = new TransferMeter(progress, expected(info), "from");
-    ReplicaReader reader = new ReplicaReader(client, from, call, meter);
+    PieceReader reader = new PieceReader(client, from, call, meter);
     boolean sameVersion = false;
     for (boolean retried = false; ; retried = true) {
       meter.chunks(response.getManifest().getChunksCount());
@@ -79,7 +86,7 @@ final class FileDownload {
           String message = String.valueOf(e.getMessage());
           throw sameVersion ? new DefiniteFailure(Failure.Code.DATA_LOSS, message, e) : e;
         }
-        response = reloadManifest(path, e);
+        response = reloadManifest(file, e);
         sameVersion = response.getManifest().getInfo().getEtag() == info.getEtag();
         if (!sameVersion && written > 0) {
           throw new DefiniteFailure(e.code(), path + " was overwritten while it was read", e);
@@ -93,17 +100,15 @@ final class FileDownload {
    * moved.
    */
   void get(Manifest manifest) throws InterruptedException {
-    transfer(
-        manifest,
-        new ReplicaReader(
-            client, Optional.empty(), call, new TransferMeter(Progress.NONE, -1, "from")));
+    transfer(manifest, new PieceReader(client, call));
     var unused = finish(ManifestResponse.newBuilder().setManifest(manifest).build());
   }
 
-  private ManifestResponse reloadManifest(String path, DefiniteFailure gone)
+  private ManifestResponse reloadManifest(ManifestRequest file, DefiniteFailure gone)
       throws InterruptedException {
+    String path = file.getPath();
     try {
-      return new MetadataReads(client.loop()).manifest(path, call);
+      return new MetadataReads(client.loop()).manifest(file, call);
     } catch (DefiniteFailure e) {
       if (e.code() == Failure.Code.NOT_FOUND) {
         throw new DefiniteFailure(gone.code(), path + " was removed while it was read", gone);
@@ -112,41 +117,35 @@ final class FileDownload {
     }
   }
 
-  /** Fetches and writes the pieces that are not written yet. */
-  private void transfer(Manifest manifest, ReplicaReader reader) throws InterruptedException {
+  /**
+   * Fetches and writes the bytes that are not written yet. After a conversion, the same version has
+   * other chunks, so a resumed transfer can begin inside one.
+   */
+  private void transfer(Manifest manifest, PieceReader reader) throws InterruptedException {
     long length = manifest.getInfo().getLength();
-    List<Piece> pieces = Piece.within(Piece.of(manifest), range.from(length), range.to(length));
-    if (piecesWritten == 0) { // a resumed transfer continues its digest
+    List<Piece> pieces =
+        Piece.within(Piece.of(manifest), range.from(length) + written, range.to(length));
+    if (written == 0) { // a resumed transfer continues its digest
       sha = range.isWhole() && isHashed(manifest.getInfo()) ? Sha256.begin() : null;
     }
-    int largest = pieces.stream().mapToInt(Piece::length).max().orElse(0);
-    Iterator<Piece> next = pieces.listIterator(piecesWritten);
-    try (TransferWindow<NodeId> pipeline = new TransferWindow<>(client.workers(), largest)) {
+    int largest = pieces.stream().mapToInt(Piece::bufferBytes).max().orElse(0);
+    Iterator<Piece> next = pieces.iterator();
+    Iterator<Piece> unwritten = pieces.iterator();
+    try (TransferWindow<List<NodeId>> pipeline = new TransferWindow<>(client.workers(), largest)) {
       while (next.hasNext() || !pipeline.isEmpty()) {
         if (next.hasNext() && !pipeline.full()) {
           Piece piece = next.next();
           byte[] buffer = pipeline.buffer();
           pipeline.begin(buffer, () -> reader.fetch(piece, buffer));
         } else {
-          write(pieces.get(piecesWritten), pipeline.take().buffer());
+          write(unwritten.next(), pipeline.take().buffer());
         }
       }
     }
   }
 
   private void write(Piece piece, byte[] bytes) throws InterruptedException {
-    if (!piece.isWholeChunk() && range.isWhole()) {
-      chunkCrc.update(bytes, 0, piece.length());
-      boolean same = (int) chunkCrc.getValue() == piece.chunk().getCrc32C();
-      if (piece.endsChunk() && !same && client.verifyChecksums().get()) {
-        throw new DefiniteFailure(
-            Failure.Code.CHUNK_CORRUPT,
-            "chunk " + (piece.index() + 1) + " is not what the manifest lists; discard the copy");
-      }
-      if (piece.endsChunk()) {
-        chunkCrc.reset();
-      }
-    }
+    largeChunks.add(piece, bytes);
     try {
       to.write(bytes, 0, piece.length());
     } catch (ClosedByInterruptException e) {
@@ -160,7 +159,7 @@ final class FileDownload {
       Sha256.update(sha, bytes, piece.length());
     }
     written += piece.length();
-    piecesWritten++;
+
     call.deadline().progressed();
   }
 

@@ -7,7 +7,6 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
@@ -16,9 +15,11 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.proto.Operation;
+import sandstore.proto.Policy;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.checksum.Crc32c;
-import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * One put or append. Nothing is visible until {@code CommitFile} is proposed, so every earlier
@@ -38,20 +39,24 @@ record FileUpload(
   /** The stored version. {@code sha256} is empty if the client saw only a part of the file. */
   record Written(FileInfo info, long index, ByteString sha256) {}
 
-  Written put(InputStream from, long length, @Nullable Long ifEtag) throws InterruptedException {
-    CommitFile.Builder commit = CommitFile.newBuilder();
-    if (ifEtag != null) {
-      commit.setIfEtag(ifEtag);
-    }
+  /**
+   * @param changes to the policy of the file's folder
+   */
+  Written put(InputStream from, long length, @Nullable Long ifEtag, Policy changes)
+      throws InterruptedException {
+    CommitFile.Builder commit;
     if (length == 0) {
       // An empty file needs no plan and no early check: it takes one request and one log entry.
       ChunkedUpload.requireEmpty(from);
-      return commit(commit.setSha256(ByteString.copyFrom(Sha256.begin().digest())), List.of());
+      commit = CommitFile.newBuilder().setSha256(ByteString.copyFrom(Sha256.begin().digest()));
+    } else {
+      checkPreconditions(length, ifEtag);
+      commit =
+          new ChunkedUpload(client, call, path, changes)
+              .store(from, length, 0, 0, progress)
+              .toCommit();
     }
-    checkPreconditions(length, ifEtag);
-    var stored = new ChunkedUpload(client, call, path).store(from, length, 0, 0, progress);
-    commit.setLength(stored.length()).setChunkSize(stored.chunkSize()).setSha256(stored.sha256());
-    return commit(commit, stored.chunks());
+    return commit(ifEtag == null ? commit : commit.setIfEtag(ifEtag));
   }
 
   /**
@@ -85,11 +90,24 @@ record FileUpload(
       try {
         return appendTo(manifest, source);
       } catch (DefiniteFailure e) {
-        if (e.code() != Failure.Code.ETAG_MISMATCH || tries == APPEND_TRIES || !source.rewind()) {
+        if (tries == APPEND_TRIES
+            || !(e.code() == Failure.Code.ETAG_MISMATCH || wasConverted(manifest, e))
+            || !source.rewind()) {
           throw e;
         }
       }
     }
+  }
+
+  /** A conversion leaves the etag as it is, but an append cannot keep the old chunks. */
+  private boolean wasConverted(Manifest before, DefiniteFailure e) throws InterruptedException {
+    if (before.getChunksCount() == 0
+        || (e.code() != Failure.Code.BAD_REQUEST && e.code() != Failure.Code.VERSION_GONE)) {
+      return false;
+    }
+    Manifest now = new MetadataReads(client.loop()).manifest(path, call).getManifest();
+    return now.getChunksCount() == 0
+        || !now.getChunks(0).getId().equals(before.getChunks(0).getId());
   }
 
   private Written appendTo(Manifest manifest, InputStream source) throws InterruptedException {
@@ -100,52 +118,45 @@ record FileUpload(
     List<ChunkRef> chunks = new ArrayList<>(manifest.getChunksList());
     InputStream all = source;
     int last = chunks.size() - 1;
-    if (last >= 0 && chunks.get(last).getLength() < info.getChunkSize()) {
+    if (last >= 0 && ChunkRefs.plainLength(chunks.get(last)) < info.getChunkSize()) {
       all = new SequenceInputStream(readChunk(chunks.remove(last), last), source);
     }
-    long kept = chunks.stream().mapToLong(ChunkRef::getLength).sum();
-    ChunkedUpload upload = new ChunkedUpload(client, call, path);
+    long kept = chunks.stream().mapToLong(ChunkRefs::plainLength).sum();
+    // The new chunks are stored as the old ones, whatever folder the file is in now.
+    Policy changes =
+        last < 0 ? Policy.getDefaultInstance() : StoragePolicy.of(info.getPolicy()).toProto();
+    ChunkedUpload upload = new ChunkedUpload(client, call, path, changes);
     var stored = upload.store(all, -1, chunks.size(), info.getChunkSize(), progress);
     chunks.addAll(stored.chunks());
-    CommitFile.Builder commit =
-        CommitFile.newBuilder()
-            .setLength(kept + stored.length())
-            .setChunkSize(stored.chunkSize())
-            .setSha256(kept == 0 ? stored.sha256() : ByteString.EMPTY)
-            .setIfEtag(info.getEtag());
-    return commit(commit, chunks);
+    ByteString sha256 = kept == 0 ? stored.sha256() : ByteString.EMPTY;
+    var whole =
+        new ChunkedUpload.Stored(
+            chunks, kept + stored.length(), stored.chunkSize(), sha256, stored.policy());
+    return commit(whole.toCommit().setIfEtag(info.getEtag()));
   }
 
   private InputStream readChunk(ChunkRef chunk, int index) throws InterruptedException {
-    TransferMeter silent = new TransferMeter(Progress.NONE, chunk.getLength(), "from");
-    ReplicaReader reader = new ReplicaReader(client, Optional.empty(), call, silent);
+    PieceReader reader = new PieceReader(client, call);
     Manifest alone = Manifest.newBuilder().addChunks(chunk).build();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(Math.toIntExact(chunk.getLength()));
     for (Piece piece : Piece.of(alone)) {
-      byte[] buffer = new byte[piece.length()];
-      reader.fetch(piece, buffer);
-      bytes.write(buffer, 0, buffer.length);
+      byte[] buffer = new byte[piece.bufferBytes()];
+      var unused = reader.fetch(piece, buffer);
+      bytes.write(buffer, 0, piece.length());
     }
     byte[] whole = bytes.toByteArray();
-    if (Crc32c.of(whole) != chunk.getCrc32C() && client.verifyChecksums().get()) {
+    if (chunk.getPlain() == 0
+        && Crc32c.of(whole) != chunk.getCrc32C()
+        && client.verifyChecksums().get()) {
       throw new DefiniteFailure(
           Failure.Code.CHUNK_CORRUPT, "chunk " + (index + 1) + " is not what the manifest lists");
     }
     return new ByteArrayInputStream(whole);
   }
 
-  /** Adds the chunks to the commit; packed, if they are many. */
-  static CommitFile.Builder withChunks(CommitFile.Builder commit, List<ChunkRef> chunks) {
-    return chunks.size() > PackedChunkList.MAX_UNPACKED
-        ? commit.setPacked(PackedChunkList.pack(chunks))
-        : commit.addAllChunks(chunks);
-  }
-
-  private Written commit(CommitFile.Builder commit, List<ChunkRef> chunks)
-      throws InterruptedException {
+  private Written commit(CommitFile.Builder commit) throws InterruptedException {
     beforeCommit.accept(commit.getSha256());
-    Operation operation =
-        Operation.newBuilder().setCommitFile(withChunks(commit, chunks).setPath(path)).build();
+    Operation operation = Operation.newBuilder().setCommitFile(commit.setPath(path)).build();
     var applied = updates.propose(operation, call);
     return new Written(applied.getResult().getFile(), applied.getIndex(), commit.getSha256());
   }

@@ -1,5 +1,6 @@
 package sandstore.client;
 
+import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.ListRequest;
@@ -10,6 +11,7 @@ import sandstore.proto.ManifestResponse;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.StatRequest;
 import sandstore.proto.StatResponse;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PackedChunkList;
 
@@ -54,12 +56,42 @@ record MetadataReads(RetryLoop loop) {
    */
   ManifestResponse manifest(String path, int bucketDepth, CallContext call)
       throws InterruptedException {
+    return manifest(
+        ManifestRequest.newBuilder().setPath(path).setBucketDepth(bucketDepth).build(), call);
+  }
+
+  /**
+   * Finds the chunks of a version again after a read has failed. Repair or a conversion may have
+   * moved them.
+   *
+   * @throws DefiniteFailure {@code gone}, if that is not the reason or the version is not kept
+   */
+  Manifest relocate(FileInfo version, DefiniteFailure gone, CallContext call)
+      throws InterruptedException {
+    if (gone.code() != Failure.Code.VERSION_GONE) {
+      throw gone;
+    }
+    try {
+      Manifest now =
+          manifest(
+                  ManifestRequest.newBuilder()
+                      .setPath(version.getPath())
+                      .setEtag(version.getEtag())
+                      .build(),
+                  call)
+              .getManifest();
+      if (now.getInfo().getEtag() == version.getEtag()) {
+        return now;
+      }
+    } catch (DefiniteFailure e) {
+      gone.addSuppressed(e);
+    }
+    throw gone;
+  }
+
+  ManifestResponse manifest(ManifestRequest file, CallContext call) throws InterruptedException {
     ManifestRequest request =
-        ManifestRequest.newBuilder()
-            .setPath(path)
-            .setBucketDepth(bucketDepth)
-            .setConsistency(call.consistency())
-            .build();
+        file.toBuilder().setConsistency(call.consistency()).setAllForms(true).build();
     ManifestResponse response = loop.read(FileServiceGrpc.getManifestMethod(), request, call);
     if (!response.getManifest().hasPacked()) {
       return response;

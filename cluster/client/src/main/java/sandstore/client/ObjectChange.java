@@ -9,6 +9,7 @@ import sandstore.proto.Manifest;
 import sandstore.proto.Operation;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.Remove;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * A change that takes effect at most once, however often {@link ObjectClient#send} sends it. Not
@@ -51,14 +52,16 @@ public final class ObjectChange {
     FileInfo info = version.getInfo();
     var same =
         new ChunkedUpload.Stored(
-            version.getChunksList(), info.getLength(), info.getChunkSize(), info.getSha256());
+            version.getChunksList(),
+            info.getLength(),
+            info.getChunkSize(),
+            info.getSha256(),
+            StoragePolicy.of(info.getPolicy()));
     return put(commitOf(name, same).setKeepModified(!touch).build(), attributes, info.getEtag());
   }
 
   static CommitFile.Builder commitOf(ObjectName name, ChunkedUpload.Stored stored) {
-    var commit = CommitFile.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
-    commit.setLength(stored.length()).setChunkSize(stored.chunkSize()).setSha256(stored.sha256());
-    return FileUpload.withChunks(commit, stored.chunks());
+    return stored.toCommit().setPath(name.path()).setBucketDepth(name.bucketDepth());
   }
 
   /**

@@ -8,15 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.CommitFile;
-import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.Manifest;
 import sandstore.proto.MetadataServiceGrpc;
+import sandstore.proto.Policy;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.StatRequest;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * Stores files by bucket and key, as an object store does. An upload and its commit are separate
@@ -75,21 +76,8 @@ public final class ObjectClient {
     }
   }
 
-  /** Repair may have moved the chunks of a version that is still current. */
   private Manifest relocate(FileInfo version, DefiniteFailure gone) throws InterruptedException {
-    if (gone.code() != Failure.Code.VERSION_GONE) {
-      throw gone;
-    }
-    try {
-      Manifest now =
-          new MetadataReads(client.loop()).manifest(version.getPath(), call()).getManifest();
-      if (now.getInfo().getEtag() == version.getEtag()) {
-        return now;
-      }
-    } catch (DefiniteFailure e) {
-      gone.addSuppressed(e);
-    }
-    throw gone;
+    return new MetadataReads(client.loop()).relocate(version, gone, call());
   }
 
   /**
@@ -121,10 +109,12 @@ public final class ObjectClient {
     if (length == 0) {
       ChunkedUpload.requireEmpty(from);
       stored =
-          new ChunkedUpload.Stored(List.of(), 0, 0, ByteString.copyFrom(Sha256.begin().digest()));
+          new ChunkedUpload.Stored(
+              List.of(), 0, 0, ByteString.copyFrom(Sha256.begin().digest()), StoragePolicy.DEFAULT);
     } else {
       stored =
-          new ChunkedUpload(client, call(), name.path()).store(from, length, 0, 0, Progress.NONE);
+          new ChunkedUpload(client, call(), name.path(), Policy.getDefaultInstance())
+              .store(from, length, 0, 0, Progress.NONE);
     }
     return ObjectChange.commitOf(name, stored).build();
   }
@@ -133,7 +123,7 @@ public final class ObjectClient {
   public FileInfo putFile(InputStream from, long length, String path, @Nullable Long ifEtag)
       throws InterruptedException {
     return new FileUpload(client, updates, path, call(), Progress.NONE, sha256 -> {})
-        .put(from, length, ifEtag)
+        .put(from, length, ifEtag, Policy.getDefaultInstance())
         .info();
   }
 

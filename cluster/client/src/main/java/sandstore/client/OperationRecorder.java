@@ -2,6 +2,9 @@ package sandstore.client;
 
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.Operation;
+import sandstore.proto.ProposeResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 
@@ -53,5 +56,21 @@ final class OperationRecorder {
       listener.failed(id, kind, path, entry.content, cancelled);
       throw e;
     }
+  }
+
+  /** Records an operation that is one log entry, and returns the file or folder that it made. */
+  FileInfo propose(String kind, MetadataUpdates updates, Operation.Builder operation, Call call)
+      throws InterruptedException {
+    Operation built = operation.build();
+    return record(
+        kind,
+        UnknownOperations.path(built),
+        call,
+        (context, entry) -> {
+          ProposeResponse response = updates.propose(built, context);
+          FileInfo info = response.getResult().getFile();
+          entry.complete(response.getIndex(), Content.of(info, info.getSha256(), "", false));
+          return info;
+        });
   }
 }

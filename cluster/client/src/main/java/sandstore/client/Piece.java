@@ -5,17 +5,19 @@ import java.util.List;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Manifest;
 import sandstore.proto.ReadChunkRequest;
+import sandstore.wire.chunk.ChunkRefs;
 
 /**
  * The unit of a download: a whole chunk, or a part of a chunk that is too large to buffer. The
  * client can verify a whole chunk against the manifest before it writes any of it.
  *
  * @param chunk the manifest entry
- * @param offset the position in the chunk
+ * @param offset the position in the chunk, before compression
  * @param fileOffset the position in the file
+ * @param fileLength the bytes of the file for which it is read
  */
-record Piece(ChunkRef chunk, int index, long offset, int length, long fileOffset) {
-  /** A chunk up to this size is one piece. */
+record Piece(ChunkRef chunk, int index, long offset, int length, long fileOffset, int fileLength) {
+  /** A chunk up to this size is one piece. So is each compressed or coded chunk. */
   static final int WHOLE_BYTES = 16 << 20;
 
   private static final int PART_BYTES = 8 << 20;
@@ -25,12 +27,13 @@ record Piece(ChunkRef chunk, int index, long offset, int length, long fileOffset
     long start = 0;
     for (int i = 0; i < manifest.getChunksCount(); i++) {
       ChunkRef chunk = manifest.getChunks(i);
-      long step = chunk.getLength() <= WHOLE_BYTES ? chunk.getLength() : PART_BYTES;
-      for (long at = 0; at < chunk.getLength(); at += step) {
-        int size = (int) Math.min(step, chunk.getLength() - at);
-        pieces.add(new Piece(chunk, i, at, size, start + at));
+      long length = ChunkRefs.plainLength(chunk);
+      long step = length <= WHOLE_BYTES || !ChunkRefs.isPlain(chunk) ? length : PART_BYTES;
+      for (long at = 0; at < length; at += step) {
+        int size = (int) Math.min(step, length - at);
+        pieces.add(new Piece(chunk, i, at, size, start + at, size));
       }
-      start += chunk.getLength();
+      start += length;
     }
     return pieces;
   }
@@ -43,18 +46,50 @@ record Piece(ChunkRef chunk, int index, long offset, int length, long fileOffset
       long end = Math.min(piece.fileOffset + piece.length, to);
       if (start < end) {
         long offset = piece.offset + start - piece.fileOffset;
-        clipped.add(new Piece(piece.chunk, piece.index, offset, (int) (end - start), start));
+        int size = (int) (end - start);
+        clipped.add(new Piece(piece.chunk, piece.index, offset, size, start, size));
       }
     }
     return clipped;
   }
 
   boolean isWholeChunk() {
-    return length == chunk.getLength();
+    return length == ChunkRefs.plainLength(chunk);
+  }
+
+  /** The size of a buffer for it. A coded chunk needs room for the padding of its last fragment. */
+  int bufferBytes() {
+    return length + Math.max(0, chunk.getData() - 1);
+  }
+
+  /** A range of the bytes as they are stored, which this piece of a compressed chunk needs. */
+  Piece stored(long storedOffset, long storedLength) {
+    return new Piece(
+        chunk.toBuilder().clearPlain().build(),
+        index,
+        storedOffset,
+        (int) storedLength,
+        fileOffset,
+        fileLength);
+  }
+
+  /** A range of one fragment, which this piece of a coded chunk needs. */
+  Piece fragment(int fragment, long fragmentOffset, int fragmentLength) {
+    var ref =
+        ChunkRef.newBuilder()
+            .setId(ChunkRefs.fragment(chunk, fragment))
+            .setLength(ChunkRefs.bytesOnNode(chunk));
+    return new Piece(
+        ref.addReplicas(chunk.getReplicas(fragment - 1)).build(),
+        index,
+        fragmentOffset,
+        fragmentLength,
+        fileOffset,
+        fileLength);
   }
 
   boolean endsChunk() {
-    return offset + length == chunk.getLength();
+    return offset + length == ChunkRefs.plainLength(chunk);
   }
 
   ReadChunkRequest request() {
@@ -67,6 +102,6 @@ record Piece(ChunkRef chunk, int index, long offset, int length, long fileOffset
 
   /** Bytes of the file, first to last, inclusive. */
   String range() {
-    return "bytes " + fileOffset + ".." + (fileOffset + length - 1);
+    return "bytes " + fileOffset + ".." + (fileOffset + fileLength - 1);
   }
 }

@@ -1,5 +1,8 @@
 package sandstore.client;
 
+import java.util.List;
+import sandstore.proto.ChunkRef;
+
 /** Receives the progress of a transfer. It may be called often, and from any thread. */
 public interface Progress {
   /**
@@ -17,6 +20,9 @@ public interface Progress {
    *     silent or full; repair adds the other copies
    */
   default void stored(int copies) {}
+
+  /** Called after {@link #stored}, with the new chunks and the nodes that have them. */
+  default void storedAs(List<ChunkRef> chunks) {}
 
   Progress NONE = (bytes, total, detail) -> {};
 }

@@ -9,11 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import sandstore.client.ChunkDownload.Race;
 import sandstore.proto.Failure;
-import sandstore.proto.Waited;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
@@ -23,24 +21,22 @@ import sandstore.wire.StoreException;
  * failed, it is tried last. Thread-safe.
  */
 final class ReplicaReader {
-  private static final int ROUNDS = 3;
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  static final int ROUNDS = 3;
+  static final Duration PAUSE = Duration.ofMillis(200);
 
   private final ClientResources client;
   private final Optional<NodeId> only;
   private final CallContext call;
-  private final TransferMeter meter;
+
   private final Set<NodeId> failed = ConcurrentHashMap.newKeySet();
 
   /**
    * @param only the one node to ask, whatever the manifest says
    */
-  ReplicaReader(
-      ClientResources client, Optional<NodeId> only, CallContext call, TransferMeter meter) {
+  ReplicaReader(ClientResources client, Optional<NodeId> only, CallContext call) {
     this.client = client;
     this.only = only;
     this.call = call;
-    this.meter = meter;
   }
 
   /**
@@ -62,10 +58,7 @@ final class ReplicaReader {
           throw readFailure(piece, Failure.Code.TIMEOUT, problems);
         }
         try {
-          NodeId from = download(piece, node, buffer, true);
-          meter.moved(piece.length(), piece.index(), List.of(from));
-          call.trace().transferred(piece.length(), List.of(from));
-          return from;
+          return download(piece, node, buffer, true);
         } catch (StoreException e) {
           failed.add(node);
           problems.put(node, e);
@@ -76,13 +69,16 @@ final class ReplicaReader {
         break;
       }
     }
-    throw readFailure(piece, overallCode(problems), problems);
+    throw readFailure(
+        piece,
+        only.isPresent() ? problems.values().iterator().next().code() : overallCode(problems),
+        problems);
   }
 
   /** Reads from this node. If it is slower than usual, hedges with the next replica. */
   private NodeId download(Piece piece, NodeId node, byte[] buffer, boolean zeroCopy)
       throws InterruptedException {
-    Race race = new Race(piece, buffer, zeroCopy);
+    Race race = new Race(piece, buffer, 0, zeroCopy);
     List<ChunkDownload> downloads = new ArrayList<>();
     ChunkDownload best;
     try {
@@ -102,8 +98,7 @@ final class ReplicaReader {
         return best.node();
       }
     } finally {
-      downloads.forEach(this::recordLatency);
-      downloads.forEach(ChunkDownload::release);
+      downloads.forEach(download -> download.release(client.latencies()));
     }
     return download(piece, best.node(), buffer, false);
   }
@@ -143,13 +138,6 @@ final class ReplicaReader {
     }
   }
 
-  private void recordLatency(ChunkDownload download) {
-    if (download.hasLatency()) {
-      long micros = TimeUnit.NANOSECONDS.toMicros(download.waitedNanos());
-      client.latencies().record(download.node(), Waited.For.READ, micros);
-    }
-  }
-
   private List<NodeId> order(Piece piece) {
     if (only.isPresent()) {
       return List.of(only.get());
@@ -164,17 +152,14 @@ final class ReplicaReader {
   }
 
   /** Whether a retry may succeed. */
-  private static boolean isTransient(StoreException e) {
+  static boolean isTransient(StoreException e) {
     return switch (e.code()) {
       case CHUNK_CORRUPT, NOT_FOUND, VERSION_GONE, BAD_REQUEST, UNSUPPORTED -> false;
       default -> true;
     };
   }
 
-  private Failure.Code overallCode(Map<NodeId, StoreException> problems) {
-    if (only.isPresent()) {
-      return problems.values().iterator().next().code();
-    }
+  static Failure.Code overallCode(Map<NodeId, StoreException> problems) {
     if (problems.values().stream().anyMatch(ReplicaReader::isTransient)) {
       return Failure.Code.UNREACHABLE;
     }
@@ -187,11 +172,13 @@ final class ReplicaReader {
 
   private static DefiniteFailure readFailure(
       Piece piece, Failure.Code code, Map<NodeId, StoreException> problems) {
-    String why =
-        problems.entrySet().stream()
-            .map(e -> e.getKey() + ": " + e.getValue().getMessage())
-            .collect(Collectors.joining("; "));
-    return new DefiniteFailure(
-        code, piece.range() + " cannot be read (" + (why.isEmpty() ? "no replica" : why) + ")");
+    String why = problems.isEmpty() ? "no replica" : describe(problems);
+    return new DefiniteFailure(code, piece.range() + " cannot be read (" + why + ")");
+  }
+
+  static String describe(Map<NodeId, StoreException> problems) {
+    return problems.entrySet().stream()
+        .map(e -> e.getKey() + ": " + e.getValue().getMessage())
+        .collect(Collectors.joining("; "));
   }
 }

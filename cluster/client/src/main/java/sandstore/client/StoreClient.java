@@ -17,6 +17,7 @@ import sandstore.proto.MakeFolder;
 import sandstore.proto.ManifestResponse;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
+import sandstore.proto.Policy;
 import sandstore.proto.Quota;
 import sandstore.proto.Remove;
 import sandstore.proto.Rename;
@@ -50,7 +51,7 @@ import sandstore.wire.transport.DaemonThreads;
  * {@code UnknownOutcome} with code CANCELLED, and the interrupt flag is clear.
  *
  * <p>{@link AttemptHistory} describes the retries. A transfer uses at most 16 MiB of buffers, or
- * one chunk if that is larger. Thread-safe.
+ * one chunk if that is larger. Compression and a degraded read can double that. Thread-safe.
  */
 public final class StoreClient implements AutoCloseable {
   /**
@@ -121,6 +122,16 @@ public final class StoreClient implements AutoCloseable {
     return new ObjectClient(resources, updates, timeout);
   }
 
+  /** Returns the operations on the policies of folders. */
+  public PolicyClient policies() {
+    return new PolicyClient(resources, updates, recorder);
+  }
+
+  /** Returns the operations on copies and older versions. */
+  public VersionClient versions() {
+    return new VersionClient(resources, updates, recorder);
+  }
+
   /** Opens the session now. Otherwise the first write opens it. */
   public void openSession(Call call) throws InterruptedException {
     updates.sessions().nextId(CallContext.start(call)).acknowledge();
@@ -154,12 +165,29 @@ public final class StoreClient implements AutoCloseable {
       Call call,
       Progress progress)
       throws InterruptedException {
+    return put(from, length, path, ifEtag, Policy.getDefaultInstance(), call, progress);
+  }
+
+  /**
+   * Like the other {@code put}, but stores this file in another way than its folder says.
+   *
+   * @param changes to the folder's policy; they need format 3 of the home
+   */
+  public FileInfo put(
+      InputStream from,
+      long length,
+      String path,
+      @Nullable Long ifEtag,
+      Policy changes,
+      Call call,
+      Progress progress)
+      throws InterruptedException {
     return upload(
         "put",
         path,
         call,
         progress,
-        (file, preview) -> file.put(preview.wrap(from), length, ifEtag));
+        (file, preview) -> file.put(preview.wrap(from), length, ifEtag, changes));
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
+import sandstore.wire.chunk.Redundancy;
 
 /**
  * Runs a few transfers at once, and returns their results in the order of their start. It owns the
@@ -16,7 +17,9 @@ import sandstore.wire.StoreException;
  * transfer was taken. Not thread-safe.
  */
 final class TransferWindow<R> implements AutoCloseable {
-  /** All buffers together, unless a single chunk is larger. */
+  /**
+   * All buffers together, unless a single chunk is larger. The padding of fragments does not count.
+   */
   static final int BUDGET_BYTES = 16 << 20;
 
   private static final int MAX_DEPTH = 4;
@@ -35,7 +38,9 @@ final class TransferWindow<R> implements AutoCloseable {
   TransferWindow(ExecutorService workers, int bufferBytes) {
     this.workers = workers;
     this.bufferBytes = bufferBytes;
-    this.depth = Math.max(1, Math.min(MAX_DEPTH, BUDGET_BYTES / Math.max(1, bufferBytes)));
+    this.depth =
+        Math.max(
+            1, Math.min(MAX_DEPTH, BUDGET_BYTES / Math.max(1, bufferBytes - Redundancy.MAX_DATA)));
   }
 
   /** Whether the caller must {@link #take} a result before it starts another transfer. */

@@ -31,6 +31,10 @@ final class UnknownOperations {
       case REMOVE -> operation.getRemove().getPath();
       case RENAME -> operation.getRename().getFrom();
       case SET_QUOTA -> operation.getSetQuota().getPath();
+      case SET_POLICY -> operation.getSetPolicy().getPath();
+      case COPY_FILE -> operation.getCopyFile().getTo();
+      case RESTORE -> operation.getRestore().getPath();
+      case REMOVE_VERSIONS -> operation.getRemoveVersions().getPath();
       default -> "";
     };
   }

@@ -8,8 +8,10 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.PlanUploadRequest;
 import sandstore.proto.PlanUploadResponse;
+import sandstore.proto.Policy;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * The replica chains for the chunks of one upload. The client requests them in windows, so that a
@@ -26,20 +28,33 @@ final class UploadPlan {
   private final Set<String> avoid = new LinkedHashSet<>();
   private @Nullable PlanUploadResponse window;
   private int windowStart;
+  private Policy changes;
 
-  UploadPlan(RetryLoop loop, String path, String upload, CallContext call) {
+  /**
+   * @param changes to the policy of the path's folder
+   */
+  UploadPlan(RetryLoop loop, String path, String upload, Policy changes, CallContext call) {
+    this.changes = changes;
     this.loop = loop;
     this.path = path;
     this.upload = upload;
     this.call = call;
   }
 
-  /** Returns the cluster's chunk size, in bytes. */
+  /** Returns how the chunks are stored. It is the same for the whole upload. */
+  synchronized StoragePolicy policy(int firstChunk) throws InterruptedException {
+    return StoragePolicy.of(windowOf(firstChunk).getPolicy());
+  }
+
+  /** Returns the chunk size of the policy or of the cluster, in bytes. */
   synchronized int chunkSize(int firstChunk) throws InterruptedException {
     return windowOf(firstChunk).getChunkSize();
   }
 
-  /** Returns the chain of a chunk. It avoids failed nodes if enough others are left. */
+  /**
+   * Returns the chain of a chunk, or the nodes of its fragments. It avoids failed nodes if enough
+   * others are left.
+   */
   synchronized List<NodeId> chain(int chunk) throws InterruptedException {
     PlanUploadResponse plan = windowOf(chunk);
     return plan.getChains(chunk - windowStart).getNodesList().stream().map(NodeId::new).toList();
@@ -71,6 +86,7 @@ final class UploadPlan {
     if (fresh.getChainsCount() == 0 || fresh.getChunkSize() <= 0) {
       throw new DefiniteFailure(Failure.Code.INTERNAL, "a plan without chains");
     }
+    changes = StoragePolicy.of(fresh.getPolicy()).toProto(); // the folder's policy may change
     windowStart = chunk;
     window = fresh;
     return fresh;
@@ -94,6 +110,7 @@ final class UploadPlan {
         PlanUploadRequest.newBuilder()
             .setPath(path)
             .setUpload(upload)
+            .setPolicy(changes)
             .setFirstChunk(chunk)
             .setCount(WINDOW)
             .addAllAvoid(avoid)

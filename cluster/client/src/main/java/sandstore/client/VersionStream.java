@@ -4,19 +4,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
-import java.util.List;
-import java.util.ListIterator;
-import java.util.Optional;
+import java.util.Iterator;
 import sandstore.proto.Manifest;
 import sandstore.wire.DefiniteFailure;
 
 /** The bytes of one version of a file. It fetches a piece when the reader needs it. */
 final class VersionStream extends InputStream {
-  private final ReplicaReader reader;
+  private final PieceReader reader;
   private final Deadline deadline;
   private final Range range;
   private final Relocation relocation;
-  private ListIterator<Piece> pieces;
+  private Iterator<Piece> pieces;
+  private long position;
+  private final LargeChunkCheck largeChunks;
   private ByteBuffer buffer = ByteBuffer.allocate(0);
 
   /** Finds the chunks of the version again, or throws the failure. */
@@ -32,16 +32,16 @@ final class VersionStream extends InputStream {
       Relocation relocation) {
     this.range = range;
     this.relocation = relocation;
-    reader =
-        new ReplicaReader(
-            client, Optional.empty(), call, new TransferMeter(Progress.NONE, -1, "from"));
+    largeChunks = new LargeChunkCheck(client);
+    reader = new PieceReader(client, call);
     deadline = call.deadline();
-    pieces = pieces(version, range).listIterator();
+    position = range.from(version.getInfo().getLength());
+    pieces = rest(version);
   }
 
-  private static List<Piece> pieces(Manifest version, Range range) {
-    long length = version.getInfo().getLength();
-    return Piece.within(Piece.of(version), range.from(length), range.to(length));
+  private Iterator<Piece> rest(Manifest version) {
+    return Piece.within(Piece.of(version), position, range.to(version.getInfo().getLength()))
+        .iterator();
   }
 
   @Override
@@ -59,12 +59,20 @@ final class VersionStream extends InputStream {
     return n;
   }
 
-  private void fetch(Piece piece, byte[] to) throws InterruptedException {
+  private void fetch(Piece piece) throws InterruptedException {
+    byte[] bytes = ChunkBuffers.take(piece.bufferBytes());
+    var unused = reader.fetch(piece, bytes);
+    largeChunks.add(piece, bytes);
+    buffer = ByteBuffer.wrap(bytes, 0, piece.length());
+    position += piece.length();
+  }
+
+  private void fetchNext() throws InterruptedException {
     try {
-      reader.fetch(piece, to);
+      fetch(pieces.next());
     } catch (DefiniteFailure e) {
-      pieces = pieces(relocation.after(e), range).listIterator(pieces.previousIndex());
-      reader.fetch(pieces.next(), to);
+      pieces = rest(relocation.after(e));
+      fetch(pieces.next());
     }
   }
 
@@ -77,15 +85,14 @@ final class VersionStream extends InputStream {
     if (!pieces.hasNext()) {
       return false;
     }
-    Piece piece = pieces.next();
-    byte[] bytes = ChunkBuffers.take(piece.length());
+
     deadline.progressed();
     try {
-      fetch(piece, bytes);
+      fetchNext();
     } catch (InterruptedException e) {
       throw new ClosedByInterruptException();
     }
-    buffer = ByteBuffer.wrap(bytes);
+
     return true;
   }
 }

@@ -1,5 +1,6 @@
 package sandstore.node;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -67,8 +68,12 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
       garbage.chunks().forEach(id -> janitor.execute(() -> trash(id)));
     } else if (effect instanceof Effect.Placed placed) {
       ChunkKey chunk = ChunkKey.of(placed.chunk());
-      differences.placed(chunk, placed.replicas(), chunks.has(chunk));
-      if (!placed.replicas().contains(self)) {
+      List<NodeId> nodes =
+          chunk.fragment() == 0
+              ? placed.replicas()
+              : List.of(placed.replicas().get(chunk.fragment() - 1));
+      differences.placed(chunk, nodes, chunks.has(chunk));
+      if (!nodes.contains(self)) {
         Runnable drop = () -> chunks.dropQuarantined(chunk, "there are enough sound copies");
         janitor.execute(() -> run("clear " + chunk + " from the quarantine", drop));
       }
@@ -86,7 +91,11 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
           .setChunks(e.file().getChunkCount())
           .setEtag(e.file().getEtag())
           .setVersion(e.file().getVersion())
-          .addAllUploads(e.uploads());
+          .addAllUploads(e.uploads())
+          .setOrigin(e.origin());
+      if (e.file().hasPolicy()) {
+        event.getFileCommittedBuilder().setPolicy(e.file().getPolicy());
+      }
     } else if (effect instanceof Effect.Removed e) {
       event.getFileRemovedBuilder().setIndex(e.index()).setPath(e.path()).setFiles(e.files());
     } else if (effect instanceof Effect.Renamed e) {
@@ -127,7 +136,11 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
     } else if (effect instanceof Effect.Expired e) {
       event.getSessionExpiredBuilder().setIndex(e.index()).setSession(e.session());
     } else if (effect instanceof Effect.Garbage e) {
-      event.getGarbageMarkedBuilder().setIndex(e.index()).setChunks(e.chunks().size());
+      event
+          .getGarbageMarkedBuilder()
+          .setIndex(e.index())
+          .setChunks(e.chunks().size())
+          .setKept(e.kept());
     } else if (effect instanceof Effect.Placed e) {
       event
           .getReplicasReplacedBuilder()
@@ -147,9 +160,12 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
         "trash " + chunk,
         () -> {
           if (!journal.join().readLocal().namespace().isReferenced(id)) {
-            chunks.trash(chunk, UNREFERENCED);
-            chunks.dropQuarantined(chunk, UNREFERENCED);
-            differences.removed(chunk);
+            for (ChunkKey part : chunks.parts(chunk)) {
+              chunks.trash(part, UNREFERENCED);
+              chunks.dropQuarantined(part, UNREFERENCED);
+              differences.removed(part);
+            }
+            differences.forget(chunk);
           }
         });
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each of nine mistakes is noticed, and where none was made nothing is. */
+/** Each of twelve mistakes is noticed, and where none was made nothing is. */
 final class BrokenOnPurposeTest {
   @TempDir Path folder;
 

@@ -6,6 +6,7 @@ import sandstore.node.metadata.NamespaceDetectors;
 import sandstore.node.raft.CutOffLeader;
 import sandstore.node.raft.RaftCrashPointsTest;
 import sandstore.node.repair.DeposedLeader;
+import sandstore.node.repair.ForgedParity;
 
 /**
  * What notices the mistakes of {@link Mutant}s: each is silent about a node that is right, and
@@ -20,6 +21,9 @@ enum Detectors {
   COMMIT_OF_GARBAGE(NamespaceDetectors::garbageIsNotCommitted),
   TWO_REPLICAS(NamespaceDetectors::twoReplicasAreEqual),
   ROTTEN_CHUNK(RottenChunk::isNotHandedOut),
+  SHARED_CHUNK(NamespaceDetectors::aSharedChunkOutlivesOneOwner),
+  FRAGMENT_POSITIONS(NamespaceDetectors::fragmentsKeepTheirPositions),
+  FORGED_PARITY(ForgedParity::isNotUsedForARepair),
   ORDER_OF_A_DEPOSED_LEADER(DeposedLeader::isNotObeyed);
 
   /** The exit status that says that a mistake was noticed. */

@@ -13,6 +13,9 @@ public record NodeId(String name) implements Comparable<NodeId> {
   /** The lab, which observes and sends commands. No fault affects it. */
   public static final NodeId LAB = new NodeId("lab");
 
+  /** Stands for a missing fragment in a list of nodes. */
+  public static final NodeId NONE = new NodeId("");
+
   private static final String PREFIX = "node";
   private static final int MAX_DIGITS = 4;
 

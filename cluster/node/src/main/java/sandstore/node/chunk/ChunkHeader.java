@@ -1,7 +1,7 @@
 package sandstore.node.chunk;
 
 import java.nio.ByteBuffer;
-import java.util.Locale;
+import java.util.HexFormat;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -12,6 +12,9 @@ import sandstore.wire.chunk.ChunkKey;
  *   | crc of all bytes (4) | crc of each block (4 each) | crc of this header (4) | zeros to a page
  * </pre>
  *
+ * <p>A whole chunk has format 1. A fragment has format 2, and its number in the first byte of the
+ * attempt. So a fragment under another's name is found as damaged.
+ *
  * @param length bytes of the chunk, 0 to {@link #MAX_LENGTH}
  * @param crc32c CRC-32C of all bytes
  * @param blocks CRC-32C of each block of {@link #BLOCK_BYTES}; the last block can be shorter
@@ -21,7 +24,7 @@ record ChunkHeader(ChunkKey key, long length, int crc32c, int[] blocks) {
   static final long MAX_LENGTH = 64L << 20;
 
   private static final long MAGIC = 0x53414e444348554eL; // "SANDCHUN"
-  private static final int FORMAT = 1;
+  private static final int ATTEMPT_BITS = 24;
   private static final int FIXED_BYTES = 8 + 4 + 8 + 4 + 4 + 8 + 4 + 4;
   private static final int PAGE_BYTES = 4096;
 
@@ -46,6 +49,10 @@ record ChunkHeader(ChunkKey key, long length, int crc32c, int[] blocks) {
     return -1;
   }
 
+  private static int format(ChunkKey key) {
+    return key.fragment() == 0 ? 1 : 2;
+  }
+
   int dataStart() {
     return dataStart(length);
   }
@@ -53,8 +60,10 @@ record ChunkHeader(ChunkKey key, long length, int crc32c, int[] blocks) {
   /** Fills the buffer with the header, and flips it. */
   void encode(ByteBuffer to) {
     to.clear().limit(dataStart());
-    to.putLong(MAGIC).putInt(FORMAT);
-    to.putLong(Long.parseUnsignedLong(key.upload(), 16)).putInt(key.index()).putInt(key.attempt());
+    to.putLong(MAGIC).putInt(format(key));
+    to.putLong(Long.parseUnsignedLong(key.upload(), 16))
+        .putInt(key.index())
+        .putInt((key.fragment() << ATTEMPT_BITS) | key.attempt());
     to.putLong(length).putInt(crc32c);
     for (int crc : blocks) {
       to.putInt(crc);
@@ -83,12 +92,14 @@ record ChunkHeader(ChunkKey key, long length, int crc32c, int[] blocks) {
     }
     ByteBuffer fields = from.slice(8, crcAt - 8);
     int format = fields.getInt();
-    if (format != FORMAT) {
-      throw new CorruptChunkException("the file has format " + format + ", not " + FORMAT);
+    if (format != format(expected)) {
+      throw new CorruptChunkException(
+          "the file has format " + format + ", not " + format(expected));
     }
-    String id =
-        String.format(
-            Locale.ROOT, "%016x-%d-%d", fields.getLong(), fields.getInt(), fields.getInt());
+    String id = HexFormat.of().toHexDigits(fields.getLong()) + "-" + fields.getInt();
+    int attempt = fields.getInt();
+    int fragment = attempt >>> ATTEMPT_BITS;
+    id += "-" + (attempt & ((1 << ATTEMPT_BITS) - 1)) + (fragment == 0 ? "" : "." + fragment);
     if (!id.equals(expected.toString())) {
       throw new CorruptChunkException("the file is another chunk's: " + id);
     }

@@ -1,6 +1,7 @@
 package sandstore.node.chunk;
 
 import java.util.Collection;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.observe.EventReporter;
@@ -27,6 +28,11 @@ final class ChunkInventory {
 
   @Nullable StoredChunk find(ChunkKey key) {
     return chunks.get(key);
+  }
+
+  /** The whole chunk and its fragments, as far as they are here. */
+  Set<ChunkKey> parts(ChunkKey key) {
+    return chunks.subMap(key.whole(), true, key.withFragment(ChunkKey.MAX_FRAGMENT), true).keySet();
   }
 
   /** Sorted by key. The view is weakly consistent. */

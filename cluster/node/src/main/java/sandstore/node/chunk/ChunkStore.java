@@ -263,6 +263,35 @@ public final class ChunkStore {
     }
   }
 
+  /**
+   * Reads a whole fragment, and compares it with its own checksums.
+   *
+   * @return its CRC-32C
+   * @throws DefiniteFailure as {@link #open}
+   */
+  public int checkFragment(ChunkKey key, long length) {
+    int crc32c;
+    try (ChunkReader reader = open(key)) {
+      crc32c = reader.crc32c();
+    }
+    check(key, length, crc32c);
+    return crc32c;
+  }
+
+  /** The keys of the whole chunk, and of its fragments that are stored or in quarantine here. */
+  public Set<ChunkKey> parts(ChunkKey key) {
+    Set<ChunkKey> parts = new TreeSet<>(inventory.parts(key));
+    for (int fragment = 1;
+        !quarantined.isEmpty() && fragment <= ChunkKey.MAX_FRAGMENT;
+        fragment++) {
+      if (quarantined.contains(key.withFragment(fragment))) {
+        parts.add(key.withFragment(fragment));
+      }
+    }
+    parts.add(key.whole());
+    return parts;
+  }
+
   /** Chunks with a file under the final name, sorted; weakly consistent. */
   public Stream<ChunkKey> stored() {
     return inventory.all().stream().map(StoredChunk::key);

@@ -41,7 +41,7 @@ final class NamespaceReplay {
     for (Effect.Garbage marked : garbage) {
       List<ChunkId> chunks = marked.chunks().stream().filter(not(namespace::isReferenced)).toList();
       if (!chunks.isEmpty()) {
-        effects.accept(new Effect.Garbage(chunks, marked.index()));
+        effects.accept(new Effect.Garbage(chunks, marked.kept(), marked.index()));
       }
     }
     return namespace;

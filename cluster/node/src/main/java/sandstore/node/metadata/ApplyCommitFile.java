@@ -14,21 +14,23 @@ import sandstore.proto.Attribute;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
-import sandstore.proto.FileInfo;
 import sandstore.proto.MemberEntry;
 import sandstore.proto.OperationResult;
+import sandstore.proto.Origin;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
- * Makes a new version of a file visible, atomically. Chunks that only the previous version had
- * become garbage. Shared chunks stay: an append keeps all but the last.
+ * Makes a new version of a file visible, atomically. It may name chunks of the previous version: an
+ * append keeps all but the last. A conversion gives the current version other chunks.
  */
 final class ApplyCommitFile {
-  static final int MIN_CHUNK_SIZE = 64 << 10;
-  static final int MAX_CHUNK_SIZE = 64 << 20;
+  static final int MIN_CHUNK_SIZE = StoragePolicy.MIN_CHUNK_SIZE;
+  static final int MAX_CHUNK_SIZE = StoragePolicy.MAX_CHUNK_SIZE;
   private static final int MAX_ATTRIBUTE_BYTES = 32 << 10;
 
   private ApplyCommitFile() {}
@@ -36,24 +38,53 @@ final class ApplyCommitFile {
   static OperationResult apply(NamespaceDraft draft, CommitFile request) {
     CheckedPath path = target(draft, request.getPath(), request.getBucketDepth());
     FileVersion before = current(draft, path);
-    checkEtag(request, before, path);
+    if (request.hasIfEtag()) {
+      checkEtag(request.getIfEtag(), before, path);
+    }
+    FileReplacement replacement = new FileReplacement(draft);
     FileVersion after =
         new FileVersion(
             before == null ? draft.newInode() : before.id(),
-            before == null ? 1 : before.version() + 1,
+            replacement.nextVersion(path, before),
             draft.index,
             request.getLength(),
             request.getChunkSize(),
             before != null && request.getKeepModified() ? before.modifiedMillis() : draft.nowMillis,
             sha256(request),
             withoutLostReplicas(draft, request, chunks(request)),
-            attributes(request));
-    draft.replaceChunks(before, after);
-    draft.put(path, after);
-    draft.checkQuotas(path);
-    FileInfo info = after.info(path.toString());
-    draft.effects.add(new Namespace.Effect.Committed(info, draft.index, uploads(request)));
-    return OperationResult.newBuilder().setFile(info).build();
+            attributes(request),
+            StoragePolicy.of(request.getPolicy()).withoutVersions());
+    if (request.getConvert()) {
+      after = converted(request, before, after);
+    }
+    replacement.commit(path, before, after, !request.getConvert());
+    if (!request.getConvert()) {
+      draft.checkQuotas(path);
+    }
+    Origin origin = request.getConvert() ? Origin.CONVERTED : Origin.WRITTEN;
+    return OperationResult.newBuilder().setFile(draft.reportCommitted(path, after, origin)).build();
+  }
+
+  /** The old version with the new chunks. */
+  private static FileVersion converted(
+      CommitFile request, @Nullable FileVersion old, FileVersion stored) {
+    if (old == null
+        || !request.hasIfEtag()
+        || stored.length() != old.length()
+        || (!old.sha256().isEmpty() && !old.sha256().equals(stored.sha256()))) {
+      throw badRequest("a conversion needs the etag and the same bytes of an existing file");
+    }
+    return new FileVersion(
+        old.id(),
+        old.version(),
+        old.etag(),
+        old.length(),
+        stored.chunkSize(),
+        old.modifiedMillis(),
+        old.sha256(),
+        stored.chunks(),
+        old.attributes(),
+        stored.policy());
   }
 
   /**
@@ -66,7 +97,17 @@ final class ApplyCommitFile {
     long id = before == null ? draft.newInode() : before.id();
     long now = draft.nowMillis;
     var file =
-        new FileVersion(id, 1, draft.index, length, 0, now, ByteString.EMPTY, List.of(), List.of());
+        new FileVersion(
+            id,
+            1,
+            draft.index,
+            length,
+            0,
+            now,
+            ByteString.EMPTY,
+            List.of(),
+            List.of(),
+            StoragePolicy.DEFAULT);
     draft.put(path, file);
     draft.checkQuotas(path);
     return before;
@@ -90,11 +131,8 @@ final class ApplyCommitFile {
     return request.getAttributesList();
   }
 
-  private static List<String> uploads(CommitFile request) {
-    return request.getChunksList().stream().map(c -> c.getId().getUpload()).distinct().toList();
-  }
-
-  private static @Nullable FileVersion current(NamespaceDraft draft, CheckedPath path) {
+  /** The file that a write to this path replaces; null if there is none. */
+  static @Nullable FileVersion current(NamespaceDraft draft, CheckedPath path) {
     if (path.isRoot() || draft.tree.find(path) instanceof Folder) {
       throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, "is a folder: " + path);
     }
@@ -103,14 +141,13 @@ final class ApplyCommitFile {
   }
 
   /** Etag 0 means "no file", in the request and in the failure. */
-  private static void checkEtag(
-      CommitFile request, @Nullable FileVersion before, CheckedPath path) {
+  static void checkEtag(long expected, @Nullable FileVersion before, CheckedPath path) {
     long etag = before == null ? 0 : before.etag();
-    if (request.hasIfEtag() && request.getIfEtag() != etag) {
+    if (expected != etag) {
       String message =
           before == null
               ? "there is no " + path + " any more"
-              : path + " has etag " + etag + ", not " + request.getIfEtag();
+              : path + " has etag " + etag + ", not " + expected;
       var failure = Failure.newBuilder().setCode(Failure.Code.ETAG_MISMATCH).setEtag(etag);
       throw new DefiniteFailure(failure.setMessage(message).build());
     }
@@ -149,10 +186,14 @@ final class ApplyCommitFile {
             "the chunk at position " + position + " has index " + chunk.name().index());
       }
       boolean last = position == count - 1;
-      if (last ? chunk.length() > chunkSize : chunk.length() != chunkSize) {
-        throw badRequest("chunk " + position + " has " + chunk.length() + " bytes of " + chunkSize);
+      long plain = ChunkRefs.plainLength(ref);
+      if (ref.getPlain() != 0 && plain <= chunk.length()) {
+        throw badRequest("chunk " + position + " is compressed, and not smaller");
       }
-      length += chunk.length();
+      if (last ? plain > chunkSize : plain != chunkSize) {
+        throw badRequest("chunk " + position + " has " + plain + " bytes of " + chunkSize);
+      }
+      length += plain;
       chunks.add(chunk);
     }
     if (length != request.getLength()) {
@@ -163,8 +204,8 @@ final class ApplyCommitFile {
 
   /**
    * Drops the replicas on nodes that were removed, or began a new generation, after the leader
-   * verified the chunks. It skips chunks that a file already has: the chunk table knows their
-   * replicas.
+   * verified the chunks. For a chunk that a file already has, the chunk table counts and not the
+   * request.
    */
   private static List<PlacedChunk> withoutLostReplicas(
       NamespaceDraft draft, CommitFile request, List<PlacedChunk> chunks) {
@@ -176,21 +217,21 @@ final class ApplyCommitFile {
         gone.add(PlacedChunk.node(member.getNode()));
       }
     }
-    if (gone.isEmpty()) {
-      return chunks;
+    List<PlacedChunk> checked = new ArrayList<>(chunks.size());
+    for (PlacedChunk chunk : chunks) {
+      PlacedChunk known = draft.chunks.placed(chunk.name());
+      checked.add(known == null ? without(gone, chunk) : known.sameBytes(chunk) ? known : chunk);
     }
-    return chunks.stream()
-        .map(chunk -> draft.chunks.isReferenced(chunk.name()) ? chunk : without(gone, chunk))
-        .toList();
+    return List.copyOf(checked);
   }
 
   private static PlacedChunk without(Set<NodeId> gone, PlacedChunk chunk) {
-    List<NodeId> left = chunk.replicas().stream().filter(n -> !gone.contains(n)).toList();
-    if (left.isEmpty()) {
+    PlacedChunk left = gone.isEmpty() ? chunk : chunk.without(gone);
+    if (ReplicaList.of(left).count(node -> true) < chunk.redundancy().needed()) {
       throw new DefiniteFailure(
           Failure.Code.INSUFFICIENT_REPLICAS,
           "the copies of chunk " + chunk.name() + " are gone with their nodes; nothing is visible");
     }
-    return left.size() == chunk.replicas().size() ? chunk : chunk.on(left);
+    return left;
   }
 }

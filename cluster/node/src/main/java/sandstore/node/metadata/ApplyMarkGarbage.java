@@ -30,7 +30,7 @@ final class ApplyMarkGarbage {
         orphans.add(name);
       }
     }
-    draft.reportGarbage(orphans);
+    draft.reportGarbage(orphans, 0);
     return Results.DONE;
   }
 }

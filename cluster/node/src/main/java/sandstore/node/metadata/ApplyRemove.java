@@ -36,7 +36,7 @@ final class ApplyRemove {
     boolean bucket = object.path().depth() == object.bucketDepth();
     CheckedPath path = bucket ? object.path() : object.existingFile(draft.tree);
     Inode inode = draft.tree.require(path);
-    if (bucket && inode.files() > 0) {
+    if (bucket && (inode.files() > 0 || !draft.versions.filesWithin(path).isEmpty())) {
       throw new DefiniteFailure(Failure.Code.NOT_EMPTY, "bucket " + path + " is not empty");
     }
 
@@ -49,7 +49,7 @@ final class ApplyRemove {
     if (request.hasIfEtag() && request.getIfEtag() != draft.tree.require(path).info("").getEtag()) {
       throw new DefiniteFailure(Failure.Code.ETAG_MISMATCH, path + " has another etag");
     }
-    long files = draft.remove(path);
+    long files = new FileReplacement(draft).remove(path, false);
     draft.effects.add(new Namespace.Effect.Removed(path.toString(), files, draft.index));
   }
 }

@@ -31,7 +31,7 @@ final class ApplyRename {
     if (!from.equals(to)) {
       move(draft, from, to, moving, target);
     }
-    return OperationResult.newBuilder().setFile(moving.info(to.toString())).build();
+    return OperationResult.newBuilder().setFile(draft.tree.require(to).info(to.toString())).build();
   }
 
   private static void move(
@@ -49,9 +49,10 @@ final class ApplyRename {
     long filesBefore = draft.tree.files();
     if (target != null) {
       checkReplaceable(to, moving, target);
-      draft.remove(to);
+      var unused = new FileReplacement(draft).remove(to, true);
     }
     draft.tree = draft.tree.moved(from, to);
+    new FileReplacement(draft).renamed(from, to);
     draft.checkQuotas(to);
     long replaced = filesBefore - draft.tree.files();
     draft.effects.add(

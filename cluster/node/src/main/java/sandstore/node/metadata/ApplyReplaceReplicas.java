@@ -3,6 +3,7 @@ package sandstore.node.metadata;
 import static sandstore.node.metadata.Results.badRequest;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import sandstore.proto.Failure;
 import sandstore.proto.MemberEntry;
@@ -28,10 +29,36 @@ final class ApplyReplaceReplicas {
     if (before.crc32c() != request.getCrc32C()) {
       throw badRequest("chunk " + name + " has another checksum");
     }
-    PlacedChunk after = before.on(changed(before, draft, request));
+    boolean fragment = before.redundancy().isCoded() || request.getId().getFragment() != 0;
+    PlacedChunk after =
+        before.on(fragment ? moved(before, draft, request) : changed(before, draft, request));
     draft.chunks = draft.chunks.place(after);
     draft.effects.add(new Namespace.Effect.Placed(request.getId(), after.replicas(), draft.index));
     return Results.DONE;
+  }
+
+  /** Lists one fragment on another node. All fragments keep their positions. */
+  private static List<NodeId> moved(
+      PlacedChunk before, NamespaceDraft draft, ReplaceReplicas request) {
+    List<NodeId> nodes = new ArrayList<>(before.replicas());
+    int position = request.getId().getFragment() - 1;
+    if (!before.redundancy().isCoded()
+        || position < 0
+        || position >= nodes.size()
+        || request.getAddCount() != 1) {
+      throw badRequest("a change of a coded chunk names one fragment and its new node");
+    }
+    NodeId to = PlacedChunk.node(request.getAdd(0));
+    requireSameGeneration(to, draft, request);
+    NodeId from = nodes.set(position, to);
+    boolean expected =
+        from.equals(NodeId.NONE)
+            || from.equals(to)
+            || request.getRemoveList().contains(from.name());
+    if (!expected || Collections.frequency(nodes, to) > 1) {
+      throw badRequest("the fragments of chunk " + before.name() + " have moved meanwhile");
+    }
+    return List.copyOf(nodes);
   }
 
   /** Keeps the order of the old replicas, and adds new ones at the end. */

@@ -50,6 +50,11 @@ record CheckedPath(List<String> names) {
     return new CheckedPath(List.copyOf(names));
   }
 
+  /** Splits a path whose names were checked before. It may be too long after a rename. */
+  static CheckedPath trusted(String text) {
+    return text.equals("/") ? ROOT : new CheckedPath(List.of(text.substring(1).split("/", -1)));
+  }
+
   private static String normalise(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) >= 0x80) {
@@ -118,8 +123,13 @@ record CheckedPath(List<String> names) {
 
   /** Some path whose parent is this one. */
   CheckedPath inside() {
+    return resolve("");
+  }
+
+  /** The path of an entry of this folder. It does not check the name. */
+  CheckedPath resolve(String name) {
     List<String> more = new ArrayList<>(names);
-    more.add("");
+    more.add(name);
     return new CheckedPath(List.copyOf(more));
   }
 

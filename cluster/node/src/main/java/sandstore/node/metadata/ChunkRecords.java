@@ -3,25 +3,36 @@ package sandstore.node.metadata;
 import static sandstore.node.metadata.Results.badRequest;
 
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 import sandstore.node.metadata.Inode.FileVersion;
+import sandstore.proto.ChunkRef;
+import sandstore.proto.Manifest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.PackedChunkList;
 
 /**
  * The replicated state of chunks.
  *
  * @param owned the chunks of all files, with their current replicas. A file version lists only the
  *     nodes to which its chunks were first written
+ * @param owners how many files and older versions have each of them. A chunk is garbage when its
+ *     last owner is gone
  * @param garbage chunks that no commit may name
  * @param draining nodes whose chunks must move away
  * @param placesHash the sum of {@link StateHash#place} over all owned chunks
  */
 record ChunkRecords(
-    ChunkTable owned, GarbageMarks garbage, TreePSet<NodeId> draining, long placesHash) {
+    ChunkTable owned,
+    OwnerCounts owners,
+    GarbageMarks garbage,
+    TreePSet<NodeId> draining,
+    long placesHash) {
   static final ChunkRecords EMPTY =
-      new ChunkRecords(ChunkTable.EMPTY, GarbageMarks.NONE, TreePSet.empty(), 0);
+      new ChunkRecords(ChunkTable.EMPTY, OwnerCounts.NONE, GarbageMarks.NONE, TreePSet.empty(), 0);
 
   boolean isReferenced(ChunkName name) {
     return owned.contains(name);
@@ -41,6 +52,20 @@ record ChunkRecords(
   /** The same chunks with their current replicas. Returns the argument if none has moved. */
   List<PlacedChunk> current(List<PlacedChunk> chunks) {
     return haveMoved(chunks) ? chunks.stream().map(this::current).toList() : chunks;
+  }
+
+  /** Lists the chunks of a version with their current replicas. */
+  Manifest manifest(String path, FileVersion file) {
+    Manifest.Builder manifest = Manifest.newBuilder().setInfo(file.info(path));
+    if (file.chunks().size() > PackedChunkList.MAX_UNPACKED) {
+      return manifest.setPacked(PlacedChunks.pack(current(file.chunks()), file.length())).build();
+    }
+    for (PlacedChunk chunk : current(file.chunks())) {
+      int plain = file.plainLength(chunk.name().index());
+      ChunkRef ref = chunk.toProto();
+      manifest.addChunks(plain == chunk.length() ? ref : ref.toBuilder().setPlain(plain).build());
+    }
+    return manifest.build();
   }
 
   /** Whether the replicas of any of these chunks have changed. */
@@ -68,7 +93,8 @@ record ChunkRecords(
       int at = chunk.name().index();
       PlacedChunk kept = at < earlier.size() ? earlier.get(at) : null;
       if (kept != null && kept.name().equals(chunk.name())) {
-        if (!kept.sameBytes(chunk)) {
+        if (!kept.sameBytes(chunk)
+            || (before != null && before.plainLength(at) != file.plainLength(at))) {
           throw badRequest(
               "chunk " + chunk.name() + " is there with other bytes: chunks never change");
         }
@@ -85,12 +111,12 @@ record ChunkRecords(
 
   private ChunkRecords plus(PlacedChunk chunk) {
     return new ChunkRecords(
-        owned.with(chunk), garbage, draining, placesHash + StateHash.place(chunk));
+        owned.with(chunk), owners, garbage, draining, placesHash + StateHash.place(chunk));
   }
 
   private ChunkRecords minus(PlacedChunk chunk) {
     return new ChunkRecords(
-        owned.without(chunk), garbage, draining, placesHash - StateHash.place(chunk));
+        owned.without(chunk), owners, garbage, draining, placesHash - StateHash.place(chunk));
   }
 
   /** Sets the replicas of a chunk that a file has. */
@@ -100,7 +126,7 @@ record ChunkRecords(
       throw new IllegalStateException(chunk.name() + " belongs to no file");
     }
     long hash = placesHash - StateHash.place(before) + StateHash.place(chunk);
-    return new ChunkRecords(owned.with(chunk), garbage, draining, hash);
+    return new ChunkRecords(owned.with(chunk), owners, garbage, draining, hash);
   }
 
   /**
@@ -114,14 +140,27 @@ record ChunkRecords(
     }
     for (PlacedChunk chunk : owned) {
       if (chunk.replicas().contains(node)) {
-        now = now.place(chunk.on(chunk.replicas().stream().filter(n -> !n.equals(node)).toList()));
+        now = now.place(chunk.without(Set.of(node)));
       }
     }
     return now;
   }
 
-  /** Takes a chunk from its file and marks it. */
-  ChunkRecords discard(ChunkName name) {
+  /** Gives a chunk one more owner. */
+  ChunkRecords share(ChunkName name) {
+    return withOwners(name, owners.of(name) + 1);
+  }
+
+  private ChunkRecords withOwners(ChunkName name, int count) {
+    return new ChunkRecords(owned, owners.with(name, count), garbage, draining, placesHash);
+  }
+
+  /** Takes a chunk from one of its owners, and marks it if that was the last. */
+  ChunkRecords release(ChunkName name) {
+    int left = owners.of(name) - 1;
+    if (left > 0) {
+      return withOwners(name, left);
+    }
     PlacedChunk gone = placed(name);
     return (gone == null ? this : minus(gone)).mark(name);
   }
@@ -136,20 +175,29 @@ record ChunkRecords(
   }
 
   private ChunkRecords with(GarbageMarks marks) {
-    return marks == garbage ? this : new ChunkRecords(owned, marks, draining, placesHash);
+    return marks == garbage ? this : new ChunkRecords(owned, owners, marks, draining, placesHash);
   }
 
   ChunkRecords draining(NodeId node, boolean on) {
     TreePSet<NodeId> next = on ? draining.plus(node) : draining.minus(node);
-    return new ChunkRecords(owned, garbage, next, placesHash);
+    return new ChunkRecords(owned, owners, garbage, next, placesHash);
   }
 
   /** Rebuilds the chunk table from the files of a snapshot. */
-  static ChunkRecords of(FolderTree tree, GarbageMarks garbage, TreePSet<NodeId> draining) {
-    ChunkRecords[] records = {new ChunkRecords(ChunkTable.EMPTY, garbage, draining, 0)};
-    FolderTree.forEachFile(
-        tree.root(), file -> file.chunks().forEach(chunk -> records[0] = records[0].plus(chunk)));
+  static ChunkRecords of(
+      FolderTree tree, VersionTable versions, GarbageMarks garbage, TreePSet<NodeId> draining) {
+    ChunkRecords[] records = {
+      new ChunkRecords(ChunkTable.EMPTY, OwnerCounts.NONE, garbage, draining, 0)
+    };
+    Consumer<FileVersion> add =
+        file -> file.chunks().forEach(chunk -> records[0] = records[0].own(chunk));
+    FolderTree.forEachFile(tree.root(), add);
+    versions.files().values().forEach(older -> older.versions().forEach(v -> add.accept(v.file())));
     return records[0];
+  }
+
+  private ChunkRecords own(PlacedChunk chunk) {
+    return isReferenced(chunk.name()) ? share(chunk.name()) : plus(chunk);
   }
 
   /** Computes {@link #hash} from scratch. */

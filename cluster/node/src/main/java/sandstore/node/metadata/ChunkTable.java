@@ -50,15 +50,17 @@ final class ChunkTable implements Iterable<PlacedChunk> {
   /** Whether a file has the chunk and it is on other nodes than these now, or in another order. */
   boolean hasMoved(ChunkName name, List<NodeId> from) {
     long part = pages.part(name, 2, NOWHERE);
-    return part != NOWHERE && !replicaCounts.nodes((int) part).equals(from);
+    return part != NOWHERE && !replicaCounts.list((int) part).nodes().equals(from);
   }
 
   private PlacedChunk chunk(long[] record) {
+    ReplicaList list = replicaCounts.list((int) record[2]);
     return new PlacedChunk(
         ChunkPages.name(record),
         (int) (record[1] & FREE),
         (int) (record[2] >>> Integer.SIZE),
-        replicaCounts.nodes((int) record[2]));
+        list.redundancy(),
+        list.nodes());
   }
 
   /** Adds the chunk, or replaces the one with the same name. */
@@ -68,7 +70,7 @@ final class ChunkTable implements Iterable<PlacedChunk> {
         (before == null ? replicaCounts : replicaCounts.minus(before)).plus(chunk);
     long[] record = pages.record(chunk.name());
     record[1] |= chunk.length();
-    record[2] = ((long) chunk.crc32c() << Integer.SIZE) | counted.number(chunk.replicas());
+    record[2] = ((long) chunk.crc32c() << Integer.SIZE) | counted.number(chunk);
     return new ChunkTable(pages.with(record), counted);
   }
 

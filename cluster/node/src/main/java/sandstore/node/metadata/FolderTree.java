@@ -1,11 +1,14 @@
 package sandstore.node.metadata;
 
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * All folders and files. A change copies the path to the root and shares the rest.
@@ -102,6 +105,33 @@ record FolderTree(Folder root, long folders, long hash) {
     return folder;
   }
 
+  /** The nearest folder at or above a path that has a policy; null if there is none. */
+  @Nullable CheckedPath policyFolder(CheckedPath path) {
+    int nearest = -1;
+    Inode at = root;
+    for (int depth = 0; at instanceof Folder folder; depth++) {
+      nearest = folder.policy() == null ? nearest : depth;
+      at = depth < path.depth() ? folder.entries().get(path.names().get(depth)) : null;
+    }
+    return nearest < 0 ? null : path.prefix(nearest);
+  }
+
+  /** The policy that applies at a path, which need not exist. */
+  StoragePolicy policy(CheckedPath path) {
+    CheckedPath folder = policyFolder(path);
+    return folder == null
+        ? StoragePolicy.DEFAULT
+        : Objects.requireNonNull(requireFolder(folder).policy());
+  }
+
+  /** Like {@link #require}, for a file. */
+  FileVersion requireFile(CheckedPath path) {
+    if (require(path) instanceof FileVersion file) {
+      return file;
+    }
+    throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, "is a folder: " + path);
+  }
+
   static DefiniteFailure notAFolder(CheckedPath path) {
     return new DefiniteFailure(Failure.Code.NOT_A_FOLDER, "not a folder: " + path);
   }
@@ -166,7 +196,7 @@ record FolderTree(Folder root, long folders, long hash) {
     return new FolderTree(copy(root, path, 0, parent.without(path.name())), folders, hash - old);
   }
 
-  /** Replaces a folder by one that differs only in its quota. */
+  /** Replaces a folder by one that differs only in its quota or policy. */
   FolderTree limited(CheckedPath path, Folder limited) {
     long change = StateHash.folder(limited) - StateHash.folder(requireFolder(path));
     Folder next = path.isRoot() ? limited : copy(root, path.inside(), 0, limited);
@@ -191,6 +221,16 @@ record FolderTree(Folder root, long folders, long hash) {
       visitor.accept(file);
     } else if (inode instanceof Folder folder) {
       folder.entries().forEach(entry -> forEachFile(entry.getValue(), visitor));
+    }
+  }
+
+  /** Like {@link #forEachFile}, with the path of each file. */
+  static void forEachPath(
+      CheckedPath path, Inode inode, BiConsumer<CheckedPath, FileVersion> visitor) {
+    if (inode instanceof FileVersion file) {
+      visitor.accept(path, file);
+    } else if (inode instanceof Folder folder) {
+      folder.entries().forEach(e -> forEachPath(path.resolve(e.getKey()), e.getValue(), visitor));
     }
   }
 }

@@ -6,7 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Attribute;
 import sandstore.proto.FileInfo;
+import sandstore.proto.SnapshotFolder;
 import sandstore.proto.StoredFile;
+import sandstore.wire.chunk.StoragePolicy;
 
 /** A file or a folder. A rename does not change it. */
 sealed interface Inode {
@@ -28,12 +30,45 @@ sealed interface Inode {
    * @param madeMillis the time in the operation that made it
    * @param files the files in its subtree; derived, like {@code bytes}, and not hashed
    * @param limits its quota
+   * @param policy its own; null if that of its parent applies
    */
   record Folder(
-      long id, long madeMillis, FolderEntries entries, long files, long bytes, FolderLimits limits)
+      long id,
+      long madeMillis,
+      FolderEntries entries,
+      long files,
+      long bytes,
+      FolderLimits limits,
+      @Nullable StoragePolicy policy)
       implements Inode {
     static Folder empty(long id, long madeMillis) {
-      return new Folder(id, madeMillis, FolderEntries.EMPTY, 0, 0, FolderLimits.NONE);
+      return new Folder(id, madeMillis, FolderEntries.EMPTY, 0, 0, FolderLimits.NONE, null);
+    }
+
+    /** An empty folder with the settings of a snapshot's record. */
+    static Folder of(SnapshotFolder record) {
+      return empty(record.getId(), record.getMadeMillis())
+          .limited(FolderLimits.of(record.getQuota()))
+          .withPolicy(record.hasPolicy() ? StoragePolicy.of(record.getPolicy()) : null);
+    }
+
+    /** Reverses {@link #of}. */
+    SnapshotFolder.Builder toProto() {
+      SnapshotFolder.Builder record =
+          SnapshotFolder.newBuilder().setId(id).setMadeMillis(madeMillis);
+      if (!limits.isNone()) {
+        record.setQuota(limits.toProto());
+      }
+      return policy == null ? record : record.setPolicy(policy.toProto());
+    }
+
+    /** The same folder without its entries. */
+    Folder emptied() {
+      return new Folder(id, madeMillis, FolderEntries.EMPTY, 0, 0, limits, policy);
+    }
+
+    Folder withPolicy(@Nullable StoragePolicy other) {
+      return new Folder(id, madeMillis, entries, files, bytes, limits, other);
     }
 
     Folder with(String name, Inode child) {
@@ -51,11 +86,12 @@ sealed interface Inode {
           now,
           files - (removed == null ? 0 : removed.files()) + (added == null ? 0 : added.files()),
           bytes - (removed == null ? 0 : removed.bytes()) + (added == null ? 0 : added.bytes()),
-          limits);
+          limits,
+          policy);
     }
 
     Folder limited(FolderLimits other) {
-      return new Folder(id, madeMillis, entries, files, bytes, other);
+      return new Folder(id, madeMillis, entries, files, bytes, other, policy);
     }
 
     @Override
@@ -71,13 +107,16 @@ sealed interface Inode {
       if (!limits.isNone()) {
         info.setQuota(limits.toProto());
       }
+      if (policy != null) {
+        info.setPolicy(policy.toProto());
+      }
       return info.build();
     }
   }
 
   /**
-   * The current version of a file; an overwrite makes another with the same id. A folder keeps it
-   * {@linkplain #packed packed}.
+   * A version of a file; an overwrite makes another with the same id. A folder keeps it {@linkplain
+   * #packed packed}.
    *
    * @param version from 1
    * @param etag the index of the entry that committed it
@@ -85,6 +124,7 @@ sealed interface Inode {
    * @param chunkSize bytes of every chunk but the last
    * @param sha256 32 bytes or none
    * @param chunks the one at position i has index i
+   * @param policy by which its chunks were stored
    */
   record FileVersion(
       long id,
@@ -95,17 +135,47 @@ sealed interface Inode {
       long modifiedMillis,
       ByteString sha256,
       List<PlacedChunk> chunks,
-      List<Attribute> attributes)
+      List<Attribute> attributes,
+      StoragePolicy policy)
       implements Inode {
     /** The same version, its chunks on other nodes. */
     FileVersion on(List<PlacedChunk> placed) {
       return new FileVersion(
-          id, version, etag, length, chunkSize, modifiedMillis, sha256, placed, attributes);
+          id, version, etag, length, chunkSize, modifiedMillis, sha256, placed, attributes, policy);
+    }
+
+    /** The same content as another version of a file. */
+    FileVersion as(long newId, long newVersion, long newEtag, long millis) {
+      return new FileVersion(
+          newId,
+          newVersion,
+          newEtag,
+          length,
+          chunkSize,
+          millis,
+          sha256,
+          chunks,
+          attributes,
+          policy);
+    }
+
+    /** The bytes of the file that a chunk holds. The chunk has fewer if it is compressed. */
+    int plainLength(int index) {
+      return (int) Math.min(chunkSize, length - (long) index * chunkSize);
+    }
+
+    /** A chunk's index is its position, so a file has it there or not at all. */
+    boolean has(ChunkName name) {
+      return name.index() < chunks.size() && chunks.get(name.index()).name().equals(name);
     }
 
     /** A {@link StoredFile}: some hundred bytes for a file of one chunk. */
     byte[] packed() {
-      return StoredFile.newBuilder()
+      StoredFile.Builder stored = StoredFile.newBuilder();
+      if (!policy.isDefault()) {
+        stored.setPolicy(policy.toProto());
+      }
+      return stored
           .setId(id)
           .setVersion(version)
           .setEtag(etag)
@@ -113,7 +183,7 @@ sealed interface Inode {
           .setChunkSize(chunkSize)
           .setModifiedMillis(modifiedMillis)
           .setSha256(sha256)
-          .setChunks(PlacedChunks.pack(chunks))
+          .setChunks(PlacedChunks.pack(chunks, length))
           .addAllAttributes(attributes)
           .build()
           .toByteArray();
@@ -141,7 +211,8 @@ sealed interface Inode {
           stored.getModifiedMillis(),
           stored.getSha256(),
           new PlacedChunks(stored.getChunks(), stored.getChunkSize(), stored.getLength()),
-          stored.getAttributesList());
+          stored.getAttributesList(),
+          StoragePolicy.of(stored.getPolicy()));
     }
 
     @Override
@@ -156,8 +227,11 @@ sealed interface Inode {
 
     @Override
     public FileInfo info(String path) {
-      return FileInfo.newBuilder()
-          .setPath(path)
+      FileInfo.Builder info = FileInfo.newBuilder();
+      if (!policy.isDefault()) {
+        info.setPolicy(policy.toProto());
+      }
+      return info.setPath(path)
           .setLength(length)
           .setEtag(etag)
           .setVersion(version)

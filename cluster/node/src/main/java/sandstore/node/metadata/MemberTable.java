@@ -55,7 +55,8 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
   /** Applies an operation on members. Any other or failing operation changes nothing. */
   public MemberTable after(Operation operation, long index) {
     NamespaceDraft draft =
-        new NamespaceDraft(FolderTree.EMPTY, ChunkRecords.EMPTY, this, 0, index, 0);
+        new NamespaceDraft(
+            FolderTree.EMPTY, VersionTable.EMPTY, ChunkRecords.EMPTY, this, 0, index, 0);
     try {
       switch (operation.getKindCase()) {
         case REGISTER_NODE -> ApplyMembers.register(draft, operation.getRegisterNode());

@@ -4,22 +4,23 @@ import static sandstore.node.metadata.Results.badRequest;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.ChunkId;
-import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.Manifest;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
+import sandstore.proto.Origin;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
-import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
 
 /**
@@ -32,6 +33,7 @@ public final class Namespace {
   public static final Namespace EMPTY =
       new Namespace(
           FolderTree.EMPTY,
+          VersionTable.EMPTY,
           ChunkRecords.EMPTY,
           SessionTable.NONE,
           MemberTable.EMPTY,
@@ -42,6 +44,7 @@ public final class Namespace {
   private static final int DEFAULT_LIST_LIMIT = 1000;
 
   final FolderTree tree;
+  final VersionTable versions;
   final ChunkRecords chunks;
   final SessionTable sessions;
   private final MemberTable members;
@@ -51,6 +54,7 @@ public final class Namespace {
 
   Namespace(
       FolderTree tree,
+      VersionTable versions,
       ChunkRecords chunks,
       SessionTable sessions,
       MemberTable members,
@@ -58,6 +62,7 @@ public final class Namespace {
       long lastIndex,
       long lastAtMillis) {
     this.tree = tree;
+    this.versions = versions;
     this.chunks = chunks;
     this.sessions = sessions;
     this.members = members;
@@ -72,7 +77,8 @@ public final class Namespace {
   /** Something that happened to the namespace, for events and for the chunk store. */
   public sealed interface Effect {
     /** A file version became visible. {@code uploads} are the distinct uploads of its chunks. */
-    record Committed(FileInfo file, long index, List<String> uploads) implements Effect {}
+    record Committed(FileInfo file, long index, List<String> uploads, Origin origin)
+        implements Effect {}
 
     /** A subtree with this many files was removed. */
     record Removed(String path, long files, long index) implements Effect {}
@@ -88,8 +94,10 @@ public final class Namespace {
     /**
      * These chunks belong to no file, and no later commit may name them. A log replay repeats old
      * effects, so check {@link #isReferenced} on the newest namespace before deleting a chunk.
+     *
+     * @param kept how many other chunks have lost an owner, but not their last
      */
-    record Garbage(List<ChunkId> chunks, long index) implements Effect {}
+    record Garbage(List<ChunkId> chunks, long kept, long index) implements Effect {}
 
     /** A new process of this node was registered. */
     record Registered(NodeId node, long generation, long incarnation, long index)
@@ -102,7 +110,7 @@ public final class Namespace {
     /** A generation ended. {@code forgotten} counts its dropped replicas. */
     record Retired(NodeId node, long generation, long forgotten, long index) implements Effect {}
 
-    /** This chunk is now listed as being on these nodes. */
+    /** This chunk is now listed on these nodes. If it is coded, the id names the moved fragment. */
     record Placed(ChunkId chunk, List<NodeId> replicas, long index) implements Effect {}
 
     /** The node started or stopped draining. */
@@ -128,7 +136,24 @@ public final class Namespace {
   public FileInfo stat(String path) {
     CheckedPath parsed = CheckedPath.parse(path);
     Inode inode = parsed.isRoot() ? visibleRoot() : tree.require(parsed);
-    return inode.info(parsed.toString());
+    FileInfo info = inode.info(parsed.toString());
+    long older = versions.bytesBelow(parsed);
+    return older == 0 ? info : info.toBuilder().setOlderBytes(older).build();
+  }
+
+  /** The policy that applies at a path, which need not exist. */
+  public StoragePolicy policy(String path) {
+    return tree.policy(CheckedPath.parse(path));
+  }
+
+  /** The folder whose policy applies at a path; empty if no folder has one. */
+  public String policyFolder(String path) {
+    return Objects.toString(tree.policyFolder(CheckedPath.parse(path)), "");
+  }
+
+  /** Answers questions about older versions and shared chunks. */
+  public VersionQueries versionQueries() {
+    return new VersionQueries(tree, versions, chunks);
   }
 
   /** The root without the unfinished uploads. */
@@ -164,7 +189,7 @@ public final class Namespace {
       throw badRequest("no file has " + Long.toUnsignedString(length) + " bytes");
     }
     NamespaceDraft draft =
-        new NamespaceDraft(tree, chunks, members, nextInode, lastIndex + 1, lastAtMillis);
+        new NamespaceDraft(tree, versions, chunks, members, nextInode, lastIndex + 1, lastAtMillis);
     CheckedPath parsed = ApplyCommitFile.target(draft, path, bucketDepth);
     FileVersion before = ApplyCommitFile.dryRun(draft, parsed, length);
     return before == null ? FileInfo.getDefaultInstance() : before.info(parsed.toString());
@@ -173,16 +198,7 @@ public final class Namespace {
   /** Lists the chunks of the file's current version, in order. */
   public Manifest manifest(String path) {
     CheckedPath parsed = CheckedPath.parse(path);
-    if (!(tree.require(parsed) instanceof FileVersion file)) {
-      throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, "is a folder: " + parsed);
-    }
-    Manifest.Builder manifest = Manifest.newBuilder().setInfo(file.info(parsed.toString()));
-    if (file.chunks().size() > PackedChunkList.MAX_UNPACKED) {
-      manifest.setPacked(PlacedChunks.pack(current(file)));
-    } else {
-      current(file).forEach(chunk -> manifest.addChunks(chunk.toProto()));
-    }
-    return manifest.build();
+    return chunks.manifest(parsed.toString(), tree.requireFile(parsed));
   }
 
   /** The chunks of a file with their current replicas. */
@@ -292,6 +308,7 @@ public final class Namespace {
   /** Equal on nodes that have applied the same entries. Kept up to date with every operation. */
   public long stateHash() {
     return tree.hash()
+        + versions.hash()
         + chunks.hash()
         + sessions.hash()
         + members.hash()
@@ -302,6 +319,7 @@ public final class Namespace {
   public long recomputeHash() {
     long sum =
         FolderTree.of(tree.root()).hash()
+            + versions.recomputedHash()
             + chunks.recomputedHash()
             + scalars(chunks.garbage().recomputed());
     sum += members.recomputed().hash();

@@ -2,13 +2,19 @@ package sandstore.node.metadata;
 
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.Origin;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.PackedChunkList;
 
 /**
  * The files and chunks of a namespace while one operation is being applied. Thrown away when the
@@ -19,6 +25,10 @@ final class NamespaceDraft {
   final long nowMillis;
   final List<Namespace.Effect> effects = new ArrayList<>();
   private final FolderTree before;
+  private final VersionTable versionsBefore;
+  private final List<ChunkName> garbage = new ArrayList<>();
+  private final Set<ChunkName> stillOwned = new HashSet<>();
+  VersionTable versions;
   FolderTree tree;
   ChunkRecords chunks;
   MemberTable members;
@@ -26,6 +36,7 @@ final class NamespaceDraft {
 
   NamespaceDraft(
       FolderTree tree,
+      VersionTable versions,
       ChunkRecords chunks,
       MemberTable members,
       long nextInode,
@@ -33,6 +44,8 @@ final class NamespaceDraft {
       long nowMillis) {
     this.before = tree;
     this.tree = tree;
+    this.versionsBefore = versions;
+    this.versions = versions;
     this.chunks = chunks;
     this.members = members;
     this.nextInode = nextInode;
@@ -70,8 +83,12 @@ final class NamespaceDraft {
       if (exceeds(limits.files(), now.files(), then == null ? 0 : then.files())) {
         throw exceeded(at, counted(now.files(), "file"), counted(limits.files(), "file"));
       }
-      if (exceeds(limits.bytes(), now.bytes(), then == null ? 0 : then.bytes())) {
-        throw exceeded(at, counted(now.bytes(), "byte"), counted(limits.bytes(), "byte"));
+      long older = versions.bytesBelow(at);
+      long bytesBefore = (then == null ? 0 : then.bytes()) + versionsBefore.bytesBelow(at);
+      if (exceeds(limits.bytes(), now.bytes() + older, bytesBefore)) {
+        String would =
+            counted(now.bytes() + older, "byte") + (older == 0 ? "" : " with its older versions");
+        throw exceeded(at, would, counted(limits.bytes(), "byte"));
       }
     }
   }
@@ -90,47 +107,58 @@ final class NamespaceDraft {
         "folder " + path + " would hold " + would + ", and its quota is " + may);
   }
 
-  /** Removes a subtree, marks its chunks as garbage, and returns its number of files. */
-  long remove(CheckedPath path) {
-    Inode gone = tree.require(path);
-    long before = tree.files();
-    tree = tree.without(path);
-    List<ChunkName> garbage = new ArrayList<>();
-    FolderTree.forEachFile(gone, file -> file.chunks().forEach(chunk -> garbage.add(chunk.name())));
-    discard(garbage);
-    return before - tree.files();
+  /** Gives each chunk of a file one more owner. */
+  void share(FileVersion file) {
+    file.chunks().forEach(chunk -> chunks = chunks.share(chunk.name()));
   }
 
-  /** Lets the new version own its chunks, and discards those that only the old one had. */
-  void replaceChunks(@Nullable FileVersion before, FileVersion after) {
-    chunks = chunks.claim(after, before);
-    if (before == null) {
-      return;
-    }
-    List<ChunkName> garbage = new ArrayList<>();
-    for (int i = 0; i < before.chunks().size(); i++) {
-      ChunkName name = before.chunks().get(i).name();
-      // A chunk's index is its position, so it was kept in its place or not at all.
-      if (i >= after.chunks().size() || !after.chunks().get(i).name().equals(name)) {
-        garbage.add(name);
-      }
-    }
-    discard(garbage);
+  /** Takes one owner from each chunk of a file. {@link #reportReleased} must follow. */
+  void release(FileVersion file) {
+    file.chunks().forEach(chunk -> release(chunk.name()));
   }
 
-  private void discard(List<ChunkName> garbage) {
-    for (ChunkName name : garbage) {
-      chunks = chunks.discard(name);
+  void release(ChunkName name) {
+    boolean last = chunks.owners().of(name) == 1;
+    chunks = chunks.release(name);
+    if (last) {
+      garbage.add(name);
+      stillOwned.remove(name);
+    } else {
+      stillOwned.add(name);
     }
-    reportGarbage(garbage);
   }
 
-  /** Reports that the chunk store may delete these chunks. */
-  void reportGarbage(List<ChunkName> garbage) {
-    if (!garbage.isEmpty()) {
+  /** Reports the chunks that have lost an owner since the last call. */
+  void reportReleased() {
+    reportGarbage(garbage, stillOwned.size());
+    garbage.clear();
+    stillOwned.clear();
+  }
+
+  /** Reports that a file has a new current version, or new chunks. */
+  FileInfo reportCommitted(CheckedPath path, FileVersion file, Origin origin) {
+    FileInfo info = file.info(path.toString());
+    Set<Long> uploads = new LinkedHashSet<>();
+    file.chunks().forEach(chunk -> uploads.add(chunk.name().upload()));
+    List<String> names =
+        uploads.stream()
+            .limit(PackedChunkList.MAX_UNPACKED)
+            .map(HexFormat.of()::toHexDigits)
+            .toList();
+    effects.add(new Namespace.Effect.Committed(info, index, names, origin));
+    return info;
+  }
+
+  /**
+   * Reports that the chunk store may delete these chunks.
+   *
+   * @param kept how many other chunks have lost an owner, but not their last
+   */
+  void reportGarbage(List<ChunkName> marked, int kept) {
+    if (!marked.isEmpty() || kept > 0) {
       // The list converts lazily, because a removed folder may have a million chunks.
-      List<ChunkId> ids = Lists.transform(List.copyOf(garbage), ChunkName::toProto);
-      effects.add(new Namespace.Effect.Garbage(ids, index));
+      List<ChunkId> ids = Lists.transform(List.copyOf(marked), ChunkName::toProto);
+      effects.add(new Namespace.Effect.Garbage(ids, kept, index));
     }
   }
 }

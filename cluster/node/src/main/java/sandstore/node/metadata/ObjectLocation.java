@@ -63,11 +63,11 @@ record ObjectLocation(CheckedPath path, int bucketDepth) {
     return file(draft.tree);
   }
 
-  /** Removes the folders that are no longer needed. A folder with a quota stays. */
+  /** Removes the folders that are no longer needed. A folder with a quota or a policy stays. */
   void removeParents(NamespaceDraft draft, CheckedPath removed) {
     for (CheckedPath at = removed.parent(); at.depth() > bucketDepth; at = at.parent()) {
       Folder folder = draft.tree.requireFolder(at);
-      if (!folder.limits().isNone()) {
+      if (!folder.limits().isNone() || folder.policy() != null) {
         return;
       }
       if (!folder.entries().isEmpty()) {

@@ -19,6 +19,7 @@ final class OperationApplier {
   private final long nowMillis;
   private final List<Namespace.Effect> effects = new ArrayList<>();
   private FolderTree tree;
+  private VersionTable versions;
   private ChunkRecords chunks;
   private SessionTable sessions;
   private MemberTable members;
@@ -29,6 +30,7 @@ final class OperationApplier {
     this.index = index;
     this.nowMillis = Math.max(before.lastAtMillis(), operation.getAtMillis());
     this.tree = before.tree;
+    this.versions = before.versions;
     this.chunks = before.chunks.at(nowMillis);
     this.sessions = before.sessions;
     this.members = before.members();
@@ -41,7 +43,7 @@ final class OperationApplier {
     expiry.expired().forEach(this::reportExpired);
     OperationResult result = operation.getSession() == 0 ? withoutSession() : inSession();
     return new Namespace.Step(
-        new Namespace(tree, chunks, sessions, members, nextInode, index, nowMillis),
+        new Namespace(tree, versions, chunks, sessions, members, nextInode, index, nowMillis),
         result,
         List.copyOf(effects));
   }
@@ -107,7 +109,8 @@ final class OperationApplier {
 
   /** A failure leaves tree, chunks and effects as they were. */
   private OperationResult perform() {
-    NamespaceDraft draft = new NamespaceDraft(tree, chunks, members, nextInode, index, nowMillis);
+    NamespaceDraft draft =
+        new NamespaceDraft(tree, versions, chunks, members, nextInode, index, nowMillis);
     OperationResult result;
     try {
       result = dispatch(draft);
@@ -115,6 +118,7 @@ final class OperationApplier {
       return failed(e);
     }
     tree = draft.tree;
+    versions = draft.versions;
     chunks = draft.chunks;
     members = draft.members;
     nextInode = draft.nextInode();
@@ -129,6 +133,10 @@ final class OperationApplier {
       case REMOVE -> ApplyRemove.apply(draft, operation.getRemove());
       case RENAME -> ApplyRename.apply(draft, operation.getRename());
       case SET_QUOTA -> ApplySetQuota.apply(draft, operation.getSetQuota());
+      case SET_POLICY -> ApplySetPolicy.apply(draft, operation.getSetPolicy());
+      case COPY_FILE -> ApplyCopyFile.apply(draft, operation.getCopyFile());
+      case RESTORE -> ApplyRestore.apply(draft, operation.getRestore());
+      case REMOVE_VERSIONS -> ApplyRemoveVersions.apply(draft, operation.getRemoveVersions());
       case MARK_GARBAGE -> ApplyMarkGarbage.apply(draft, operation.getMarkGarbage());
       case REGISTER_NODE -> ApplyMembers.register(draft, operation.getRegisterNode());
       case ADMIT_NODE -> ApplyMembers.admit(draft, operation.getAdmitNode());

@@ -18,15 +18,22 @@ final class PlacedChunks extends AbstractList<PlacedChunk> implements RandomAcce
     this.list = new PackedChunkList(packed, chunkSize, length);
   }
 
-  static PackedChunks pack(List<PlacedChunk> chunks) {
+  /** Packs the chunks of a file that has {@code length} bytes. */
+  static PackedChunks pack(List<PlacedChunk> chunks, long length) {
     if (chunks instanceof PlacedChunks stored) {
       return stored.packed;
     }
     PackedChunkList.Packer packer = new PackedChunkList.Packer(chunks.size());
+    long stored = 0;
     for (PlacedChunk chunk : chunks) {
+      stored += chunk.length();
       List<Integer> nodes = new ArrayList<>(chunk.replicas().size());
-      chunk.replicas().forEach(node -> nodes.add(node.number()));
-      packer.add(chunk.name().upload(), chunk.name().attempt(), chunk.crc32c(), nodes);
+      chunk.replicas().forEach(node -> nodes.add(Math.max(0, node.number())));
+      packer.add(
+          chunk.name().upload(), chunk.name().attempt(), chunk.crc32c(), chunk.redundancy(), nodes);
+    }
+    if (stored < length) {
+      chunks.forEach(chunk -> packer.addLength(chunk.length()));
     }
     return packer.build();
   }
@@ -36,12 +43,13 @@ final class PlacedChunks extends AbstractList<PlacedChunk> implements RandomAcce
     List<Integer> numbers = list.nodes(index);
     NodeId[] nodes = new NodeId[numbers.size()];
     for (int i = 0; i < nodes.length; i++) {
-      nodes[i] = PlacedChunk.node(numbers.get(i));
+      nodes[i] = numbers.get(i) == 0 ? NodeId.NONE : PlacedChunk.node(numbers.get(i));
     }
     return new PlacedChunk(
         new ChunkName(list.upload(index), index, list.attempt(index)),
         list.length(index),
         list.crc32c(index),
+        list.redundancy(index),
         List.of(nodes));
   }
 

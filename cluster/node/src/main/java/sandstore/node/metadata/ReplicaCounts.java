@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package sandstore.node.metadata;
 
 import java.util.List;
@@ -15,91 +16,97 @@ import sandstore.wire.NodeId;
  * and not hashed.
  */
 public final class ReplicaCounts {
-  static final ReplicaCounts NONE = new ReplicaCounts(HashTreePMap.empty(), TreePMap.empty());
+  static final ReplicaCounts NONE = new ReplicaCounts(HashTreePMap.empty(), TreePMap.empty(), 0);
 
   /**
-   * Chunks that have copies on exactly these nodes.
+   * Chunks that are on exactly these nodes.
    *
-   * @param number stands for the list of nodes as long as any chunk is there
-   * @param nodes in chain order, distinct
-   * @param bytes of all these chunks, each counted once
+   * @param number stands for the list as long as any chunk is there
+   * @param bytes that each of the nodes stores of all these chunks
    */
-  private record Group(int number, List<NodeId> nodes, long chunks, long bytes) {}
+  private record Group(int number, ReplicaList list, long chunks, long bytes) {}
 
-  private final HashPMap<List<NodeId>, Group> groups;
-  private final TreePMap<Integer, List<NodeId>> byNumber;
+  private final HashPMap<ReplicaList, Integer> numbers;
+  private final TreePMap<Integer, Group> groups;
+  private final int nextNumber;
 
   private ReplicaCounts(
-      HashPMap<List<NodeId>, Group> groups, TreePMap<Integer, List<NodeId>> byNumber) {
+      HashPMap<ReplicaList, Integer> numbers, TreePMap<Integer, Group> groups, int nextNumber) {
+    this.numbers = numbers;
     this.groups = groups;
-    this.byNumber = byNumber;
+    this.nextNumber = nextNumber;
   }
 
   ReplicaCounts plus(PlacedChunk chunk) {
-    Group before = groups.get(chunk.replicas());
-    if (before != null) {
-      return counted(before, 1, chunk.length());
+    Integer known = numbers.get(ReplicaList.of(chunk));
+    if (known != null) {
+      return counted(group(known), 1, chunk.bytesOnNode());
     }
-    List<NodeId> nodes = List.copyOf(chunk.replicas());
-    int number = byNumber.isEmpty() ? 0 : byNumber.lastKey() + 1;
+    int number = nextNumber;
+    while (groups.containsKey(number)) {
+      number = (number + 1) & Integer.MAX_VALUE;
+    }
+    ReplicaList list = new ReplicaList(chunk.redundancy(), List.copyOf(chunk.replicas()));
     return new ReplicaCounts(
-        groups.plus(nodes, new Group(number, nodes, 1, chunk.length())),
-        byNumber.plus(number, nodes));
+        numbers.plus(list, number),
+        groups.plus(number, new Group(number, list, 1, chunk.bytesOnNode())),
+        (number + 1) & Integer.MAX_VALUE);
   }
 
   ReplicaCounts minus(PlacedChunk chunk) {
-    Group before = group(chunk.replicas());
+    Group before = group(number(chunk));
     return before.chunks() > 1
-        ? counted(before, -1, -chunk.length())
-        : new ReplicaCounts(groups.minus(before.nodes()), byNumber.minus(before.number()));
+        ? counted(before, -1, -chunk.bytesOnNode())
+        : new ReplicaCounts(
+            numbers.minus(before.list()), groups.minus(before.number()), nextNumber);
   }
 
   private ReplicaCounts counted(Group before, long chunks, long bytes) {
     Group now =
-        new Group(
-            before.number(), before.nodes(), before.chunks() + chunks, before.bytes() + bytes);
-    return new ReplicaCounts(groups.plus(before.nodes(), now), byNumber);
+        new Group(before.number(), before.list(), before.chunks() + chunks, before.bytes() + bytes);
+    return new ReplicaCounts(numbers, groups.plus(now.number(), now), nextNumber);
   }
 
-  private Group group(List<NodeId> nodes) {
-    return Objects.requireNonNull(groups.get(nodes), "no chunk has these replicas");
+  private Group group(int number) {
+    return Objects.requireNonNull(groups.get(number), "no replica list has this number");
   }
 
-  /** The number of a replica list that is in use. */
-  int number(List<NodeId> nodes) {
-    return group(nodes).number();
+  /** The number of the replica list of a chunk that is counted. */
+  int number(PlacedChunk chunk) {
+    return Objects.requireNonNull(
+        numbers.get(ReplicaList.of(chunk)), "no chunk has these replicas");
   }
 
   /** The list that has this number. */
-  List<NodeId> nodes(int number) {
-    return Objects.requireNonNull(byNumber.get(number), "no replica list has this number");
+  ReplicaList list(int number) {
+    return group(number).list();
   }
 
-  /** Chunks whose list of nodes satisfies the condition. */
-  public long chunks(Predicate<List<NodeId>> of) {
+  /** Chunks whose list satisfies the condition. */
+  public long chunks(Predicate<ReplicaList> of) {
     long sum = 0;
     for (Group group : groups.values()) {
-      sum += of.test(group.nodes()) ? group.chunks() : 0;
+      sum += of.test(group.list()) ? group.chunks() : 0;
     }
     return sum;
   }
 
-  /** Bytes of chunks whose list of nodes satisfies the condition, each chunk counted once. */
-  public long bytes(Predicate<List<NodeId>> of) {
-    long sum = 0;
-    for (Group group : groups.values()) {
-      sum += of.test(group.nodes()) ? group.bytes() : 0;
-    }
-    return sum;
-  }
-
-  /** Chunks that are listed as being on a node. */
+  /** Chunks of which a node has a listed copy or fragment. */
   public long chunksOn(NodeId node) {
-    return chunks(nodes -> nodes.contains(node));
+    return chunks(list -> list.has(node));
   }
 
-  /** The bytes of the chunks that are listed on a node. */
+  /** The bytes of the copies and fragments that are listed on a node. */
   public long bytesOn(NodeId node) {
-    return bytes(nodes -> nodes.contains(node));
+    return bytes(node::equals);
+  }
+
+  /** The bytes of the copies and fragments that are listed on some nodes. */
+  public long bytes(Predicate<NodeId> on) {
+    long sum = 0;
+    for (Group group : groups.values()) {
+      sum += group.list().count(on) * group.bytes();
+    }
+    return sum;
   }
 }

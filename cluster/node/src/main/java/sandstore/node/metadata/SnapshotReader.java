@@ -4,6 +4,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 import sandstore.node.metadata.Inode.FileVersion;
@@ -16,10 +19,13 @@ import sandstore.proto.SnapshotFolder;
 import sandstore.proto.SnapshotGarbage;
 import sandstore.proto.SnapshotHeader;
 import sandstore.proto.SnapshotRecord;
+import sandstore.proto.SnapshotRemovedFolder;
 import sandstore.proto.SnapshotSession;
+import sandstore.proto.SnapshotVersion;
 import sandstore.proto.StoredFile;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * Builds a namespace from records. A folder stays on the stack until a record arrives that is not
@@ -30,6 +36,8 @@ final class SnapshotReader {
   private record OpenFolder(String name, Folder folder) {}
 
   private final Deque<OpenFolder> open = new ArrayDeque<>();
+  private final Map<String, Deque<OlderVersion>> older = new LinkedHashMap<>();
+  private VersionTable versions = VersionTable.EMPTY;
   private ChunkSet young = ChunkSet.EMPTY;
   private ChunkSet old = ChunkSet.EMPTY;
   private TreePSet<NodeId> draining = TreePSet.empty();
@@ -44,7 +52,11 @@ final class SnapshotReader {
     try {
       SnapshotHeader header = SnapshotHeader.parseFrom(first);
       FolderLimits limits = FolderLimits.of(header.getRootQuota());
-      open.push(new OpenFolder("", Folder.empty(FolderTree.ROOT_ID, 0).limited(limits)));
+      StoragePolicy policy =
+          header.hasRootPolicy() ? StoragePolicy.of(header.getRootPolicy()) : null;
+      open.push(
+          new OpenFolder(
+              "", Folder.empty(FolderTree.ROOT_ID, 0).limited(limits).withPolicy(policy)));
       for (byte[] bytes = in.read(); bytes != null; bytes = in.read()) {
         add(SnapshotRecord.parseFrom(bytes));
       }
@@ -59,6 +71,14 @@ final class SnapshotReader {
     switch (record.getKindCase()) {
       case FOLDER -> addFolder(record.getFolder());
       case FILE -> addFile(record.getFile());
+      case VERSION -> addVersion(record.getVersion());
+      case REMOVED_FOLDER -> {
+        SnapshotRemovedFolder removed = record.getRemovedFolder();
+        var folder =
+            new VersionTable.RemovedFolder(
+                Folder.of(removed.getFolder()), removed.getRemovedIndex());
+        versions = versions.withFolder(removed.getPath(), folder);
+      }
       case GARBAGE -> addGarbage(record.getGarbage());
       case SESSION -> addSession(record.getSession());
       case MEMBER -> members = members.with(record.getMember());
@@ -72,8 +92,14 @@ final class SnapshotReader {
 
   private void addFolder(SnapshotFolder record) throws IOException {
     closeDownTo(record.getDepth());
-    Folder folder = Folder.empty(record.getId(), record.getMadeMillis());
-    open.push(new OpenFolder(record.getName(), folder.limited(FolderLimits.of(record.getQuota()))));
+    open.push(new OpenFolder(record.getName(), Folder.of(record)));
+  }
+
+  private void addVersion(SnapshotVersion record) throws IOException {
+    OlderVersion version = OlderVersion.of(FileVersion.of(StoredFile.parseFrom(record.getFile())));
+    older
+        .computeIfAbsent(record.getPath(), path -> new ArrayDeque<>())
+        .push(version.removed(record.getRemovedIndex(), record.getRemovedMillis()));
   }
 
   private void addFile(SnapshotFile record) throws IOException {
@@ -127,9 +153,11 @@ final class SnapshotReader {
     FolderTree tree = FolderTree.of(open.pop().folder);
     GarbageMarks marks =
         new GarbageMarks(young, old, header.getYoungSinceMillis(), 0, 0).recomputed();
+    older.forEach((path, all) -> versions = versions.with(path, List.copyOf(all), tree));
     return new Namespace(
         tree,
-        ChunkRecords.of(tree, marks, draining),
+        versions,
+        ChunkRecords.of(tree, versions, marks, draining),
         sessions,
         members,
         header.getNextInode(),

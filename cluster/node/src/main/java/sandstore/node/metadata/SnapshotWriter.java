@@ -1,5 +1,6 @@
 package sandstore.node.metadata;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import sandstore.node.metadata.Inode.FileVersion;
@@ -12,7 +13,10 @@ import sandstore.proto.SnapshotFolder;
 import sandstore.proto.SnapshotGarbage;
 import sandstore.proto.SnapshotHeader;
 import sandstore.proto.SnapshotRecord;
+import sandstore.proto.SnapshotRemovedFolder;
 import sandstore.proto.SnapshotSession;
+import sandstore.proto.SnapshotVersion;
+import sandstore.wire.chunk.StoragePolicy;
 
 /** Walks a namespace and writes one record for each thing in it. */
 final class SnapshotWriter {
@@ -29,6 +33,7 @@ final class SnapshotWriter {
     chunks = namespace.chunks;
     out.write(header(namespace));
     writeEntries(namespace.tree.root(), 1);
+    writeVersions(namespace.versions);
     GarbageMarks garbage = namespace.chunks.garbage();
     writeGarbage(garbage.old(), true);
     writeGarbage(garbage.young(), false);
@@ -45,7 +50,9 @@ final class SnapshotWriter {
   }
 
   private static SnapshotHeader header(Namespace namespace) {
-    return SnapshotHeader.newBuilder()
+    SnapshotHeader.Builder header = SnapshotHeader.newBuilder();
+    StoragePolicy policy = namespace.tree.root().policy();
+    return (policy == null ? header : header.setRootPolicy(policy.toProto()))
         .setLastIndex(namespace.lastIndex())
         .setLastAtMillis(namespace.lastAtMillis())
         .setNextInode(namespace.nextInode)
@@ -73,11 +80,7 @@ final class SnapshotWriter {
   }
 
   private void writeFolder(String name, Folder folder, int depth) throws IOException {
-    SnapshotFolder.Builder record = SnapshotFolder.newBuilder();
-    record.setDepth(depth).setName(name).setId(folder.id()).setMadeMillis(folder.madeMillis());
-    if (!folder.limits().isNone()) {
-      record.setQuota(folder.limits().toProto());
-    }
+    SnapshotFolder.Builder record = folder.toProto().setDepth(depth).setName(name);
     out.write(SnapshotRecord.newBuilder().setFolder(record).build());
   }
 
@@ -90,6 +93,26 @@ final class SnapshotWriter {
     record.setDepth(depth).setName(name);
     record.setFile(UnsafeByteOperations.unsafeWrap(current));
     out.write(SnapshotRecord.newBuilder().setFile(record).build());
+  }
+
+  private void writeVersions(VersionTable versions) throws IOException {
+    for (var history : versions.files().entrySet()) {
+      for (OlderVersion older : Lists.reverse(history.getValue().versions())) {
+        byte[] packed = older.file().on(chunks.current(older.file().chunks())).packed();
+        SnapshotVersion.Builder record = SnapshotVersion.newBuilder().setPath(history.getKey());
+        record.setFile(UnsafeByteOperations.unsafeWrap(packed));
+        record.setRemovedIndex(older.removedIndex()).setRemovedMillis(older.removedMillis());
+        out.write(SnapshotRecord.newBuilder().setVersion(record).build());
+      }
+    }
+    for (var removed : versions.folders().entrySet()) {
+      SnapshotRemovedFolder.Builder record =
+          SnapshotRemovedFolder.newBuilder().setPath(removed.getKey());
+      record
+          .setFolder(removed.getValue().folder().toProto())
+          .setRemovedIndex(removed.getValue().index());
+      out.write(SnapshotRecord.newBuilder().setRemovedFolder(record).build());
+    }
   }
 
   private SnapshotDraining.Builder draining() {

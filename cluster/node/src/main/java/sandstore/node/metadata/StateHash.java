@@ -8,6 +8,8 @@ import sandstore.proto.Attribute;
 import sandstore.proto.MemberEntry;
 import sandstore.proto.OperationResult;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * A 64-bit hash of each record of the state. The hash of the whole state is their sum (wrapping),
@@ -32,6 +34,8 @@ final class StateHash {
   private static final long MEMBER = 25;
   private static final long PLACE = 8;
   private static final long DRAINING = 9;
+  private static final long OLDER = 10;
+  private static final long REMOVED_FOLDER = 11;
 
   private StateHash() {}
 
@@ -43,6 +47,7 @@ final class StateHash {
   /** A folder's own record; its entries are records of their own. */
   static long folder(Folder folder) {
     long h = fold(fold(start(FOLDER), folder.id()), folder.madeMillis());
+    h = folder.policy() == null ? h : fold(h, folder.policy());
     FolderLimits limits = folder.limits();
     return limits.isNone() ? h : fold(fold(h, limits.files()), limits.bytes());
   }
@@ -51,6 +56,7 @@ final class StateHash {
     long h = fold(fold(fold(start(FILE), file.id()), file.version()), file.etag());
     h = fold(fold(fold(h, file.length()), file.chunkSize()), file.modifiedMillis());
     h = fold(h, file.sha256());
+    h = file.policy().isDefault() ? h : fold(h, file.policy());
     for (Attribute attribute : file.attributes()) {
       h = fold(fold(h, attribute.getName()), attribute.getValue());
     }
@@ -67,7 +73,17 @@ final class StateHash {
    * not.
    */
   static long place(PlacedChunk chunk) {
-    return fold(fold(start(PLACE), chunk.name()), chunk.replicas());
+    long h = fold(fold(start(PLACE), chunk.name()), chunk.replicas());
+    return chunk.redundancy().isDefault() ? h : fold(h, chunk.redundancy());
+  }
+
+  static long older(String path, OlderVersion version) {
+    long h = fold(fold(start(OLDER), path), version.fileHash());
+    return fold(fold(h, version.removedIndex()), version.removedMillis());
+  }
+
+  static long removedFolder(String path, VersionTable.RemovedFolder removed) {
+    return fold(fold(fold(start(REMOVED_FOLDER), path), folder(removed.folder())), removed.index());
   }
 
   static long draining(NodeId node) {
@@ -109,6 +125,15 @@ final class StateHash {
   /** For a fixed h a bijection of the value, and the other way round. */
   private static long fold(long h, long value) {
     return mix((h + GOLDEN) ^ value);
+  }
+
+  private static long fold(long h, StoragePolicy policy) {
+    long folded = fold(fold(h, policy.redundancy()), policy.compress() ? 1 : 0);
+    return fold(fold(folded, policy.versions()), policy.chunkSize());
+  }
+
+  private static long fold(long h, Redundancy redundancy) {
+    return fold(fold(h, redundancy.data()), redundancy.parity());
   }
 
   private static long fold(long h, ChunkName name) {

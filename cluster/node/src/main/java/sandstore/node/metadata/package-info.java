@@ -19,6 +19,11 @@
  * ApplyCommitFile}. {@code SessionTable} shows how a retry finds its answer (RIFL, Lee et al., SOSP
  * 2015). {@code StateHash} shows how diverged nodes are detected.
  *
+ * <p>A chunk can have several owners: copies of a file share it, and so do its versions ({@code
+ * OwnerCounts}). {@code FileReplacement} decides whether a replaced version is kept ({@code
+ * VersionTable}) or releases its chunks. New fields enter the state hash only when they are set, so
+ * a log of an older format gives the hash that it always gave.
+ *
  * <p>Left out: permissions, links, and all times except the modification time. Small pages are not
  * merged. Names are normalised to NFC and are case-sensitive.
  */

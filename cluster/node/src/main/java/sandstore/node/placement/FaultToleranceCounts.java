@@ -39,7 +39,7 @@ public final class FaultToleranceCounts {
     for (PlacedChunk chunk : chunks) {
       Set<NodeId> copies =
           chunk.replicas().stream().filter(alive::contains).collect(Collectors.toSet());
-      file = file.and(FaultTolerance.ofCopies(copies, zones));
+      file = file.and(FaultTolerance.ofChunk(chunk.redundancy(), copies, zones));
     }
     return file;
   }

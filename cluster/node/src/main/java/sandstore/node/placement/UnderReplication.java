@@ -1,6 +1,5 @@
 package sandstore.node.placement;
 
-import java.util.List;
 import java.util.Set;
 import sandstore.node.metadata.Namespace;
 import sandstore.wire.NodeId;
@@ -13,18 +12,12 @@ public final class UnderReplication {
    * Counts them from the namespace's replica counts, without a scan of the chunks.
    *
    * @param alive nodes whose copies count
-   * @param wanted copies of each chunk
+   * @param wanted copies of a chunk without a policy
    * @return how many chunks have fewer
    */
   public static long count(Namespace namespace, Set<NodeId> alive, int wanted) {
-    return namespace.replicaCounts().chunks(nodes -> copies(nodes, alive) < wanted);
-  }
-
-  private static int copies(List<NodeId> nodes, Set<NodeId> alive) {
-    int copies = 0;
-    for (NodeId node : nodes) {
-      copies += alive.contains(node) ? 1 : 0;
-    }
-    return copies;
+    return namespace
+        .replicaCounts()
+        .chunks(list -> list.count(alive::contains) < list.redundancy().nodes(wanted));
   }
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.metadata.ReplicaList;
+import sandstore.node.placement.UnderReplication;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -30,18 +32,18 @@ final class ChunkSurvey {
     NodeAvailability later = now.withoutAwayNodes();
     return namespace
         .replicaCounts()
-        .chunks(nodes -> nodes.stream().anyMatch(away::contains) && later.needsRepair(nodes));
+        .chunks(list -> list.count(away::contains) > 0 && later.needsRepair(list));
   }
 
   /** Adds all chunks that need repair to the queue. */
   static void addAll(
       RepairQueue queue, Namespace namespace, ReportedReplicas reported, NodeAvailability now) {
-    Map<List<NodeId>, Boolean> needsRepair = new HashMap<>();
+    Map<ReplicaList, Boolean> needsRepair = new HashMap<>();
     namespace.forEachChunk(
         chunk -> {
-          if (needsRepair.computeIfAbsent(chunk.replicas(), now::needsRepair)) {
+          if (needsRepair.computeIfAbsent(ReplicaList.of(chunk), now::needsRepair)) {
             ReportedReplicas.Copies known = reported.of(chunk.name().toKey());
-            queue.add(chunk, new RepairPlanner(chunk, known, now).readable());
+            queue.add(chunk, new RepairPlanner(chunk, known, now).margin());
           }
         });
     addFaulty(queue, namespace, reported, now);
@@ -56,7 +58,7 @@ final class ChunkSurvey {
         reported.remove(key);
       } else {
         RepairPlanner planner = new RepairPlanner(chunk, reported.of(key), now);
-        queue.add(chunk, planner.readable());
+        queue.add(chunk, planner.margin());
       }
     }
   }
@@ -66,12 +68,13 @@ final class ChunkSurvey {
    * and faulty replicas do not count.
    */
   static long underReplicated(
-      Namespace namespace, ReportedReplicas reported, Set<NodeId> alive, int wanted) {
-    long count = namespace.replicaCounts().chunks(nodes -> replicas(nodes, alive) < wanted);
+      Namespace namespace, ReportedReplicas reported, Set<NodeId> alive, int defaultCopies) {
+    long count = UnderReplication.count(namespace, alive, defaultCopies);
     for (ChunkKey key : reported.faulty()) {
       var chunk = namespace.chunk(key.toProto());
       if (chunk != null) {
-        long listed = replicas(chunk.replicas(), alive);
+        int wanted = chunk.redundancy().nodes(defaultCopies);
+        long listed = ReplicaList.of(chunk).count(alive::contains);
         long faulty =
             reported.of(key).faulty().stream()
                 .filter(n -> alive.contains(n) && chunk.replicas().contains(n))
@@ -80,9 +83,5 @@ final class ChunkSurvey {
       }
     }
     return count;
-  }
-
-  private static long replicas(List<NodeId> nodes, Set<NodeId> alive) {
-    return nodes.stream().filter(alive::contains).count();
   }
 }

@@ -3,6 +3,7 @@ package sandstore.node.repair;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sandstore.node.metadata.Namespace;
@@ -28,8 +29,24 @@ final class DrainProgress {
     return namespace
         .replicaCounts()
         .chunks(
-            nodes ->
-                nodes.contains(node) && nodes.stream().filter(now::counts).count() < now.wanted());
+            list ->
+                list.has(node)
+                    && (list.redundancy().isCoded()
+                        || list.count(now::counts) < now.wanted(list.redundancy())));
+  }
+
+  /** How many fragments on a node could not move, because no live node is without one. */
+  static long withoutFreeNode(Namespace namespace, NodeId node, NodeAvailability now) {
+    List<NodeId> free =
+        now.nodes().keySet().stream().filter(n -> now.isHere(n) && !now.isDraining(n)).toList();
+    return namespace
+        .replicaCounts()
+        .chunks(
+            list ->
+                list.redundancy().isCoded()
+                    && list.has(node)
+                    && free.stream().filter(n -> !list.has(n)).count()
+                        < list.nodes().size() - list.count(n -> now.counts(n) && !n.equals(node)));
   }
 
   void tick(Namespace namespace, NodeAvailability now) {

@@ -41,9 +41,10 @@ final class ExcessReplicas {
   /**
    * A replica that may be too many.
    *
+   * @param key of the whole chunk, or of a fragment
    * @param listed whether the metadata lists it
    */
-  private record Extra(PlacedChunk chunk, NodeId node, boolean listed) {}
+  private record Extra(PlacedChunk chunk, ChunkKey key, NodeId node, boolean listed) {}
 
   /**
    * Starts to delete replicas. Does nothing while an earlier round is running.
@@ -59,15 +60,16 @@ final class ExcessReplicas {
       return;
     }
     List<Extra> extras = new ArrayList<>();
-    removable.forEach((chunk, node) -> extras.add(new Extra(chunk, node, true)));
+    removable.forEach(
+        (chunk, node) -> extras.add(new Extra(chunk, chunk.name().toKey(), node, true)));
     for (Map.Entry<ChunkKey, NodeId> unlisted : reported.unlisted()) {
       NodeId node = unlisted.getValue();
       PlacedChunk chunk = now.namespace().chunk(unlisted.getKey().toProto());
-      if (chunk == null || chunk.replicas().contains(node)) {
+      if (chunk == null || chunk.lists(node, unlisted.getKey())) {
         reported.remove(unlisted.getKey(), node);
       } else if (extras.size() < MAX_AT_ONCE
-          && chunk.replicas().size() >= now.cluster().replicas()) {
-        extras.add(new Extra(chunk, node, false));
+          && chunk.nodes().size() >= now.cluster().replicas(chunk.redundancy())) {
+        extras.add(new Extra(chunk, unlisted.getKey(), node, false));
       }
     }
     extras.removeIf(extra -> copies.contains(extra.chunk().name().toKey()));
@@ -94,13 +96,14 @@ final class ExcessReplicas {
   private CompletableFuture<SetMultimap<ChunkId, NodeId>> findSound(List<Extra> extras) {
     SetMultimap<NodeId, ChunkRef> byNode = HashMultimap.create();
     for (Extra extra : extras) {
-      extra.chunk().replicas().forEach(node -> byNode.put(node, extra.chunk().toProto()));
+      extra.chunk().nodes().forEach(node -> byNode.put(node, extra.chunk().toProto()));
     }
     SetMultimap<ChunkId, NodeId> sound = HashMultimap.create();
     List<CompletableFuture<?>> answers = new ArrayList<>();
     for (NodeId node : byNode.keySet()) {
       var answer = calls.soundReplicas(node, ANSWER_MILLIS, byNode.get(node));
-      answers.add(answer.thenAcceptAsync(ids -> ids.forEach(id -> sound.put(id, node)), thread));
+      answers.add(
+          answer.thenAcceptAsync(ids -> ids.keySet().forEach(id -> sound.put(id, node)), thread));
     }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenApply(done -> sound);
@@ -111,18 +114,22 @@ final class ExcessReplicas {
       SetMultimap<ChunkId, NodeId> sound,
       ReplicationRepair.Round now,
       ReportedReplicas reported) {
-    int replicas = now.cluster().replicas();
+
     SetMultimap<NodeId, ChunkId> unlisted = HashMultimap.create();
     List<CompletableFuture<?>> all = new ArrayList<>();
     for (Extra extra : extras) {
       ChunkId id = extra.chunk().name().toProto();
-      long others = sound.get(id).stream().filter(node -> !node.equals(extra.node())).count();
+      int replicas = now.cluster().replicas(extra.chunk().redundancy());
+      long others =
+          sound.get(id).stream()
+              .filter(node -> !extra.listed() || !node.equals(extra.node()))
+              .count();
       if (others >= replicas && extra.listed()) {
         all.add(
             LeaderTerm.propose(
                 journal, RunningCopies.without(extra.chunk(), extra.node(), replicas)));
       } else if (others >= replicas) {
-        unlisted.put(extra.node(), id);
+        unlisted.put(extra.node(), extra.key().toProto());
       }
     }
     unlisted

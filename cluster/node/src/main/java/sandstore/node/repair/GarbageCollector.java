@@ -34,10 +34,16 @@ record GarbageCollector(RepairCalls calls, Journal journal) {
     for (NodeId node : alive) {
       var call = calls.repair(node, ANSWER_MILLIS, stub -> stub.orphans(request));
       answers.add(
-          call.handle((answer, silent) -> answer != null && orphans.addAll(answer.getIdsList())));
+          call.handle(
+              (answer, silent) -> answer != null && orphans.addAll(whole(answer.getIdsList()))));
     }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenCompose(done -> mark(List.copyOf(orphans)));
+  }
+
+  /** One mark covers all fragments of a chunk. */
+  private static List<ChunkId> whole(List<ChunkId> ids) {
+    return ids.stream().map(id -> id.toBuilder().clearFragment().build()).toList();
   }
 
   private CompletableFuture<Integer> mark(List<ChunkId> orphans) {

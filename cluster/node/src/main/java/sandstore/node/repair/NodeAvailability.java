@@ -5,14 +5,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import sandstore.node.metadata.ReplicaList;
 import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.Redundancy;
 
 /**
  * The nodes as the repair planner sees them.
  *
- * @param replicas wanted replicas of each chunk
+ * @param replicas wanted replicas of a chunk without a policy
  * @param nodes all members; a node that is not a member counts as gone
  * @param avoid nodes that recently failed to store a copy
  * @param placement chooses the nodes for new replicas
@@ -75,9 +77,15 @@ record NodeAvailability(
     return status == null ? "" : status.zone();
   }
 
+  /** Copies or fragments that a chunk should have, if there are as many nodes. */
+  int replicas(Redundancy redundancy) {
+    return redundancy.nodes(replicas);
+  }
+
   /** Replicas that a chunk should have: no more than there are nodes whose replicas count. */
-  int wanted() {
-    return Math.min(replicas, (int) nodes.keySet().stream().filter(this::counts).count());
+  int wanted(Redundancy redundancy) {
+    return Math.min(
+        replicas(redundancy), (int) nodes.keySet().stream().filter(this::counts).count());
   }
 
   /** All nodes, for the placement policy. Only those that can store a new replica are alive. */
@@ -96,8 +104,9 @@ record NodeAvailability(
   }
 
   /** Whether a chunk with sound replicas on these nodes has too few or too many of them. */
-  boolean needsRepair(List<NodeId> listed) {
-    long counting = listed.stream().filter(this::counts).count();
-    return counting < wanted() || counting > replicas;
+  boolean needsRepair(ReplicaList list) {
+    int counting = list.count(this::counts);
+    int full = replicas(list.redundancy());
+    return counting > full || (counting < full && counting < wanted(list.redundancy()));
   }
 }

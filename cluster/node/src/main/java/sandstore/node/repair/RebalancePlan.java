@@ -5,10 +5,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.FaultTolerance;
 
 /**
  * Plans which replicas to move, so that all nodes store about the same number of bytes. A pure
@@ -53,14 +55,14 @@ final class RebalancePlan {
   }
 
   private @Nullable Move move(PlacedChunk chunk) {
-    List<NodeId> fullestFirst = new ArrayList<>(chunk.replicas());
+    List<NodeId> fullestFirst = new ArrayList<>(chunk.nodes());
     fullestFirst.sort(Comparator.comparingLong(n -> -bytes.getOrDefault(n, 0L)));
     for (NodeId from : fullestFirst) {
       long on = bytes.getOrDefault(from, 0L);
       NodeId to = on > mean * (1 + TOLERANCE) ? emptiest(chunk, from, on) : null;
       if (to != null) {
-        bytes.merge(from, (long) -chunk.length(), Long::sum);
-        bytes.merge(to, (long) chunk.length(), Long::sum);
+        bytes.merge(from, (long) -chunk.bytesOnNode(), Long::sum);
+        bytes.merge(to, (long) chunk.bytesOnNode(), Long::sum);
         return new Move(chunk, from, to);
       }
     }
@@ -69,7 +71,7 @@ final class RebalancePlan {
 
   private @Nullable NodeId emptiest(PlacedChunk chunk, NodeId from, long onFrom) {
     return bytes.entrySet().stream()
-        .filter(to -> to.getValue() < mean && to.getValue() + 2L * chunk.length() <= onFrom)
+        .filter(to -> to.getValue() < mean && to.getValue() + 2L * chunk.bytesOnNode() <= onFrom)
         .filter(to -> !chunk.replicas().contains(to.getKey()))
         .filter(to -> zonesAfter(chunk, from, to.getKey()) >= zonesAfter(chunk, from, from))
         .min(Map.Entry.<NodeId, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
@@ -77,10 +79,12 @@ final class RebalancePlan {
         .orElse(null);
   }
 
+  /** The zones that have a copy; for a coded chunk, the zones that it can lose. */
   private long zonesAfter(PlacedChunk chunk, NodeId from, NodeId to) {
-    return chunk.replicas().stream()
-        .map(node -> now.zone(node.equals(from) ? to : node))
-        .distinct()
-        .count();
+    List<String> zones =
+        chunk.nodes().stream().map(node -> now.zone(node.equals(from) ? to : node)).toList();
+    return chunk.redundancy().isCoded()
+        ? FaultTolerance.of(zones, chunk.redundancy().data()).zones()
+        : Set.copyOf(zones).size();
   }
 }

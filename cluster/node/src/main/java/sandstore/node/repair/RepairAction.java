@@ -14,8 +14,14 @@ sealed interface RepairAction {
    * @param from nodes that should have a sound replica, the best source first
    * @param to can be a node whose own replica is faulty
    * @param drop nodes to remove from the chunk's list after the copy
+   * @param fragment of a coded chunk, the one that {@code to} gets; otherwise 0
    */
-  record Copy(List<NodeId> from, NodeId to, List<NodeId> drop) implements RepairAction {}
+  record Copy(List<NodeId> from, NodeId to, List<NodeId> drop, int fragment)
+      implements RepairAction {
+    Copy(List<NodeId> from, NodeId to, List<NodeId> drop) {
+      this(from, to, drop, 0);
+    }
+  }
 
   /** The chunk has too many replicas. Remove this one if enough others are sound. */
   record RemoveReplica(NodeId drop) implements RepairAction {}
@@ -23,6 +29,6 @@ sealed interface RepairAction {
   /** The chunk has too few replicas, and cannot be copied now. */
   record Wait(String reason) implements RepairAction {}
 
-  /** Every replica is faulty. */
+  /** Every replica is faulty, or too few fragments are left. */
   record Lost() implements RepairAction {}
 }

@@ -9,9 +9,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -27,6 +25,7 @@ import sandstore.proto.StatChunksResponse;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.error.Failures;
 
 /** Asynchronous calls to other nodes, or to this one. They fail with a {@link StoreException}. */
@@ -70,29 +69,29 @@ public record RepairCalls(Channels channels) {
   }
 
   /**
-   * Asks a node which of these chunks it has, with the right length and checksum.
+   * Asks a node which of these chunks it has, as {@link ChunkRefs#isSound} judges.
    *
-   * @return empty if the node does not answer in time
+   * @return the checksum of its copy or fragment, by the id of the whole chunk; empty if the node
+   *     does not answer in time
    */
-  public CompletableFuture<Set<ChunkId>> soundReplicas(
+  public CompletableFuture<Map<ChunkId, Integer>> soundReplicas(
       NodeId node, long limitMillis, Collection<ChunkRef> chunks) {
     StatChunksRequest.Builder request = StatChunksRequest.newBuilder();
-    chunks.forEach(chunk -> request.addIds(chunk.getId()));
+    chunks.forEach(chunk -> request.addIds(ChunkRefs.idOn(chunk, node.name())));
     return call(
             node, limitMillis, ChunkServiceGrpc::newFutureStub, stub -> stub.stat(request.build()))
-        .handle((answer, silent) -> answer == null ? Set.of() : sound(chunks, answer));
+        .handle((answer, silent) -> answer == null ? Map.of() : sound(node, chunks, answer));
   }
 
-  private static Set<ChunkId> sound(Collection<ChunkRef> chunks, StatChunksResponse answer) {
+  private static Map<ChunkId, Integer> sound(
+      NodeId node, Collection<ChunkRef> chunks, StatChunksResponse answer) {
     Map<ChunkId, ChunkState> states = new HashMap<>();
     answer.getStatesList().forEach(state -> states.put(state.getId(), state));
-    Set<ChunkId> sound = new HashSet<>();
+    Map<ChunkId, Integer> sound = new HashMap<>();
     for (ChunkRef chunk : chunks) {
-      ChunkState state = states.getOrDefault(chunk.getId(), ChunkState.getDefaultInstance());
-      if (state.getCondition() == ChunkState.Condition.STORED
-          && state.getLength() == chunk.getLength()
-          && state.getCrc32C() == chunk.getCrc32C()) {
-        sound.add(chunk.getId());
+      ChunkState state = states.get(ChunkRefs.idOn(chunk, node.name()));
+      if (state != null && ChunkRefs.isSound(chunk, state)) {
+        sound.put(chunk.getId(), state.getCrc32C());
       }
     }
     return sound;

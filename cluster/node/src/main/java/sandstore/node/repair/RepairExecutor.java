@@ -27,6 +27,10 @@ public record RepairExecutor(
     FencingIndex.Point fence = FencingIndex.Point.of(request.getFence());
     fencing.pass(fence);
     List<NodeId> from = request.getFromList().stream().map(NodeId::new).toList();
+    if (request.getFragment() != 0) {
+      return new FragmentFetcher(self, store, channels)
+          .fetch(request.getChunk(), request.getFragment(), from, () -> fencing.checkTerm(fence));
+    }
     return new ReplicaFetcher(self, store, channels)
         .fetch(request.getChunk(), from, () -> fencing.checkTerm(fence));
   }
@@ -52,7 +56,7 @@ public record RepairExecutor(
     int dropped = 0;
     for (ChunkId id : request.getIdsList()) {
       PlacedChunk chunk = now.namespace().chunk(id);
-      if (chunk != null && !chunk.replicas().contains(self)) {
+      if (chunk != null && !chunk.lists(self, ChunkKey.of(id))) {
         dropped += store.trash(ChunkKey.of(id), "there are enough copies elsewhere") ? 1 : 0;
       }
     }

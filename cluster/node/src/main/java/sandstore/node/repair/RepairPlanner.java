@@ -23,17 +23,25 @@ import sandstore.wire.chunk.ChunkKey;
  */
 record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvailability now) {
   RepairAction plan() {
+    if (chunk.redundancy().isCoded()) {
+      return new FragmentPlanner(chunk, known, now).plan(sources());
+    }
     List<NodeId> counting =
         chunk.replicas().stream()
             .filter(n -> now.counts(n) && !known.faulty().contains(n))
             .toList();
-    if (counting.size() > now.replicas()) {
+    if (counting.size() > now.replicas(chunk.redundancy())) {
       return new RepairAction.RemoveReplica(leastUseful(counting));
     }
-    return counting.size() >= now.wanted() ? replaceFaulty() : copy(counting);
+    return counting.size() >= now.wanted(chunk.redundancy()) ? replaceFaulty() : copy(counting);
   }
 
-  /** How many replicas can be read now. The fewer, the more urgent is the repair. */
+  /** How many more losses make the chunk unreadable. The fewer, the more urgent is the repair. */
+  int margin() {
+    return Math.max(0, readable() - chunk.redundancy().needed() + 1);
+  }
+
+  /** How many replicas or fragments can be read now. */
   int readable() {
     return sources().size();
   }
@@ -72,7 +80,7 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
     if (to.isEmpty()) {
       return new RepairAction.Wait("no node that lacks it can take it");
     }
-    boolean isLastCopy = counting.size() + 1 >= now.wanted();
+    boolean isLastCopy = counting.size() + 1 >= now.wanted(chunk.redundancy());
     List<NodeId> drop =
         chunk.replicas().stream()
             .filter(n -> isLastCopy && !n.equals(to.get()))
@@ -96,7 +104,12 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
     var candidates = now.candidates(chunk.replicas());
     var request =
         new PlacementRequest(
-            key.upload(), key.index(), now.replicas(), counting, candidates, now.avoid());
+            key.upload(),
+            key.index(),
+            now.replicas(chunk.redundancy()),
+            counting,
+            candidates,
+            now.avoid());
     return now.placement().choose(request).stream().findFirst();
   }
 

@@ -19,7 +19,7 @@ final class RepairQueue {
   private long bytes;
 
   /**
-   * @param readable how many replicas can be read now
+   * @param readable how many replicas can be read now; see {@link RepairPlanner#margin}
    */
   void add(PlacedChunk chunk, int readable) {
     if (!names.add(chunk.name())) {
@@ -29,7 +29,7 @@ final class RepairQueue {
       byReadable.add(new ArrayDeque<>());
     }
     byReadable.get(readable).add(chunk);
-    bytes += chunk.length();
+    bytes += chunk.bytesOnNode();
   }
 
   /** Removes and returns the most urgent chunk; null if the queue is empty. */
@@ -38,7 +38,7 @@ final class RepairQueue {
       PlacedChunk first = chunks.poll();
       if (first != null) {
         names.remove(first.name());
-        bytes -= first.length();
+        bytes -= first.bytesOnNode();
         return first;
       }
     }

@@ -15,11 +15,13 @@ import sandstore.node.chunk.ChunkStore;
 import sandstore.node.journal.Journal;
 import sandstore.node.membership.Membership;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.node.repair.NodeAvailability.NodeStatus;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
+import sandstore.proto.ChunkId;
 import sandstore.proto.Failure;
 import sandstore.proto.Health;
 import sandstore.proto.Member;
@@ -28,6 +30,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.RepairSettings;
 import sandstore.proto.ReportRequest;
 import sandstore.proto.ReportResponse;
+import sandstore.proto.SetDraining;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
@@ -95,7 +98,7 @@ public final class RepairScheduler implements AutoCloseable {
     RepairCalls calls = new RepairCalls(channels);
     replicaReporter =
         new ReplicaReporter(settings.node(), journal, store, calls, differences, reporter);
-    scrubber = new Scrubber(settings.node(), store, journal, differences, reporter);
+    scrubber = new Scrubber(settings.node(), store, channels, journal, differences, reporter);
     repair = new ReplicationRepair(calls, journal, thread, reporter, this::requestTick);
     garbageCollector = new GarbageCollector(calls, journal);
     replicationCount = new ReplicationCount(reporter, settings.replicas());
@@ -212,7 +215,13 @@ public final class RepairScheduler implements AutoCloseable {
   private ReportResponse accept(ReportRequest report) {
     NodeId node = new NodeId(report.getNode());
     ReportedReplicas reported = repair.reported();
-    report.getFaultyList().forEach(id -> reported.addFaulty(ChunkKey.of(id), node));
+    Namespace namespace = journal.readLocal().namespace();
+    for (ChunkId id : report.getFaultyList()) {
+      PlacedChunk chunk = namespace.chunk(id);
+      if (id.getFragment() == 0 || (chunk != null && chunk.lists(node, ChunkKey.of(id)))) {
+        reported.addFaulty(ChunkKey.of(id).whole(), node);
+      }
+    }
     report.getUnlistedList().forEach(id -> reported.addUnlisted(ChunkKey.of(id), node));
     return ReportResponse.newBuilder().setAppliedIndex(journal.readLocal().appliedIndex()).build();
   }
@@ -226,10 +235,12 @@ public final class RepairScheduler implements AutoCloseable {
         return journal
             .readLinearizable()
             .handle((reading, cutOff) -> cutOff == null)
-            .thenApplyAsync(upToDate -> scrubber.begin(false), thread);
+            .thenApplyAsync(
+                upToDate -> scrubber.begin(false, request.getScrub().getParity()), thread);
       case DRAINING:
-        return LeaderTerm.propose(
-                journal, Operation.newBuilder().setSetDraining(request.getDraining()))
+        Operation.Builder drain = Operation.newBuilder().setSetDraining(request.getDraining());
+        return CompletableFuture.runAsync(() -> requireFreeNodes(request.getDraining()), thread)
+            .thenCompose(checked -> LeaderTerm.propose(journal, drain))
             .thenApply(done -> BeginResponse.getDefaultInstance());
       case COLLECT:
         requireLeader();
@@ -244,6 +255,23 @@ public final class RepairScheduler implements AutoCloseable {
     }
   }
 
+  /** Refuses a drain that could never end. */
+  private void requireFreeNodes(SetDraining drain) {
+    if (!drain.getOn() || !journal.leads()) {
+      return;
+    }
+    Namespace namespace = journal.readLocal().namespace();
+    long stuck =
+        DrainProgress.withoutFreeNode(
+            namespace, new NodeId(drain.getNode()), snapshot(namespace, System.nanoTime()));
+    if (stuck > 0) {
+      throw new DefiniteFailure(
+          Failure.Code.INSUFFICIENT_REPLICAS,
+          "%s has %s that no other live node is free to take; add a node first: member add"
+              .formatted(drain.getNode(), stuck + (stuck == 1 ? " fragment" : " fragments")));
+    }
+  }
+
   private BeginResponse rebalance() {
     long nowNanos = System.nanoTime();
     Namespace namespace = journal.readLocal().namespace();
@@ -251,7 +279,7 @@ public final class RepairScheduler implements AutoCloseable {
         repair.rebalance(namespace, snapshot(namespace, nowNanos), nowNanos);
     return BeginResponse.newBuilder()
         .setChunks(moves.size())
-        .setBytes(moves.stream().mapToLong(m -> m.chunk().length()).sum())
+        .setBytes(moves.stream().mapToLong(m -> m.chunk().bytesOnNode()).sum())
         .build();
   }
 

@@ -91,6 +91,16 @@ public final class ReplicaDifferences {
     faulty.add(chunk);
   }
 
+  /** No file has the chunk any more, so none of its fragments is missing. */
+  public synchronized void forget(ChunkKey chunk) {
+    for (int fragment = 1;
+        !(faulty.isEmpty() && unclaimed.isEmpty()) && fragment <= ChunkKey.MAX_FRAGMENT;
+        fragment++) {
+      faulty.remove(chunk.withFragment(fragment));
+      removed(chunk.withFragment(fragment));
+    }
+  }
+
   /** The chunk is no longer on the disk, and need not be there. */
   public synchronized void removed(ChunkKey chunk) {
     unclaimed.remove(chunk);
@@ -122,7 +132,7 @@ public final class ReplicaDifferences {
   synchronized void sweep(Namespace namespace, long nowNanos) {
     for (ChunkKey chunk : List.copyOf(faulty)) {
       PlacedChunk placed = namespace.chunk(chunk.toProto());
-      if (placed == null || !placed.replicas().contains(self)) {
+      if (placed == null || !placed.lists(self, chunk)) {
         compareAgain(chunk); // a damaged file may still be in quarantine
       }
     }
@@ -133,7 +143,7 @@ public final class ReplicaDifferences {
       removed(chunk);
       if (placed == null) {
         unclaimed.add(chunk);
-      } else if (!placed.replicas().contains(self)) {
+      } else if (!placed.lists(self, chunk)) {
         unlisted.add(chunk);
       }
     }

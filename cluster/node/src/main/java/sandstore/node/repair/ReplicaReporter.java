@@ -104,8 +104,8 @@ final class ReplicaReporter {
     store.stored().forEach(chunk -> differences.found(chunk, nowNanos));
     namespace.forEachChunk(
         chunk -> {
-          if (chunk.replicas().contains(self) && !store.has(chunk.name().toKey())) {
-            differences.damaged(chunk.name().toKey());
+          if (chunk.replicas().contains(self) && !store.has(chunk.keyOn(self))) {
+            differences.damaged(chunk.keyOn(self));
           }
         });
     store.quarantined().forEach(differences::damaged);

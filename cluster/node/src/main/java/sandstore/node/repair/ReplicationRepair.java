@@ -182,7 +182,7 @@ final class ReplicationRepair {
         note(chunk, action, now.cluster());
       }
     }
-    postponed.forEach(chunk -> queue.add(chunk, planner(chunk, now).readable()));
+    postponed.forEach(chunk -> queue.add(chunk, planner(chunk, now).margin()));
     if (queue.size() == 0 && !rateReached) {
       startMoves(now);
     }
@@ -201,13 +201,14 @@ final class ReplicationRepair {
       removable.put(chunk, thin.drop());
     } else if (action instanceof RepairAction.Wait && !cluster.avoid().isEmpty()) {
       waiting++;
-      waitingBytes += chunk.length();
+      waitingBytes += chunk.bytesOnNode();
     } else if (action instanceof RepairAction.Lost && lost.add(chunk.name().toKey())) {
       Event.Builder event = Event.newBuilder();
       event
           .getChunkLostBuilder()
           .setId(chunk.name().toProto())
-          .addAllNodes(chunk.replicas().stream().map(NodeId::name).toList());
+          .setCoded(chunk.redundancy().isCoded())
+          .addAllNodes(chunk.nodes().stream().map(NodeId::name).toList());
       reporter.report(event);
     }
   }
@@ -223,9 +224,9 @@ final class ReplicationRepair {
       Event.Builder event = Event.newBuilder();
       event
           .getRepairQueuedBuilder()
-          .setId(chunk.name().toProto())
+          .setId(chunk.name().toKey().withFragment(copy.fragment()).toProto())
           .setCopies(planner(chunk, now).readable())
-          .setWanted(now.cluster().wanted());
+          .setWanted(now.cluster().wanted(chunk.redundancy()));
       reporter.report(event);
     }
     List<NodeId> from = new ArrayList<>(copy.from());
@@ -233,15 +234,23 @@ final class ReplicationRepair {
     var unused =
         copies
             .begin(chunk, copy, from, now.fence())
-            .whenComplete((done, problem) -> ended(chunk, copy.to(), problem, progress));
+            .whenComplete((done, problem) -> ended(chunk, copy, problem, progress));
   }
 
   private void ended(
-      PlacedChunk chunk, NodeId to, @Nullable Throwable problem, TaskProgress progress) {
+      PlacedChunk chunk,
+      RepairAction.Copy copy,
+      @Nullable Throwable problem,
+      TaskProgress progress) {
+    NodeId to = copy.to();
     ChunkKey key = chunk.name().toKey();
     if (problem == null) {
-      progress.done(chunk.length());
+      progress.done(chunk.bytesOnNode());
       reported.remove(key, to);
+      if (copy.fragment() != 0) {
+        reported.remove(key.withFragment(copy.fragment()), to);
+        copy.drop().forEach(node -> reported.remove(key, node));
+      }
       lost.remove(key);
     } else {
       Throwable cause = problem instanceof CompletionException ? problem.getCause() : null;
@@ -265,7 +274,11 @@ final class ReplicationRepair {
         continue;
       }
       RepairAction.Copy copy =
-          new RepairAction.Copy(List.of(move.from()), move.to(), List.of(move.from()));
+          new RepairAction.Copy(
+              List.of(move.from()),
+              move.to(),
+              List.of(move.from()),
+              chunk.keyOn(move.from()).fragment());
       if (!hasRoom(copy) || !takeTokens(chunk, now)) {
         return;
       }
@@ -286,7 +299,7 @@ final class ReplicationRepair {
 
   private void updateProgress(long nowNanos) {
     boolean noCopies = copies.size() == 0;
-    long movesBytes = moves.stream().mapToLong(m -> m.chunk().length()).sum();
+    long movesBytes = moves.stream().mapToLong(m -> m.chunk().bytesOnNode()).sum();
     rebalance.update(moves.size(), movesBytes, moves.isEmpty() && noCopies, nowNanos);
     boolean isRepairing = !rebalance.isRunning(); // running copies belong to one of the two tasks
     long left = queue.size() + waiting;

@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
+import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
 import sandstore.proto.FetchRequest;
 import sandstore.proto.FetchResponse;
@@ -49,7 +50,7 @@ final class RunningCopies {
 
   /** The total length of all chunks that are being copied. */
   long bytes() {
-    return running.values().stream().mapToLong(PlacedChunk::length).sum();
+    return running.values().stream().mapToLong(PlacedChunk::bytesOnNode).sum();
   }
 
   /** The number of copies in which a node takes part. */
@@ -74,6 +75,7 @@ final class RunningCopies {
         FetchRequest.newBuilder()
             .setFence(fence.toProto())
             .setChunk(chunk.toProto())
+            .setFragment(copy.fragment())
             .addAllFrom(from.stream().map(NodeId::name).toList())
             .build();
     long limit = LIMIT_MILLIS + from.size() * ReplicaFetcher.limitMillis(chunk.length());
@@ -99,6 +101,7 @@ final class RunningCopies {
     }
     Operation.Builder operation = Operation.newBuilder();
     change(operation, chunk)
+        .setId(id(chunk, copy))
         .addAdd(copy.to().name())
         .addAllRemove(copy.drop().stream().map(NodeId::name).toList())
         .setDecidedIndex(fence.index());
@@ -123,11 +126,16 @@ final class RunningCopies {
         .setCrc32C(chunk.crc32c());
   }
 
+  private static ChunkId id(PlacedChunk chunk, RepairAction.Copy copy) {
+    return chunk.name().toKey().withFragment(copy.fragment()).toProto();
+  }
+
   private void reportDone(PlacedChunk chunk, RepairAction.Copy copy, FetchResponse fetched) {
     Event.Builder event = Event.newBuilder();
     event
         .getRepairDoneBuilder()
-        .setId(chunk.name().toProto())
+        .setId(id(chunk, copy))
+        .setRebuilt(fetched.getRebuilt() ? chunk.bytesOnNode() : 0)
         .setFrom(fetched.getFrom())
         .setTo(copy.to().name())
         .setBytes(fetched.getBytes());

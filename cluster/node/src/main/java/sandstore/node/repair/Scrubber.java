@@ -1,7 +1,9 @@
 package sandstore.node.repair;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -16,6 +18,7 @@ import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.proto.ScrubProgress;
 import sandstore.proto.Work;
+import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
@@ -27,6 +30,10 @@ import sandstore.wire.transport.TokenBucket;
  * Reads all replicas that this node should have, and compares them with the metadata. So the node
  * finds a damaged replica while other nodes still have sound ones. Only one scrub runs at a time,
  * on a thread of its own.
+ *
+ * <p>The metadata has no checksum of a fragment. A fragment that matches its own checksums can
+ * still be wrong, and no healthy read uses a parity. So a scrub of parities computes each fragment
+ * from the others.
  */
 final class Scrubber {
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
@@ -39,6 +46,7 @@ final class Scrubber {
 
   private final NodeId self;
   private final ChunkStore store;
+  private final Channels channels;
   private final Journal journal;
   private final ReplicaDifferences differences;
   private final EventReporter reporter;
@@ -48,11 +56,13 @@ final class Scrubber {
   Scrubber(
       NodeId self,
       ChunkStore store,
+      Channels channels,
       Journal journal,
       ReplicaDifferences differences,
       EventReporter reporter) {
     this.self = self;
     this.store = store;
+    this.channels = channels;
     this.journal = journal;
     this.differences = differences;
     this.reporter = reporter;
@@ -62,10 +72,11 @@ final class Scrubber {
    * Starts a scrub.
    *
    * @param gentle whether to limit the rate, so that clients can use the disk
+   * @param parity whether to compare each fragment with the other fragments of its chunk
    * @return the number and the bytes of the replicas to read
    * @throws DefiniteFailure if a scrub is running
    */
-  BeginResponse begin(boolean gentle) {
+  BeginResponse begin(boolean gentle, boolean parity) {
     Namespace namespace = journal.readLocal().namespace(); // throws in quarantine
     if (!running.compareAndSet(false, true)) {
       throw new DefiniteFailure(Failure.Code.ALREADY_EXISTS, self + " is being scrubbed already");
@@ -78,7 +89,7 @@ final class Scrubber {
     Runnable scrub =
         () -> {
           try {
-            scrub(namespace, all, gentle ? GENTLE_BYTES_PER_SECOND : UNLIMITED);
+            scrub(namespace, all, gentle ? GENTLE_BYTES_PER_SECOND : UNLIMITED, parity);
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           } finally {
@@ -92,11 +103,11 @@ final class Scrubber {
   /** Starts a scheduled scrub. */
   void beginUnlessRunning() {
     if (!running.get()) {
-      var unused = begin(true);
+      var unused = begin(true, true);
     }
   }
 
-  private void scrub(Namespace namespace, BeginResponse all, long bytesPerSecond)
+  private void scrub(Namespace namespace, BeginResponse all, long bytesPerSecond, boolean parity)
       throws InterruptedException {
     TaskProgress progress = new TaskProgress("scrub", this::reportProgress);
     TokenBucket bucket = new TokenBucket(0);
@@ -117,12 +128,12 @@ final class Scrubber {
       if (closed) {
         break;
       }
-      if (!isSound(chunk)) {
+      if (!isSound(chunk, parity, progress)) {
         progress.failed("");
       }
-      progress.done(chunk.length());
+      progress.done(chunk.bytesOnNode());
       left--;
-      bytesLeft -= chunk.length();
+      bytesLeft -= chunk.bytesOnNode();
       progress.update(left, bytesLeft, false, System.nanoTime());
     }
     progress.update(0, 0, true, System.nanoTime());
@@ -133,19 +144,44 @@ final class Scrubber {
   }
 
   /** False if the replica is damaged or missing, and the namespace still lists it. */
-  private boolean isSound(PlacedChunk chunk) {
-    ChunkKey key = chunk.name().toKey();
+  private boolean isSound(PlacedChunk chunk, boolean parity, TaskProgress progress) {
+    ChunkKey key = chunk.keyOn(self);
     try {
-      store.check(key, chunk.length(), chunk.crc32c());
+      if (key.fragment() == 0) {
+        store.check(key, chunk.length(), chunk.crc32c());
+        return true;
+      }
+      int own = store.checkFragment(key, chunk.bytesOnNode());
+      int right = parity ? computedChecksum(chunk, key, progress).orElse(own) : own;
+      if (right != own) {
+        store.check(key, chunk.bytesOnNode(), right); // moves it to quarantine
+      }
       return true;
     } catch (StoreException e) {
       PlacedChunk current = journal.readLocal().namespace().chunk(key.toProto());
-      boolean listed = current != null && current.replicas().contains(self);
+      boolean listed = current != null && current.lists(self, key);
       if (listed) {
         LOG.info("scrub: {}", e.getMessage());
         differences.damaged(key);
       }
       return !listed;
+    }
+  }
+
+  /**
+   * The checksum that this node's fragment must have; empty if the others do not give the chunk.
+   */
+  private OptionalInt computedChecksum(PlacedChunk chunk, ChunkKey key, TaskProgress progress) {
+    List<NodeId> ownLast =
+        chunk.nodes().stream().sorted(Comparator.comparing(self::equals)).toList();
+    try {
+      var rebuild = new FragmentRebuild(channels, chunk.toProto(), key.fragment());
+      return OptionalInt.of(rebuild.run(ownLast, () -> new FragmentRebuild.Target() {}).crc32c());
+    } catch (StoreException e) {
+      if (journal.readLocal().namespace().isReferenced(key.toProto())) {
+        progress.warn(String.valueOf(e.getMessage()));
+      }
+      return OptionalInt.empty();
     }
   }
 

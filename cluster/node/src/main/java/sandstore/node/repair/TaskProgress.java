@@ -55,6 +55,11 @@ final class TaskProgress {
    */
   void failed(String reason) {
     problems++;
+    problem = reason.isEmpty() ? problem : reason;
+  }
+
+  /** Reports a problem that is not a failed chunk. */
+  void warn(String reason) {
     problem = reason;
   }
 

@@ -27,6 +27,10 @@
  * sandstore.node.repair.ReplicaFetcher}). Then the leader proposes the new list of nodes. One rate
  * limits all copies together.
  *
+ * <p><b>Fragments.</b> A coded chunk lists one node for each fragment. {@link
+ * sandstore.node.repair.FragmentPlanner} finds a free node for a missing one, and that node
+ * computes it from k others ({@link sandstore.node.repair.FragmentRebuild}).
+ *
  * <p><b>Deleting</b> is the most dangerous part, so it has the most checks:
  *
  * <ul>

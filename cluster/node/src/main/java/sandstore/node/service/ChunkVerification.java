@@ -1,3 +1,4 @@
+// SPDX-License-Identifier: Apache-2.0
 package sandstore.node.service;
 
 import com.google.common.collect.Lists;
@@ -5,11 +6,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.repair.RepairCalls;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
@@ -18,11 +19,16 @@ import sandstore.proto.Failure;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.erasure.FragmentChecksums;
 
 /**
  * Checks the chunks of a file before its commit: which of the replicas that the client lists exist,
  * with the right length and checksum. Only those enter the log.
+ *
+ * @param minReplicas the copies that a commit requires, unless the chunk wants fewer
  */
 record ChunkVerification(Channels channels, int minReplicas) {
   /** A node that does not answer in this time does not count. */
@@ -34,35 +40,67 @@ record ChunkVerification(Channels channels, int minReplicas) {
   /**
    * Returns the commit with only the replicas that exist. Fails with {@code INSUFFICIENT_REPLICAS}
    * if a chunk has too few.
+   *
+   * @param namespace knows how the chunks are stored that the file already has
    */
-  CompletableFuture<CommitFile> verify(CommitFile commit) {
+  CompletableFuture<CommitFile> verify(CommitFile commit, Namespace namespace) {
     RepairCalls calls = new RepairCalls(channels);
-    List<ChunkRef> chunks = chunks(commit);
+    List<ChunkRef> chunks =
+        chunks(commit).stream().map(chunk -> asStored(chunk, namespace)).toList();
     Map<String, List<ChunkRef>> byNode = new TreeMap<>();
     for (ChunkRef chunk : chunks) {
-      for (String node : chunk.getReplicasList()) {
+      for (String node : ChunkRefs.nodes(chunk)) {
         byNode.computeIfAbsent(node, n -> new ArrayList<>()).add(chunk);
       }
     }
-    Map<String, Set<ChunkId>> sound = new HashMap<>();
+    Map<String, Map<ChunkId, Integer>> sound = new HashMap<>();
     List<CompletableFuture<?>> answers = new ArrayList<>();
     byNode.forEach(
         (node, listed) -> {
-          Set<ChunkId> onNode = ConcurrentHashMap.newKeySet();
+          Map<ChunkId, Integer> onNode = new ConcurrentHashMap<>();
           sound.put(node, onNode);
           for (List<ChunkRef> some : Lists.partition(listed, MAX_IDS)) {
             var answer = calls.soundReplicas(new NodeId(node), ANSWER_MILLIS, some);
-            answers.add(answer.thenAccept(onNode::addAll));
+            answers.add(answer.thenAccept(onNode::putAll));
           }
         });
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-        .thenApply(done -> keepSound(commit, chunks, sound));
+        .thenApply(
+            done ->
+                with(
+                    commit,
+                    chunks.stream().map(chunk -> keepSound(chunk, sound, namespace)).toList()));
+  }
+
+  /** A client of the first release drops the redundancy of the chunks that an append keeps. */
+  private static ChunkRef asStored(ChunkRef chunk, Namespace namespace) {
+    PlacedChunk known = namespace.chunk(chunk.getId());
+    if (known == null || known.redundancy().isDefault()) {
+      return chunk;
+    }
+    ChunkRef stored = known.toProto();
+    return chunk.toBuilder()
+        .setData(stored.getData())
+        .setParity(stored.getParity())
+        .clearReplicas()
+        .addAllReplicas(stored.getReplicasList())
+        .build();
   }
 
   private static List<ChunkRef> chunks(CommitFile commit) {
     return List.copyOf(
         PackedChunkList.plainOrPacked(
             commit.getChunksList(), commit.getPacked(), commit.getChunkSize(), commit.getLength()));
+  }
+
+  /** Whether the first release would store the chunks of this commit in another way. */
+  static boolean usesPolicy(CommitFile commit) {
+    return commit.hasPolicy()
+        || commit.getConvert()
+        || commit.getPacked().getStoredCount() > 0
+        || commit.getPacked().getPlacesList().stream().anyMatch(places -> places.getData() != 0)
+        || commit.getChunksList().stream()
+            .anyMatch(chunk -> chunk.getData() != 0 || chunk.getPlain() != 0);
   }
 
   /**
@@ -82,27 +120,49 @@ record ChunkVerification(Channels channels, int minReplicas) {
     }
   }
 
-  private CommitFile keepSound(
-      CommitFile commit, List<ChunkRef> chunks, Map<String, Set<ChunkId>> sound) {
-    List<ChunkRef> kept = new ArrayList<>(chunks.size());
-    for (ChunkRef chunk : chunks) {
-      List<String> nodes =
-          chunk.getReplicasList().stream()
-              .filter(n -> sound.getOrDefault(n, Set.of()).contains(chunk.getId()))
-              .distinct()
-              .toList();
-      if (nodes.size() < minReplicas) {
-        throw new DefiniteFailure(
-            Failure.Code.INSUFFICIENT_REPLICAS,
-            "chunk %s has %s verified copies, and needs %s; nothing is visible"
-                .formatted(chunk.getId().getIndex(), nodes.size(), minReplicas));
+  private ChunkRef keepSound(
+      ChunkRef chunk, Map<String, Map<ChunkId, Integer>> sound, Namespace namespace) {
+    Redundancy redundancy = Redundancy.of(chunk);
+    List<String> nodes = new ArrayList<>();
+    Map<Integer, Integer> checksums = new HashMap<>();
+    for (String node : chunk.getReplicasList()) {
+      Integer crc32c = sound.getOrDefault(node, Map.of()).get(chunk.getId());
+      if (crc32c != null && !nodes.contains(node)) {
+        nodes.add(node);
+        checksums.put(nodes.size(), crc32c);
+      } else if (redundancy.isCoded()) {
+        nodes.add("");
       }
-      kept.add(chunk.toBuilder().clearReplicas().addAllReplicas(nodes).build());
     }
+    boolean isNew = !namespace.isReferenced(chunk.getId());
+    int needed =
+        redundancy.isCoded()
+            ? redundancy.data() + (isNew ? 1 : 0)
+            : Math.min(minReplicas, redundancy.nodes(minReplicas));
+    if (checksums.size() < needed) {
+      throw new DefiniteFailure(
+          Failure.Code.INSUFFICIENT_REPLICAS,
+          "chunk %s has %s verified %s, and needs %s; nothing is visible"
+              .formatted(
+                  chunk.getId().getIndex(),
+                  checksums.size(),
+                  redundancy.isCoded() ? "fragments" : "copies",
+                  needed));
+    }
+    if (redundancy.isCoded() && isNew && !FragmentChecksums.fit(chunk, checksums)) {
+      throw new DefiniteFailure(
+          Failure.Code.CHUNK_CORRUPT,
+          "the fragments of chunk %s do not give its checksum; nothing is visible"
+              .formatted(chunk.getId().getIndex()));
+    }
+    return chunk.toBuilder().clearReplicas().addAllReplicas(nodes).build();
+  }
+
+  private static CommitFile with(CommitFile commit, List<ChunkRef> chunks) {
     CommitFile.Builder verified = commit.toBuilder().clearChunks().clearPacked();
-    return (kept.size() > PackedChunkList.MAX_UNPACKED
-            ? verified.setPacked(PackedChunkList.pack(kept))
-            : verified.addAllChunks(kept))
+    return (chunks.size() > PackedChunkList.MAX_UNPACKED
+            ? verified.setPacked(PackedChunkList.pack(chunks))
+            : verified.addAllChunks(chunks))
         .build();
   }
 }

@@ -1,9 +1,6 @@
 package sandstore.node.service;
 
 import io.grpc.stub.StreamObserver;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,18 +9,19 @@ import sandstore.node.journal.Journal;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.SlowNodeTracker;
 import sandstore.node.placement.FaultToleranceCounts;
-import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementPolicy;
-import sandstore.node.placement.PlacementRequest;
 import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
 import sandstore.proto.FileServiceGrpc;
-import sandstore.proto.Health;
 import sandstore.proto.LatencyReport;
 import sandstore.proto.LatencyVerdict;
+import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.ManifestResponse;
 import sandstore.proto.Member;
 import sandstore.proto.Operation;
+import sandstore.proto.OwnersRequest;
+import sandstore.proto.OwnersResponse;
 import sandstore.proto.PlanUploadRequest;
 import sandstore.proto.PlanUploadResponse;
 import sandstore.proto.PromiseCount;
@@ -31,21 +29,23 @@ import sandstore.proto.PromisesRequest;
 import sandstore.proto.PromisesResponse;
 import sandstore.proto.ProposeRequest;
 import sandstore.proto.ProposeResponse;
+import sandstore.proto.UsageRequest;
+import sandstore.proto.UsageResponse;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.PackedChunkList;
 import sandstore.wire.settings.NodeSettings;
 
 /** The gRPC service for whole files: upload plans, commits, manifests. */
 public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
-  private static final int MAX_PLAN = 256;
 
-  private final NodeSettings settings;
   private final NamespaceAccess access;
   private final Membership membership;
   private final SlowNodeTracker slowWriters;
-  private final PlacementPolicy placement;
+  private final UploadPlanner planner;
   private final ChunkVerification verification;
 
   public FileEndpoint(
@@ -55,77 +55,17 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
       SlowNodeTracker slowWriters,
       PlacementPolicy placement,
       Channels channels) {
-    this.settings = settings;
+
     this.access = access;
     this.membership = membership;
     this.slowWriters = slowWriters;
-    this.placement = placement;
+    this.planner = new UploadPlanner(settings, access, membership, slowWriters, placement);
     this.verification = new ChunkVerification(channels, settings.minReplicas());
   }
 
   @Override
   public void planUpload(PlanUploadRequest request, StreamObserver<PlanUploadResponse> to) {
-    UnaryReply.with(to, () -> plan(request));
-  }
-
-  private PlanUploadResponse plan(PlanUploadRequest request) {
-    if (!request.getUpload().matches("[0-9a-f]{16}")) {
-      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "an upload id is 16 hexadecimal digits");
-    }
-    int count = Math.min(Math.max(1, request.getCount()), MAX_PLAN);
-    List<PlacementCandidate> candidates = candidates();
-    int minReplicas = minReplicas(alive(candidates));
-    Set<NodeId> avoid = new HashSet<>(slowWriters.slow());
-    List<PlacementCandidate> fast =
-        candidates.stream().map(c -> c.excludedIf(avoid.contains(c.node()))).toList();
-    if (alive(fast) >= minReplicas) {
-      candidates = fast; // one replica less is better than a slow write
-    }
-    request.getAvoidList().forEach(n -> avoid.add(new NodeId(n)));
-    PlanUploadResponse.Builder plan =
-        PlanUploadResponse.newBuilder()
-            .setChunkSize(settings.chunkSize())
-            .setReplicas(settings.replicas())
-            .setMinReplicas(minReplicas);
-    for (int i = 0; i < count; i++) {
-      List<NodeId> chain =
-          placement.choose(
-              PlacementRequest.ofNew(
-                  request.getUpload(),
-                  request.getFirstChunk() + i,
-                  settings.replicas(),
-                  candidates,
-                  avoid));
-      if (chain.size() < settings.minReplicas()) {
-        throw new DefiniteFailure(
-            Failure.Code.INSUFFICIENT_REPLICAS,
-            "%s knows of %s live nodes, and a chunk needs %s; nothing was stored"
-                .formatted(settings.node(), chain.size(), settings.minReplicas()));
-      }
-      plan.addChainsBuilder().addAllNodes(chain.stream().map(NodeId::name).toList());
-    }
-    return plan.build();
-  }
-
-  /** All members. A draining node gets no chunks, so it counts as not alive. */
-  private List<PlacementCandidate> candidates() {
-    Set<NodeId> draining = access.journal().readLocal().namespace().draining();
-    List<PlacementCandidate> candidates = new ArrayList<>();
-    for (Member member : membership.members()) {
-      NodeId node = new NodeId(member.getNode());
-      boolean alive = member.getHealth() == Health.ALIVE && !draining.contains(node);
-      candidates.add(new PlacementCandidate(node, member.getZone(), alive, member.getFreeBytes()));
-    }
-    return candidates;
-  }
-
-  private static int alive(List<PlacementCandidate> candidates) {
-    return (int) candidates.stream().filter(PlacementCandidate::alive).count();
-  }
-
-  /** At least two, unless fewer nodes are alive or fewer replicas are wanted. */
-  private int minReplicas(int alive) {
-    return Math.max(settings.minReplicas(), Math.min(2, Math.min(alive, settings.replicas())));
+    UnaryReply.with(to, () -> planner.plan(request));
   }
 
   @Override
@@ -148,7 +88,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     }
     ChunkVerification.refuseGarbage(operation.getCommitFile(), now.namespace());
     return verification
-        .verify(operation.getCommitFile())
+        .verify(operation.getCommitFile(), now.namespace())
         .thenApply(verified -> verified.toBuilder().setVerifiedIndex(now.appliedIndex()))
         .thenCompose(commit -> access.propose(operation.toBuilder().setCommitFile(commit).build()));
   }
@@ -177,10 +117,13 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
             .collect(Collectors.toMap(m -> new NodeId(m.getNode()), Member::getZone));
     PromisesResponse.Builder response =
         PromisesResponse.newBuilder().setStamp(access.stamp(reading));
+    boolean coded =
+        reading.namespace().replicaCounts().chunks(list -> list.redundancy().isCoded()) > 0;
     FaultToleranceCounts.count(reading.namespace(), alive, zones)
         .forEach(
             (faultTolerance, files) -> {
-              PromiseCount.Builder count = response.addCountsBuilder().setFiles(files);
+              PromiseCount.Builder count =
+                  response.addCountsBuilder().setFiles(files).setCoded(coded);
               if (faultTolerance.equals(FaultTolerance.NOTHING_TO_LOSE)) {
                 count.setEmpty(true);
               } else {
@@ -196,9 +139,45 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         to,
         request.getConsistency(),
         (namespace, stamp) -> {
-          var manifest =
-              namespace.manifest(namespace.resolve(request.getPath(), request.getBucketDepth()));
+          Manifest manifest =
+              request.getVersion() == 0 && request.getEtag() == 0
+                  ? namespace.manifest(
+                      namespace.resolve(request.getPath(), request.getBucketDepth()))
+                  : namespace.versionQueries().manifest(request);
+          if (!request.getAllForms()) {
+            requirePlain(manifest);
+          }
           return ManifestResponse.newBuilder().setManifest(manifest).setStamp(stamp).build();
         });
+  }
+
+  /** A client of the first release would take compressed bytes or a fragment for the file. */
+  private static void requirePlain(Manifest manifest) {
+    FileInfo info = manifest.getInfo();
+    var chunks =
+        PackedChunkList.plainOrPacked(
+            manifest.getChunksList(), manifest.getPacked(), info.getChunkSize(), info.getLength());
+    if (!chunks.stream().allMatch(ChunkRefs::isPlain)) {
+      throw new DefiniteFailure(
+          Failure.Code.UNSUPPORTED,
+          info.getPath()
+              + " is compressed or erasure-coded, and this client is too old to read that; update the client library");
+    }
+  }
+
+  @Override
+  public void usage(UsageRequest request, StreamObserver<UsageResponse> to) {
+    access.replyLater(
+        to,
+        request.getConsistency(),
+        namespace -> namespace.versionQueries().usage(request.getPath()));
+  }
+
+  @Override
+  public void owners(OwnersRequest request, StreamObserver<OwnersResponse> to) {
+    access.replyLater(
+        to,
+        request.getConsistency(),
+        namespace -> namespace.versionQueries().owners(request.getPath()));
   }
 }

@@ -13,6 +13,8 @@ import sandstore.proto.ProposeRequest;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.StatRequest;
 import sandstore.proto.StatResponse;
+import sandstore.proto.VersionsRequest;
+import sandstore.proto.VersionsResponse;
 
 /** The gRPC service for names, folders and sessions. */
 public final class MetadataEndpoint extends MetadataServiceGrpc.MetadataServiceImplBase {
@@ -29,7 +31,17 @@ public final class MetadataEndpoint extends MetadataServiceGrpc.MetadataServiceI
   public void propose(ProposeRequest request, StreamObserver<ProposeResponse> to) {
     boolean accepted =
         switch (request.getOperation().getKindCase()) {
-          case OPEN_SESSION, CLOSE_SESSION, MAKE_FOLDER, REMOVE, RENAME, SET_QUOTA -> true;
+          case OPEN_SESSION,
+              CLOSE_SESSION,
+              MAKE_FOLDER,
+              REMOVE,
+              RENAME,
+              SET_QUOTA,
+              SET_POLICY,
+              COPY_FILE,
+              RESTORE,
+              REMOVE_VERSIONS ->
+              true;
           default -> false;
         };
     UnaryReply.replyAsync(
@@ -50,19 +62,26 @@ public final class MetadataEndpoint extends MetadataServiceGrpc.MetadataServiceI
               toPut
                   ? namespace.beforePut(path, depth, request.getLength())
                   : namespace.stat(namespace.resolve(path, depth));
-          return StatResponse.newBuilder().setInfo(info).setStamp(stamp).setLeader(leader).build();
+          var answer = StatResponse.newBuilder().setInfo(info).setStamp(stamp).setLeader(leader);
+          if (info.getFolder() && !namespace.policyFolder(path).isEmpty()) {
+            answer
+                .setPolicyFolder(namespace.policyFolder(path))
+                .setPolicy(namespace.policy(path).toProto());
+          }
+          return answer.build();
         });
   }
 
   /** Lists on another thread, because a page can skip many keys. */
   @Override
   public void listObjects(ListObjectsRequest request, StreamObserver<ListObjectsResponse> to) {
-    UnaryReply.replyAsync(
-        to,
-        () ->
-            access
-                .read(Consistency.LINEARIZABLE)
-                .thenApplyAsync(now -> now.namespace().listObjects(request)));
+    access.replyLater(to, Consistency.LINEARIZABLE, namespace -> namespace.listObjects(request));
+  }
+
+  @Override
+  public void versions(VersionsRequest request, StreamObserver<VersionsResponse> to) {
+    access.replyLater(
+        to, request.getConsistency(), namespace -> namespace.versionQueries().list(request));
   }
 
   @Override

@@ -3,6 +3,7 @@ package sandstore.node.service;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import sandstore.node.journal.Journal;
@@ -15,6 +16,8 @@ import sandstore.proto.ProposeResponse;
 import sandstore.proto.ReadStamp;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
 
 /**
@@ -31,6 +34,12 @@ public record NamespaceAccess(
       throw new DefiniteFailure(
           Failure.Code.UNSUPPORTED,
           "objects need format 2 of the home; the first S3 write through serve sets it");
+    }
+    if (usesPolicies(operation)) {
+      requirePolicyFormat();
+    }
+    if (operation.hasSetPolicy()) {
+      requireSupported(StoragePolicy.of(operation.getSetPolicy().getChanges()).redundancy());
     }
     return journal
         .propose(operation.toBuilder().setAtMillis(clock.getAsLong()).build())
@@ -63,6 +72,36 @@ public record NamespaceAccess(
         || commit.getKeepModified()
         || operation.getRemove().getBucketDepth() != 0
         || operation.getRemove().hasIfEtag();
+  }
+
+  private static boolean usesPolicies(Operation operation) {
+    return switch (operation.getKindCase()) {
+      case SET_POLICY, COPY_FILE, RESTORE, REMOVE_VERSIONS -> true;
+      case COMMIT_FILE -> ChunkVerification.usesPolicy(operation.getCommitFile());
+      default -> false;
+    };
+  }
+
+  void requirePolicyFormat() {
+    if (format.getAsInt() < StoragePolicy.FORMAT) {
+      throw new DefiniteFailure(
+          Failure.Code.UNSUPPORTED,
+          "policies, copies and versions need format 3 of the home; the lab's first policy or cp sets it");
+    }
+  }
+
+  /** Without consensus, two primaries could give one fragment's position to different nodes. */
+  void requireSupported(Redundancy redundancy) {
+    if (redundancy.isCoded() && journal.group().isEmpty()) {
+      throw new DefiniteFailure(Failure.Code.UNSUPPORTED, "erasure coding needs the topology raft");
+    }
+  }
+
+  /** Like {@link #reply}, on another thread, for an answer that can take long. */
+  <T> void replyLater(
+      StreamObserver<T> to, Consistency consistency, Function<Namespace, T> answer) {
+    UnaryReply.replyAsync(
+        to, () -> read(consistency).thenApplyAsync(now -> answer.apply(now.namespace())));
   }
 
   CompletableFuture<Journal.Reading> read(Consistency consistency) {

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.metadata.ReplicaList;
 import sandstore.proto.Holding;
 import sandstore.proto.MemberEntry;
 import sandstore.wire.NodeId;
@@ -32,15 +33,20 @@ final class NodeRemovalCheck {
     Set<NodeId> staying = new TreeSet<>(members);
     staying.removeAll(namespace.draining()); // their replicas are being moved, so they do not count
     staying.remove(node);
-    long wanted = Math.min(replicas, staying.size());
+
     var census = namespace.replicaCounts();
-    Predicate<List<NodeId>> tooFew =
-        nodes -> nodes.stream().filter(staying::contains).count() < wanted;
+    Predicate<ReplicaList> tooFew =
+        list ->
+            list.redundancy().isCoded()
+                || list.count(staying::contains)
+                    < Math.min(list.redundancy().nodes(replicas), staying.size());
     return Holding.newBuilder()
         .setNode(node.name())
         .setChunks(census.chunksOn(node))
-        .setOnlyCopies(census.chunks(nodes -> nodes.contains(node) && nodes.size() == 1))
-        .setMissed(census.chunks(nodes -> nodes.contains(node) && tooFew.test(nodes)))
+        .setOnlyCopies(
+            census.chunks(
+                list -> list.has(node) && list.count(n -> true) <= list.redundancy().needed()))
+        .setMissed(census.chunks(list -> list.has(node) && tooFew.test(list)))
         .build();
   }
 }

@@ -55,8 +55,8 @@ final class ChunkCrashPointsTest {
       stored.put(key, (int) store.stat(key).getLength());
     }
     promises.made(Map.copyOf(stored));
-    put(store, Bench.key(0), length(0));
-    stored.put(Bench.key(0), length(0));
+    put(store, key(0), length(0));
+    stored.put(key(0), length(0));
     promises.made(Map.copyOf(stored));
   }
 
@@ -70,19 +70,24 @@ final class ChunkCrashPointsTest {
     Map<ChunkKey, Integer> stored = new TreeMap<>();
     ChunkStore store = open(disk);
     for (int i = 0; i < CHUNKS; i++) {
-      put(store, Bench.key(i), length(i));
-      stored.put(Bench.key(i), length(i));
+      put(store, key(i), length(i));
+      stored.put(key(i), length(i));
       promises.made(Map.copyOf(stored));
       if (i % 3 == 2) {
-        assertThat(store.trash(Bench.key(i - 1), "test")).isTrue();
-        stored.remove(Bench.key(i - 1));
+        assertThat(store.trash(key(i - 1), "test")).isTrue();
+        stored.remove(key(i - 1));
         promises.made(Map.copyOf(stored));
         store.emptyTrash(0);
       }
     }
-    put(store, Bench.key(1), length(1));
-    stored.put(Bench.key(1), length(1));
+    put(store, key(1), length(1));
+    stored.put(key(1), length(1));
     promises.made(Map.copyOf(stored));
+  }
+
+  /** Every second one is a fragment of a coded chunk. */
+  private static ChunkKey key(int i) {
+    return Bench.key(i).withFragment(i % 2 * i);
   }
 
   private static int length(int i) {
@@ -112,7 +117,7 @@ final class ChunkCrashPointsTest {
     store.describe(state);
     assertThat(state.getCorruptChunks()).as("half a chunk").isZero();
     for (int i = 0; i < CHUNKS; i++) {
-      ChunkKey key = Bench.key(i);
+      ChunkKey key = key(i);
       ChunkState found = store.stat(key);
       boolean there = found.getCondition() == ChunkState.Condition.STORED;
       boolean must = promised.containsKey(key) && underway.containsKey(key);
@@ -123,8 +128,8 @@ final class ChunkCrashPointsTest {
       }
     }
     if (goesOn) {
-      put(store, Bench.key(CHUNKS), 100);
-      assertThat(read(store, Bench.key(CHUNKS), 100)).isEqualTo(Bench.bytes(100, CHUNKS));
+      put(store, key(CHUNKS), 100);
+      assertThat(read(store, key(CHUNKS), 100)).isEqualTo(Bench.bytes(100, CHUNKS));
     }
   }
 

@@ -9,6 +9,7 @@ import sandstore.proto.MarkGarbage;
 import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
 import sandstore.proto.Remove;
+import sandstore.wire.NodeId;
 
 /** What must hold whatever a namespace is given to apply. */
 public final class NamespaceDetectors {
@@ -57,6 +58,25 @@ public final class NamespaceDetectors {
             .build();
     if (!marked.apply(commit, 3).result().hasFailure()) {
       throw new AssertionError("/f has a chunk that was reported as garbage before: it is deleted");
+    }
+  }
+
+  /** Invariant I7, for a chunk with two owners. */
+  public static void aSharedChunkOutlivesOneOwner() {
+    Trace trace = new Trace();
+    trace.run("open alice 60000\nput /a a1 10\ncp /a /b\nrm /a");
+    if (!trace.namespace.isReferenced(CHUNK)) {
+      throw new AssertionError("the chunk of /b became garbage when its copy /a was removed");
+    }
+  }
+
+  /** The position in the list says which fragment a node has. */
+  public static void fragmentsKeepTheirPositions() {
+    Trace trace = new Trace();
+    trace.run("open alice 60000\nput /a a1 10 code=2+1\nretire node1 1");
+    PlacedChunk chunk = trace.namespace.chunk(CHUNK);
+    if (chunk == null || chunk.keyOn(NodeId.of(3)).fragment() != 3) {
+      throw new AssertionError("after node1 has left, the parity on node3 counts as data");
     }
   }
 

@@ -33,6 +33,25 @@ public final class NamespaceText {
     NamespaceText text = new NamespaceText(namespace.chunks);
     text.out.append("/\n");
     text.draw(namespace.tree.root(), "  ");
+    namespace
+        .versions
+        .files()
+        .forEach(
+            (path, history) ->
+                history
+                    .versions()
+                    .forEach(
+                        older -> {
+                          text.out
+                              .append(older.removedIndex() == 0 ? "older " : "removed ")
+                              .append(path);
+                          text.draw(older.file(), "  ");
+                        }));
+    namespace
+        .versions
+        .folders()
+        .keySet()
+        .forEach(path -> text.out.append("removed ").append(path).append("/\n"));
     GarbageMarks garbage = namespace.chunks.garbage();
     text.drawGarbage("garbage, old", garbage.old());
     text.drawGarbage("garbage", garbage.young());
@@ -63,12 +82,16 @@ public final class NamespaceText {
       PlacedChunk chunk = chunks.current(committed);
       out.append(indent).append(chunk.name()).append(' ').append(chunk.length()).append(' ');
       out.append(names(chunk.replicas()));
+      int owners = chunks.owners().of(chunk.name());
+      out.append(owners == 1 ? "" : ", " + owners + " owners");
       out.append('\n');
     }
   }
 
   private static String names(Collection<NodeId> nodes) {
-    return nodes.stream().map(NodeId::name).collect(Collectors.joining(" "));
+    return nodes.stream()
+        .map(node -> node.equals(NodeId.NONE) ? "-" : node.name())
+        .collect(Collectors.joining(" "));
   }
 
   private void drawGarbage(String label, Iterable<ChunkName> marks) {

@@ -102,7 +102,14 @@ class SnapshotTest {
     FolderTree wrong = new FolderTree(n.tree.root(), n.folders() + 1, n.tree.hash() + 1);
     Namespace bad =
         new Namespace(
-            wrong, n.chunks, n.sessions, n.members(), n.nextInode, n.lastIndex(), n.lastAtMillis());
+            wrong,
+            n.versions,
+            n.chunks,
+            n.sessions,
+            n.members(),
+            n.nextInode,
+            n.lastIndex(),
+            n.lastAtMillis());
     assertThatThrownBy(() -> write(bad)).isInstanceOf(IllegalStateException.class);
   }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import sandstore.proto.AdmitNode;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
@@ -16,6 +17,7 @@ import sandstore.proto.MarkGarbage;
 import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
+import sandstore.proto.Policy;
 import sandstore.proto.Quota;
 import sandstore.proto.Remove;
 import sandstore.proto.Rename;
@@ -146,6 +148,22 @@ final class Trace {
           operation.setSetQuota(
               SetQuota.newBuilder().setPath(words[1]).setQuota(quota(words[2], words[3])));
       case "put" -> operation.setCommitFile(commit(words));
+      case "policy" ->
+          operation.getSetPolicyBuilder().setPath(first).setInherit(flag).setChanges(policy(words));
+      case "cp" -> operation.getCopyFileBuilder().setFrom(first).setTo(words[2]);
+      case "restore" ->
+          operation
+              .getRestoreBuilder()
+              .setPath(first)
+              .setAll(flag)
+              .setVersion(flag || words.length < 3 ? 0 : Long.parseLong(words[2]));
+      case "purge" ->
+          operation
+              .getRemoveVersionsBuilder()
+              .setPath(first)
+              .setRecursive(true)
+              .setCurrent(!flag)
+              .setId(flag || words.length < 3 ? 0 : Long.parseLong(words[2]));
       default -> throw new IllegalArgumentException("no such operation: " + words[0]);
     }
     return operation
@@ -153,6 +171,20 @@ final class Trace {
         .setSequence(sequence++)
         .setAcknowledgedBelow(acknowledged)
         .build();
+  }
+
+  /** Reads {@code versions=2} and {@code code=3+2}. */
+  private static Policy policy(String[] words) {
+    Policy.Builder policy = Policy.newBuilder();
+    for (String word : words) {
+      String[] parts = word.split("[=+]", -1);
+      if (parts[0].equals("versions")) {
+        policy.setVersions(Integer.parseInt(parts[1]));
+      } else if (parts[0].equals("code")) {
+        policy.setData(Integer.parseInt(parts[1])).setParity(Integer.parseInt(parts[2]));
+      }
+    }
+    return policy.build();
   }
 
   private static Quota quota(String files, String bytes) {
@@ -200,6 +232,27 @@ final class Trace {
               .addReplicas("node" + (1 + (i + 1) % 3))
               .build());
     }
+    Policy code = policy(words);
+    if (code.hasData()) {
+      List<String> nodes =
+          IntStream.rangeClosed(1, code.getData() + code.getParity())
+              .mapToObj(n -> "node" + n)
+              .toList();
+      chunks.replaceAll(
+          c ->
+              c.toBuilder()
+                  .setData(code.getData())
+                  .setParity(code.getParity())
+                  .clearReplicas()
+                  .addAllReplicas(nodes)
+                  .build());
+      commit.setPolicy(code);
+    }
+    if (List.of(words).contains("compressed")) {
+      chunks.replaceAll(
+          c -> c.toBuilder().setPlain((int) c.getLength()).setLength(c.getLength() / 2).build());
+    }
+    commit.setConvert(List.of(words).contains("convert"));
     commit.addAllChunks(chunks).setLength(length);
     for (int i = 4; i < words.length; i++) {
       if (words[i].startsWith("since=")) {
@@ -254,7 +307,7 @@ final class Trace {
     } else if (effect instanceof Namespace.Effect.Garbage e) {
       StringBuilder text = new StringBuilder("garbage");
       e.chunks().forEach(id -> text.append(' ').append(shortName(id)));
-      return text.toString();
+      return text + (e.kept() == 0 ? "" : " (" + e.kept() + " still owned)");
     } else if (effect instanceof Namespace.Effect.Placed e) {
       return "placed " + shortName(e.chunk()) + " on " + e.replicas();
     } else if (effect instanceof Namespace.Effect.Draining e) {

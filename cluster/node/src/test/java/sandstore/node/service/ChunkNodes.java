@@ -29,7 +29,7 @@ import sandstore.wire.server.DataConnectionListener;
 import sandstore.wire.server.GrpcServers;
 
 /** Nodes that keep chunks and nothing else: real servers on loopback over real folders. */
-final class ChunkNodes implements AutoCloseable {
+public final class ChunkNodes implements AutoCloseable {
   private final Token token = Token.random();
   private final Map<NodeId, One> nodes = new TreeMap<>();
   private final List<Address> book = new ArrayList<>();
@@ -62,7 +62,7 @@ final class ChunkNodes implements AutoCloseable {
   /**
    * @param more services that each node also has
    */
-  ChunkNodes(Path home, int count, List<BindableService> more) {
+  public ChunkNodes(Path home, int count, List<BindableService> more) {
     this.home = home;
     client = new Channels(NodeId.CLIENT, token, gate(), RpcTap.SILENT);
     try {
@@ -114,7 +114,7 @@ final class ChunkNodes implements AutoCloseable {
     return List.copyOf(nodes.keySet());
   }
 
-  Channels client() {
+  public Channels client() {
     return client;
   }
 
@@ -122,7 +122,7 @@ final class ChunkNodes implements AutoCloseable {
     return client.to(NodeId.of(node));
   }
 
-  ChunkStore store(int node) {
+  public ChunkStore store(int node) {
     return nodes.get(NodeId.of(node)).store;
   }
 

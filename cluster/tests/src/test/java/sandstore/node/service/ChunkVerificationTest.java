@@ -17,6 +17,7 @@ import sandstore.client.Call;
 import sandstore.client.Listener;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
+import sandstore.node.metadata.Namespace;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
@@ -64,14 +65,15 @@ final class ChunkVerificationTest {
 
   @Test
   void nothingOfAnUploadIsKeptInALeaderSoAnyCanVerifyIt() {
-    assertThat(verification.verify(commit).join()).isEqualTo(commit);
-    assertThat(new ChunkVerification(nodes.client(), 2).verify(commit).join()).isEqualTo(commit);
+    assertThat(verification.verify(commit, Namespace.EMPTY).join()).isEqualTo(commit);
+    assertThat(new ChunkVerification(nodes.client(), 2).verify(commit, Namespace.EMPTY).join())
+        .isEqualTo(commit);
   }
 
   @Test
   void onlyReplicasThatExistEnterTheLog() {
     trash(1, 2);
-    assertThat(verification.verify(commit).join().getChunks(1).getReplicasList())
+    assertThat(verification.verify(commit, Namespace.EMPTY).join().getChunks(1).getReplicasList())
         .hasSize(2)
         .doesNotContain("node2");
   }
@@ -107,7 +109,7 @@ final class ChunkVerificationTest {
   }
 
   private void refused(CommitFile refused) {
-    assertThatThrownBy(() -> verification.verify(refused).join())
+    assertThatThrownBy(() -> verification.verify(refused, Namespace.EMPTY).join())
         .cause()
         .isInstanceOf(DefiniteFailure.class)
         .hasMessageContaining("nothing is visible")

@@ -47,7 +47,14 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
 
   /** Returns the tolerance of a chunk that has copies on these nodes. */
   public static FaultTolerance ofCopies(Collection<NodeId> alive, Map<NodeId, String> zones) {
-    return of(alive.stream().map(n -> zones.getOrDefault(n, n.name())).toList(), 1);
+    return ofChunk(Redundancy.DEFAULT, alive, zones);
+  }
+
+  /** Returns the tolerance of a chunk that has copies or fragments on these nodes. */
+  public static FaultTolerance ofChunk(
+      Redundancy redundancy, Collection<NodeId> alive, Map<NodeId, String> zones) {
+    return of(
+        alive.stream().map(n -> zones.getOrDefault(n, n.name())).toList(), redundancy.needed());
   }
 
   /** Returns what both survive, for example two chunks of one file. */

@@ -45,7 +45,8 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     if (chunks.size() % BYTES != 0
         || packed.getAttemptsCount() != sources
         || (count == 0 ? length != 0 : length <= (count - 1) * chunkSize)
-        || length > count * chunkSize) {
+        || length > count * chunkSize
+        || (packed.getStoredCount() != 0 && packed.getStoredCount() != count)) {
       throw damaged();
     }
     for (int i = 0; i < count; i++) {
@@ -71,8 +72,11 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     var id = ChunkId.newBuilder().setUpload(upload).setIndex(index).setAttempt(attempt(index));
     var ref = ChunkRef.newBuilder().setId(id).setLength(length(index)).setCrc32C(crc32c(index));
     for (int node : nodes(index)) {
-      ref.addReplicas(NodeId.of(node).name());
+      ref.addReplicas(node == 0 ? "" : NodeId.of(node).name());
     }
+    Redundancy redundancy = redundancy(index);
+    ref.setData(redundancy.data()).setParity(redundancy.parity());
+    ref.setPlain(length(index) == plainLength(index) ? 0 : plainLength(index));
     return ref.build();
   }
 
@@ -84,8 +88,17 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     return packed.getAttempts(source(index));
   }
 
-  /** Returns the length of a chunk in bytes. */
+  public Redundancy redundancy(int index) {
+    Places places = packed.getPlaces(places(index));
+    return Redundancy.of(places.getData(), places.getParity());
+  }
+
+  /** Returns the length of a chunk in bytes, after compression. */
   public int length(int index) {
+    return packed.getStoredCount() == 0 ? plainLength(index) : packed.getStored(index);
+  }
+
+  private int plainLength(int index) {
     return index < size() - 1 ? chunkSize : (int) (length - (long) index * chunkSize);
   }
 
@@ -93,7 +106,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     return (number(index * BYTES) << 16) | number(index * BYTES + 2);
   }
 
-  /** Returns the numbers of the nodes that store a chunk. */
+  /** Returns the numbers of the nodes that store a chunk; 0 for a missing fragment. */
   public List<Integer> nodes(int index) {
     return packed.getPlaces(places(index)).getNodesList();
   }
@@ -131,14 +144,21 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
       ChunkKey key = ChunkKey.of(chunk.getId());
       List<Integer> nodes = new ArrayList<>();
       for (String name : chunk.getReplicasList()) {
-        int number = new NodeId(name).number();
-        if (number < 1) {
+        int number = name.isEmpty() && chunk.getData() > 1 ? 0 : new NodeId(name).number();
+        if (number < 0) {
           throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "not the name of a node: " + name);
         }
         nodes.add(number);
       }
       packer.add(
-          HexFormat.fromHexDigitsToLong(key.upload()), key.attempt(), chunk.getCrc32C(), nodes);
+          HexFormat.fromHexDigitsToLong(key.upload()),
+          key.attempt(),
+          chunk.getCrc32C(),
+          Redundancy.of(chunk),
+          nodes);
+    }
+    if (chunks.stream().anyMatch(chunk -> chunk.getPlain() != 0)) {
+      chunks.forEach(chunk -> packer.addLength((int) chunk.getLength()));
     }
     return packer.build();
   }
@@ -148,7 +168,8 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     private record Source(long upload, int attempt) {}
 
     private final Map<Source, Integer> sources = new LinkedHashMap<>();
-    private final Map<List<Integer>, Integer> places = new LinkedHashMap<>();
+    private final Map<Places, Integer> places = new LinkedHashMap<>();
+    private final PackedChunks.Builder packed = PackedChunks.newBuilder();
     private byte[] chunks;
     private int at;
 
@@ -159,14 +180,21 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     /**
      * @param nodes numbers, in chain order
      */
-    public void add(long upload, int attempt, int crc32c, List<Integer> nodes) {
+    public void add(
+        long upload, int attempt, int crc32c, Redundancy redundancy, List<Integer> nodes) {
       if (at == chunks.length) {
         chunks = Arrays.copyOf(chunks, Math.max(BYTES, 2 * at));
       }
       put(crc32c >>> 16);
       put(crc32c);
       put(code(sources, new Source(upload, attempt)));
-      put(code(places, nodes));
+      var list = Places.newBuilder().addAllNodes(nodes);
+      put(code(places, list.setData(redundancy.data()).setParity(redundancy.parity()).build()));
+    }
+
+    /** Adds the length of the next chunk. If one chunk is compressed, call it for all. */
+    public void addLength(int bytes) {
+      packed.addStored(bytes);
     }
 
     private static <K> int code(Map<K, Integer> codes, K key) {
@@ -182,10 +210,10 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
       chunks[at++] = (byte) twoBytes;
     }
 
+    /** Call it once. */
     public PackedChunks build() {
-      PackedChunks.Builder packed = PackedChunks.newBuilder();
       sources.keySet().forEach(s -> packed.addUploads(s.upload()).addAttempts(s.attempt()));
-      places.keySet().forEach(p -> packed.addPlaces(Places.newBuilder().addAllNodes(p)));
+      packed.addAllPlaces(places.keySet());
       return packed.setChunks(ByteString.copyFrom(chunks, 0, at)).build();
     }
   }

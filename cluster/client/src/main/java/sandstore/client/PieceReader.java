@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.client;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import sandstore.proto.ChunkRef;
+import sandstore.proto.Failure;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+
+/** Reads the plain bytes of pieces, however their chunks are stored. Thread-safe. */
+final class PieceReader {
+  private final ClientResources client;
+  private final Optional<NodeId> only;
+  private final CallContext call;
+  private final TransferMeter meter;
+  private final ReplicaReader replicas;
+  private final Set<NodeId> failed = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param only the one node to ask, whatever the manifest says
+   */
+  PieceReader(
+      ClientResources client, Optional<NodeId> only, CallContext call, TransferMeter meter) {
+    this.client = client;
+    this.only = only;
+    this.call = call;
+    this.meter = meter;
+    replicas = new ReplicaReader(client, only, call);
+  }
+
+  /** A reader that asks any node, and reports no progress. */
+  PieceReader(ClientResources client, CallContext call) {
+    this(client, Optional.empty(), call, new TransferMeter(Progress.NONE, -1, "from"));
+  }
+
+  /**
+   * Fills a buffer of {@link Piece#bufferBytes} with the verified bytes of a piece.
+   *
+   * @return the nodes that sent them
+   * @throws DefiniteFailure as {@link ReplicaReader#fetch}
+   */
+  List<NodeId> fetch(Piece piece, byte[] buffer) throws InterruptedException {
+    List<NodeId> from =
+        piece.chunk().getPlain() == 0 ? fetchStored(piece, buffer) : fetchCompressed(piece, buffer);
+    meter.moved(piece.length(), piece.index(), from);
+    call.trace().transferred(piece.length(), from);
+    return from;
+  }
+
+  private List<NodeId> fetchStored(Piece piece, byte[] buffer) throws InterruptedException {
+    if (piece.chunk().getData() <= 1) {
+      return List.of(replicas.fetch(piece, buffer));
+    }
+    if (only.isPresent()) {
+      throw new DefiniteFailure(
+          Failure.Code.BAD_REQUEST, "the file is erasure-coded, so no single node has its bytes");
+    }
+    return new FragmentReader(client, call, piece, failed).read(buffer);
+  }
+
+  /** For a range, this reads first the table of blocks, and then only the blocks of the range. */
+  private List<NodeId> fetchCompressed(Piece piece, byte[] buffer) throws InterruptedException {
+    ChunkRef chunk = piece.chunk();
+    int offset = (int) piece.offset();
+    int tableBytes = BlockCompression.tableBytes(chunk.getPlain());
+    long tableStart = chunk.getLength() - tableBytes;
+    if (tableStart <= 0) {
+      throw BlockCompression.corrupt(null);
+    }
+    if (piece.isWholeChunk()) {
+      byte[] stored = ChunkBuffers.take(piece.bufferBytes()); // one size, so that it is reused
+      List<NodeId> from = fetchStored(piece.stored(0, chunk.getLength()), stored);
+      BlockCompression.of(chunk, stored, (int) tableStart)
+          .decompress(stored, 0, piece.length(), buffer);
+      ChunkBuffers.release(stored);
+      return from;
+    }
+    byte[] table = new byte[tableBytes];
+    var unused = fetchStored(piece.stored(tableStart, tableBytes), table);
+    BlockCompression blocks = BlockCompression.of(chunk, table, 0);
+    byte[] stored = new byte[blocks.end(offset + piece.length() - 1) - blocks.start(offset)];
+    List<NodeId> from = fetchStored(piece.stored(blocks.start(offset), stored.length), stored);
+    blocks.decompress(stored, offset, piece.length(), buffer);
+    return from;
+  }
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.client;
+
+import java.io.InputStream;
+import sandstore.proto.CommitFile;
+import sandstore.proto.FileInfo;
+import sandstore.proto.FileServiceGrpc;
+import sandstore.proto.Manifest;
+import sandstore.proto.Operation;
+import sandstore.proto.Policy;
+import sandstore.proto.ProposeResponse;
+import sandstore.proto.SetPolicy;
+import sandstore.proto.UsageRequest;
+import sandstore.proto.UsageResponse;
+import sandstore.wire.chunk.StoragePolicy;
+
+/**
+ * Sets how folders store their files, and converts existing files. A change needs format 3 of the
+ * home. Operations fail as those of {@link StoreClient} do. Thread-safe.
+ */
+public final class PolicyClient {
+  private final ClientResources client;
+  private final MetadataUpdates updates;
+  private final OperationRecorder recorder;
+
+  PolicyClient(ClientResources client, MetadataUpdates updates, OperationRecorder recorder) {
+    this.client = client;
+    this.updates = updates;
+    this.recorder = recorder;
+  }
+
+  /**
+   * Changes the policy for new files in a folder and its subfolders. {@link StoreClient#stat}
+   * returns the policy that applies to a folder.
+   *
+   * @param changes absent fields keep the values that apply now
+   */
+  public FileInfo set(String folder, Policy changes, Call call) throws InterruptedException {
+    var set = SetPolicy.newBuilder().setPath(folder).setChanges(changes);
+    return recorder.propose("setPolicy", updates, Operation.newBuilder().setSetPolicy(set), call);
+  }
+
+  /** Removes a folder's own policy, so that the one of its parent applies. */
+  public FileInfo inherit(String folder, Call call) throws InterruptedException {
+    var set = SetPolicy.newBuilder().setPath(folder).setInherit(true);
+    return recorder.propose("setPolicy", updates, Operation.newBuilder().setSetPolicy(set), call);
+  }
+
+  /** Counts the bytes of the files at or below a path, and of their copies and fragments. */
+  public UsageResponse usage(String path, Call call) throws InterruptedException {
+    CallContext context = CallContext.start(call);
+    var request = UsageRequest.newBuilder().setPath(path).setConsistency(context.consistency());
+    return client.loop().read(FileServiceGrpc.getUsageMethod(), request.build(), context);
+  }
+
+  /** Whether {@link #convert} would store a file again. */
+  public static boolean differs(FileInfo file, StoragePolicy policy) {
+    return file.getLength() > 0
+        && !StoragePolicy.of(file.getPolicy()).equals(policy.withoutVersions());
+  }
+
+  /**
+   * Stores a file again by a policy, and replaces its chunks in one log entry. Its etag, version,
+   * time and SHA-256 stay. Until then the old chunks count, so a failure loses nothing.
+   *
+   * @throws StoreException ETAG_MISMATCH or VERSION_GONE if the file changed meanwhile
+   */
+  public FileInfo convert(String path, StoragePolicy policy, Call call, Progress progress)
+      throws InterruptedException {
+    return recorder.record(
+        "convert",
+        path,
+        call,
+        (context, entry) -> {
+          MetadataReads reads = new MetadataReads(client.loop());
+          Manifest old = reads.manifest(path, context).getManifest();
+          FileInfo info = old.getInfo();
+          if (!differs(info, policy)) {
+            return info;
+          }
+          InputStream bytes =
+              new VersionStream(
+                  client, context, old, Range.WHOLE, e -> reads.relocate(info, e, context));
+          var upload = new ChunkedUpload(client, context, path, policy.toProto());
+          CommitFile.Builder commit =
+              upload.store(bytes, info.getLength(), 0, 0, progress).toCommit();
+          commit.setPath(path).setConvert(true).setIfEtag(info.getEtag());
+          ProposeResponse applied =
+              updates.propose(Operation.newBuilder().setCommitFile(commit).build(), context);
+          entry.complete(applied.getIndex(), Content.NONE);
+          return applied.getResult().getFile();
+        });
+  }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.metadata;
+
+import java.util.ArrayList;
+import java.util.List;
+import sandstore.node.metadata.Inode.FileVersion;
+import sandstore.node.metadata.Inode.Folder;
+import sandstore.proto.Failure;
+import sandstore.proto.OperationResult;
+import sandstore.proto.Origin;
+import sandstore.proto.RemoveVersions;
+import sandstore.wire.DefiniteFailure;
+
+/** Deletes versions for good, whatever the policy says. */
+final class ApplyRemoveVersions {
+  private ApplyRemoveVersions() {}
+
+  static OperationResult apply(NamespaceDraft draft, RemoveVersions request) {
+    CheckedPath path = CheckedPath.parse(request.getPath());
+    if (request.getId() == 0) {
+      removeAll(draft, path, request);
+    } else {
+      removeOne(draft, path, request);
+    }
+    draft.reportReleased();
+    return Results.DONE;
+  }
+
+  private static void removeAll(NamespaceDraft draft, CheckedPath path, RemoveVersions request) {
+    if (path.isRoot() && request.getCurrent()) {
+      throw Results.badRequest("the root folder stays");
+    }
+    Inode there = draft.tree.find(path);
+    List<String> files = draft.versions.filesWithin(path);
+    List<String> folders = draft.versions.foldersWithin(path);
+    if (files.isEmpty() && folders.isEmpty()) {
+      there = draft.tree.require(path);
+    }
+    boolean hasMore =
+        (there instanceof Folder folder && !folder.entries().isEmpty())
+            || files.stream().anyMatch(key -> !key.equals(path.toString()));
+    if (hasMore && !request.getRecursive()) {
+      throw new DefiniteFailure(
+          Failure.Code.NOT_EMPTY,
+          "folder " + path + " has files or older versions (-r removes them)");
+    }
+    if (there != null && request.getCurrent()) {
+      removeFromTree(draft, path, there);
+    }
+    for (String key : files) {
+      draft.versions.of(key).forEach(version -> draft.release(version.file()));
+      draft.versions = draft.versions.with(key, List.of(), draft.tree);
+    }
+    folders.forEach(key -> draft.versions = draft.versions.withFolder(key, null));
+    new FileReplacement(draft).recount(path);
+  }
+
+  private static void removeFromTree(NamespaceDraft draft, CheckedPath path, Inode inode) {
+    draft.tree = draft.tree.without(path);
+    FolderTree.forEachFile(inode, draft::release);
+    draft.effects.add(new Namespace.Effect.Removed(path.toString(), inode.files(), draft.index));
+  }
+
+  private static void removeOne(NamespaceDraft draft, CheckedPath path, RemoveVersions request) {
+    ObjectLocation object =
+        request.getBucketDepth() == 0
+            ? null
+            : ObjectLocation.of(draft.tree, request.getPath(), request.getBucketDepth());
+    CheckedPath at = object == null ? path : object.file(draft.tree);
+    String key = VersionTable.key(path);
+    List<OlderVersion> older = new ArrayList<>(draft.versions.of(key));
+    boolean isCurrent =
+        draft.tree.find(at) instanceof FileVersion file && file.etag() == request.getId();
+    boolean uncovers =
+        isCurrent || (!older.isEmpty() && older.get(0).removedIndex() == request.getId());
+    if (isCurrent) {
+      removeFromTree(draft, at, draft.tree.require(at));
+    } else {
+      removeOlder(draft, older, request.getId(), path);
+    }
+    draft.versions = draft.versions.with(key, older, draft.tree);
+    if (uncovers
+        && !older.isEmpty()
+        && older.get(0).removedIndex() == 0
+        && VersionTable.current(draft.tree, key) == null) {
+      at = object == null ? path : object.makeParents(draft);
+      var unused = ApplyCommitFile.current(draft, at); // refuses a folder
+      var reported =
+          draft.reportCommitted(at, new FileReplacement(draft).revive(at), Origin.RESTORED);
+    } else if (object != null && isCurrent) {
+      object.removeParents(draft, at);
+    }
+  }
+
+  /** A file that was removed stays removed when its newest version is deleted. */
+  private static void removeOlder(
+      NamespaceDraft draft, List<OlderVersion> older, long id, CheckedPath path) {
+    for (int i = 0; i < older.size(); i++) {
+      OlderVersion version = older.get(i);
+      if (version.removedIndex() == id) {
+        older.set(i, version.removed(0, 0));
+        return;
+      }
+      if (version.file().etag() == id) {
+        draft.release(older.remove(i).file());
+        if (i < older.size() && version.removedIndex() != 0) {
+          older.set(i, older.get(i).removed(version.removedIndex(), version.removedMillis()));
+        }
+        return;
+      }
+    }
+    throw new DefiniteFailure(Failure.Code.NOT_FOUND, path + " has no such version");
+  }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.metadata;
+
+import sandstore.node.metadata.Inode.FileVersion;
+
+/**
+ * A version that is no longer current. It still owns its chunks.
+ *
+ * @param fileHash {@link StateHash#file}, which takes long for a large file
+ * @param removedIndex the entry that removed the file; 0 if another version replaced it
+ */
+record OlderVersion(FileVersion file, long fileHash, long removedIndex, long removedMillis) {
+  static OlderVersion of(FileVersion file) {
+    return new OlderVersion(FileVersion.unpacked(file.packed()), StateHash.file(file), 0, 0);
+  }
+
+  OlderVersion removed(long index, long millis) {
+    return new OlderVersion(file, fileHash, index, millis);
+  }
+}

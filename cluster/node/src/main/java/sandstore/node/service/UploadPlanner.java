@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.service;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import sandstore.node.membership.Membership;
+import sandstore.node.membership.SlowNodeTracker;
+import sandstore.node.metadata.Namespace;
+import sandstore.node.placement.PlacementCandidate;
+import sandstore.node.placement.PlacementPolicy;
+import sandstore.node.placement.PlacementRequest;
+import sandstore.proto.Failure;
+import sandstore.proto.Health;
+import sandstore.proto.Member;
+import sandstore.proto.PlanUploadRequest;
+import sandstore.proto.PlanUploadResponse;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.settings.NodeSettings;
+
+/** Chooses how the chunks of an upload are stored, and on which nodes. It creates no state. */
+record UploadPlanner(
+    NodeSettings settings,
+    NamespaceAccess access,
+    Membership membership,
+    SlowNodeTracker slowWriters,
+    PlacementPolicy placement) {
+  private static final int MAX_PLAN = 256;
+
+  PlanUploadResponse plan(PlanUploadRequest request) {
+    if (!request.getUpload().matches("[0-9a-f]{16}")) {
+      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "an upload id is 16 hexadecimal digits");
+    }
+    Namespace namespace = access.journal().readLocal().namespace();
+    StoragePolicy policy = policy(request, namespace);
+    Redundancy redundancy = policy.redundancy();
+    int wanted = redundancy.nodes(settings.replicas());
+    List<PlacementCandidate> candidates = candidates(namespace);
+    int required =
+        redundancy.isCoded() ? redundancy.data() + 1 : Math.min(settings.minReplicas(), wanted);
+    // At least two copies, unless fewer nodes are alive or fewer are wanted.
+    int minReplicas = Math.max(required, Math.min(2, Math.min(alive(candidates), wanted)));
+    Set<NodeId> avoid = new HashSet<>(slowWriters.slow());
+    List<PlacementCandidate> fast =
+        candidates.stream().map(c -> c.excludedIf(avoid.contains(c.node()))).toList();
+    if (alive(fast) >= minReplicas) {
+      candidates = fast; // one replica less is better than a slow write
+    }
+    request.getAvoidList().forEach(n -> avoid.add(new NodeId(n)));
+    PlanUploadResponse.Builder plan =
+        PlanUploadResponse.newBuilder()
+            .setChunkSize(policy.chunkSize() == 0 ? settings.chunkSize() : policy.chunkSize())
+            .setReplicas(wanted)
+            .setMinReplicas(minReplicas);
+    for (int i = 0; i < Math.min(Math.max(1, request.getCount()), MAX_PLAN); i++) {
+      var chunk =
+          PlacementRequest.ofNew(
+              request.getUpload(), request.getFirstChunk() + i, wanted, candidates, avoid);
+      List<NodeId> chain = placement.choose(chunk);
+      if (chain.size() < required) {
+        throw tooFew(redundancy, chain.size(), required);
+      }
+      plan.addChainsBuilder()
+          .addAllNodes(
+              (redundancy.isCoded() ? byFragment(chain, chunk) : chain)
+                  .stream().map(NodeId::name).toList());
+    }
+    return (policy.isDefault() ? plan : plan.setPolicy(policy.toProto())).build();
+  }
+
+  private StoragePolicy policy(PlanUploadRequest request, Namespace namespace) {
+    if (!request.hasPolicy()) {
+      return StoragePolicy.DEFAULT;
+    }
+    StoragePolicy policy =
+        namespace.policy(request.getPath()).with(request.getPolicy()).withoutVersions();
+    if (!policy.isDefault()) {
+      access.requirePolicyFormat();
+      access.requireSupported(policy.redundancy());
+    }
+    return policy;
+  }
+
+  /**
+   * Sorts the nodes and rotates them. So the parities spread evenly, and a set of nodes has only as
+   * many replica lists as nodes. Nodes to avoid come last, because a read needs only the data.
+   */
+  private static List<NodeId> byFragment(List<NodeId> chosen, PlacementRequest chunk) {
+    List<NodeId> nodes = new ArrayList<>(new TreeSet<>(chosen));
+    Collections.rotate(
+        nodes, Math.floorMod(chunk.upload().hashCode(), nodes.size()) + chunk.index());
+    nodes.sort(Comparator.comparing(chunk.avoid()::contains));
+    return nodes;
+  }
+
+  private DefiniteFailure tooFew(Redundancy redundancy, int alive, int required) {
+    String reason =
+        redundancy.isCoded()
+            ? "%s needs %s live nodes to write, and %s alive"
+                .formatted(redundancy.describe(0), required, alive + (alive == 1 ? " is" : " are"))
+            : "%s knows of %s live nodes, and a chunk needs %s"
+                .formatted(settings.node(), alive, required);
+    return new DefiniteFailure(Failure.Code.INSUFFICIENT_REPLICAS, reason + "; nothing was stored");
+  }
+
+  /** All members. A draining node gets no chunks, so it counts as not alive. */
+  private List<PlacementCandidate> candidates(Namespace namespace) {
+    List<PlacementCandidate> candidates = new ArrayList<>();
+    for (Member member : membership.members()) {
+      NodeId node = new NodeId(member.getNode());
+      boolean alive = member.getHealth() == Health.ALIVE && !namespace.draining().contains(node);
+      candidates.add(new PlacementCandidate(node, member.getZone(), alive, member.getFreeBytes()));
+    }
+    return candidates;
+  }
+
+  private static int alive(List<PlacementCandidate> candidates) {
+    return (int) candidates.stream().filter(PlacementCandidate::alive).count();
+  }
+}
