@@ -30,6 +30,7 @@ import sandstore.wire.error.FileErrors;
 final class CommandOutcomes {
   private static final Logger LOG = LoggerFactory.getLogger(CommandOutcomes.class);
   private static final int BUG = 70;
+  private static final String LOOK_AT_IT = "to find out, look at the file or folder: ls, cat FILE";
 
   private final Lab lab;
   private final String command;
@@ -53,7 +54,7 @@ final class CommandOutcomes {
   CommandResult interrupted() {
     return hasUnknownOutcome()
         ? new CommandResult(
-            3, "stopped by Ctrl-C; what was under way may have happened", "stat shows it")
+            3, "stopped by Ctrl-C; what was under way may have happened", LOOK_AT_IT)
         : new CommandResult(1, "stopped by Ctrl-C", "");
   }
 
@@ -87,7 +88,7 @@ final class CommandOutcomes {
     }
     if (thrown instanceof UnknownOutcome) {
       String more = message.contains("may have happened") ? "" : " (it may have happened)";
-      return new CommandResult(3, message + more, "stat shows whether it happened");
+      return new CommandResult(3, message + more, LOOK_AT_IT);
     }
     if (thrown instanceof StatusRuntimeException e) {
       // From a query of the lab. Calls that change the store throw StoreException.

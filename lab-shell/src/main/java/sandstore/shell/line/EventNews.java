@@ -12,7 +12,7 @@ import sandstore.lab.view.ClusterView;
 final class EventNews implements AutoCloseable {
   private static final long BLOCKED_MILLIS = 2_000;
   private static final String BLOCKED =
-      "a message of the client is held, and you cannot type while a command runs. Ctrl-C stops"
+      "a request or reply of this command is held, and you cannot type while a command runs. Ctrl-C stops"
           + " the command, but it may have happened already. With & at its end, a command runs in the background";
 
   private final LabSession lab;

@@ -86,7 +86,7 @@ final class SidePanelWriter {
     } else if (part instanceof ScreenPart.Typing typing) {
       typing.lines().stream()
           .filter(t -> !LessonPlayer.onlyWaits(t))
-          .forEach(t -> add(Kind.TYPED, "`" + t.text() + "`"));
+          .forEach(t -> add(Kind.TYPED, "the lesson typed `" + t.text() + "`"));
     } else if (part instanceof ScreenPart.Question question) {
       add(Kind.PROSE, question.text() + "\n\n" + question.because());
     } else if (part instanceof ScreenPart.Task task) {

@@ -29,7 +29,11 @@ final class StepDownReason {
   private static String silence(String text) {
     Matcher lost = LOST_MAJORITY.matcher(text);
     return lost.matches()
-        ? "it hears no majority, " + lost.group(1) + " of " + lost.group(2) + " are silent"
+        ? "it hears no majority, "
+            + lost.group(1)
+            + " of "
+            + lost.group(2)
+            + " did not answer in time"
         : "it heard no leader in time";
   }
 }

@@ -93,7 +93,7 @@ class RoleReporterTest {
             "CANDIDATE in 1",
             "elected node1 in 1",
             "LEADER in 1 node1",
-            "stepped from 1: it hears no majority, 2 of 3 are silent",
+            "stepped from 1: it hears no majority, 2 of 3 did not answer in time",
             "FOLLOWER in 1",
             "elected node2 in 2",
             "FOLLOWER in 2 node2");
@@ -129,7 +129,7 @@ class RoleReporterTest {
             "stepped from 1: it hands leadership over",
             "FOLLOWER in 1",
             "LEADER in 1 node1",
-            "stepped from 1: it hears no majority, 2 of 3 are silent",
+            "stepped from 1: it hears no majority, 2 of 3 did not answer in time",
             "FOLLOWER in 1");
   }
 

@@ -41,7 +41,9 @@ final class HeartbeatAges {
         TIMEOUTS * timeout,
         REACH,
         e -> {
-          if (fromLeader(e.event(), primaryOf) && waiting.remove(e.event().getNode())) {
+          // A leader needs no heartbeat, so its silence begins when it steps down.
+          if ((fromLeader(e.event(), primaryOf) || e.event().hasLeaderStepped())
+              && waiting.remove(e.event().getNode())) {
             ages.millis.put(e.event().getNode(), Math.max(0, moment.ageMillis(e.receivedNanos())));
           }
           return !waiting.isEmpty();

@@ -76,7 +76,7 @@ final class NetworkDiagram {
       int h = across ? canvas.height() : room;
       Canvas region = canvas.part(x, y, w, h);
       region.frame(Canvas.Line.DASHED, Ink.WARN);
-      String title = " " + (char) ('A' + s) + ": " + PartitionSides.votes(view, side) + " ";
+      String title = " " + PartitionSides.votes(view, side) + " ";
       region.fitted(2, 0, title, w - 4, Ink.WARN);
       side.forEach(n -> regions.put(n, new Place(x, y, w, h)));
       NodeRing.places(side, w - 4, h - 2).forEach((n, p) -> places.put(n, p.moved(x + 2, y + 1)));

@@ -38,6 +38,9 @@ public final class Elect implements LabCommand {
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
     List<NodeId> nodes = context.nodes(targets);
+    if (cluster.spec().isRaft()) { // before the notes on the election
+      context.note("the lab asks " + NodeText.joined(nodes) + " to start an election");
+    }
     List<Callable<String>> elections = new ArrayList<>();
     for (NodeId node : nodes) {
       elections.add(() -> describe(node, cluster.elections().campaign(node)));
@@ -46,7 +49,9 @@ public final class Elect implements LabCommand {
     ExecutorService threads = Executors.newFixedThreadPool(nodes.size());
     try {
       for (Future<String> outcome : threads.invokeAll(elections)) {
-        text.add(outcome.get());
+        if (!outcome.get().isEmpty()) {
+          text.add(outcome.get());
+        }
       }
     } catch (ExecutionException e) {
       Throwables.throwIfUnchecked(Objects.requireNonNull(e.getCause()));
@@ -61,9 +66,6 @@ public final class Elect implements LabCommand {
   }
 
   private static String describe(NodeId node, String refusal) {
-    if (refusal.isEmpty()) {
-      return node + " became a candidate at your command";
-    }
-    return node + " started no election: " + refusal;
+    return refusal.isEmpty() ? "" : node + " started no election: " + refusal;
   }
 }
