@@ -29,6 +29,7 @@ public final class CommandCatalog {
           Map.entry("campaign", "elect"),
           Map.entry("candidate", "elect"),
           Map.entry("connect", "heal"),
+          Map.entry("copy", "cp"),
           Map.entry("crash", "kill"),
           Map.entry("del", "rm"),
           Map.entry("delete", "rm"),
@@ -37,6 +38,7 @@ public final class CommandCatalog {
           Map.entry("download", "get"),
           Map.entry("reconnect", "heal"),
           Map.entry("rename", "mv"),
+          Map.entry("undelete", "restore"),
           Map.entry("upload", "put"));
 
   private final SortedMap<String, Supplier<? extends LabCommand>> byName = new TreeMap<>();

@@ -18,14 +18,14 @@ import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants.DatanodeReportType;
 
 /**
- * One namenode and three datanodes, on loopback and in one folder. Each is a JVM with default
+ * One namenode and some datanodes, on loopback and in one folder. Each is a JVM with default
  * flags. {@link #settings} changes ports and folders, and makes blocks like Sandstore's chunks:
  * they have 8 MiB, and are fsynced on close.
  */
 final class HdfsCluster implements AutoCloseable {
   private static final String NAMENODE = "org.apache.hadoop.hdfs.server.namenode.NameNode";
   private static final String DATANODE = "org.apache.hadoop.hdfs.server.datanode.DataNode";
-  private static final int DATANODES = 3;
+  private static final int REPLICAS = 3;
   private static final long START_TIMEOUT_SECONDS = 600;
 
   private final Path folder;
@@ -37,7 +37,7 @@ final class HdfsCluster implements AutoCloseable {
     this.port = port;
   }
 
-  static HdfsCluster start(Path folder) throws IOException, InterruptedException {
+  static HdfsCluster start(Path folder, int datanodes) throws IOException, InterruptedException {
     HdfsCluster cluster = new HdfsCluster(folder, freePort());
     try {
       Path name = cluster.configure("namenode");
@@ -45,10 +45,10 @@ final class HdfsCluster implements AutoCloseable {
         throw new IOException("the namenode could not be formatted; see " + name);
       }
       cluster.processes.add(cluster.java(name, NAMENODE));
-      for (int i = 1; i <= DATANODES; i++) {
+      for (int i = 1; i <= datanodes; i++) {
         cluster.processes.add(cluster.java(cluster.configure("datanode" + i), DATANODE));
       }
-      cluster.awaitDatanodes();
+      cluster.awaitDatanodes(datanodes);
       return cluster;
     } catch (Throwable e) {
       cluster.close();
@@ -65,7 +65,7 @@ final class HdfsCluster implements AutoCloseable {
   private Map<String, String> settings(Path home) {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put("fs.defaultFS", "hdfs://127.0.0.1:" + port);
-    settings.put("dfs.replication", String.valueOf(DATANODES));
+    settings.put("dfs.replication", String.valueOf(REPLICAS));
     settings.put("dfs.blocksize", String.valueOf(8 << 20));
     settings.put("dfs.datanode.synconclose", "true");
     settings.put("hadoop.tmp.dir", home.resolve("tmp").toString());
@@ -121,10 +121,10 @@ final class HdfsCluster implements AutoCloseable {
     return builder.start();
   }
 
-  private void awaitDatanodes() throws IOException, InterruptedException {
+  private void awaitDatanodes(int datanodes) throws IOException, InterruptedException {
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_SECONDS);
     try (FileSystem fs = client()) {
-      while (live(fs) < DATANODES) {
+      while (live(fs) < datanodes) {
         if (!processes.stream().allMatch(Process::isAlive)) {
           throw new IOException("a process of HDFS ended; see " + folder);
         }

@@ -1,5 +1,6 @@
 package sandstore.hdfs;
 
+import org.apache.hadoop.hdfs.DistributedFileSystem;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,6 +31,7 @@ import org.apache.hadoop.fs.FileSystem;
  */
 public final class HdfsDriver {
   private static final int BUFFER = 1 << 20;
+private static final String CODE = "RS-3-2-1024k";
 
   /**
    * Files in one folder; a namenode takes 1,048,576 (dfs.namenode.fs-limits.max-directory-items).
@@ -46,15 +48,24 @@ public final class HdfsDriver {
     new SplittableRandom(1).nextBytes(randomBytes);
   }
 
-  /** Argument: the folder in which the cluster keeps everything; it must be empty. */
+  /**
+ * The first argument is an empty folder, in which the cluster keeps everything. With {@code coded}
+ * as the second, five datanodes store all files with Reed-Solomon 3+2.
+ */
   public static void main(String[] args) throws Exception {
     PrintStream out = System.out;
     System.setOut(System.err); // keeps the output of libraries out of the protocol
-    try (HdfsCluster cluster = HdfsCluster.start(Path.of(args[0]));
+    boolean coded = List.of(args).contains("coded");
+try (HdfsCluster cluster = HdfsCluster.start(Path.of(args[0]), coded ? 5 : 3);
         FileSystem fs = cluster.client();
         BufferedReader in =
             new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
-      out.println("ready " + cluster.pids());
+      if (coded && fs instanceof DistributedFileSystem hdfs) {
+hdfs.enableErasureCodingPolicy(CODE);
+hdfs.mkdirs(path(""));
+hdfs.setErasureCodingPolicy(path(""), CODE);
+}
+out.println("ready " + cluster.pids());
       out.flush();
       HdfsDriver driver = new HdfsDriver(fs);
       for (String line = in.readLine(); line != null; line = in.readLine()) {

@@ -9,7 +9,7 @@ const COPIES = {
 function drawChunks(view) {
   const nodes = nodesOf(view);
   const {files, chunks, underReplicated} = view.cluster;
-  const rows = Object.values(view.chunks ?? {}).sort((a, b) => a.old - b.old || a.live - b.live || a.file.localeCompare(b.file) || a.first - b.first);
+  const rows = Object.values(view.chunks ?? {}).sort((a, b) => a.old - b.old || a.margin - b.margin || a.file.localeCompare(b.file) || a.first - b.first);
   return [
     h('p', {}, files === undefined ? 'The number of files is not known now.' : [count(files, 'file'),
       chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} with too few copies`]),
@@ -20,12 +20,13 @@ function drawChunks(view) {
         h('td', {}, row.file || '(no known file)'),
         h('td', {}, row.first === row.last ? row.first : `${row.first} to ${row.last}`),
         nodes.map(node => drawCopy(row.copies[node.id] ?? '–')),
-        h('td', {}, Object.values(row.copies).includes('?') && 'at least ', row.live, row.repair && ', repair is queued'))))),
-    legend(...Object.entries(COPIES).map(([sign, [meaning]]) => `${sign} ${meaning}`), 'the table has the newest uploads, the least safe chunks first'),
+        h('td', {}, Object.values(row.copies).includes('?') && 'at least ', row.code || row.live, row.remark && `, ${row.remark}`))))),
+    legend(...Object.entries(COPIES).map(([sign, [meaning]]) => `${sign} ${meaning}`), rows.some(row => row.code) && '1 2 3 data fragments, P Q parities; 4 of 3+2: four are live, and any three give the chunk',
+      'the table has the newest uploads, the least safe chunks first'),
   ];
 }
 
 function drawCopy(sign) {
-  const [meaning, tone] = COPIES[sign];
+  const [meaning, tone] = COPIES[sign] ?? [`fragment ${sign}`, 'good'];
   return h('td', {}, h('b', {class: tone, role: 'img', title: meaning, 'aria-label': meaning}, sign));
 }

@@ -104,7 +104,8 @@ final class FileOperations {
     // If no client saw the whole content, as after an append, the etag identifies it.
     HistoryValue value = sha.isEmpty() ? HistoryValue.word("etag " + ok.getEtag()) : content(sha);
     switch (ok.getKind()) {
-      case "put", "append" -> emit(pair, OperationType.WRITE, ok.getPath(), value);
+      case "put", "append", "copy", "restore" ->
+          emit(pair, OperationType.WRITE, ok.getPath(), value);
       case "get", "stat", "manifest" -> {
         if (!ok.getStale() && ok.getEtag() != 0) {
           emit(pair, OperationType.READ, ok.getPath(), value);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import sandstore.proto.Event;
+import sandstore.proto.OperationInvoked;
 
 /**
  * Records file operations and faults since {@code up}. The operations of the lab's client and the
@@ -65,18 +66,33 @@ public final class HistoryRecorder {
     return end < 0 ? path : path.substring(0, end);
   }
 
-  private void removeUnrecorded(List<Operation> all, List<String> remarks) {
-    for (int known = 0; known < unrecorded.size(); ) { // a rename joins two names
-      known = unrecorded.size();
+  /** The top-level names of copies and restores that did not report which content they wrote. */
+  private Set<String> unknownContents() {
+    Set<String> names = new HashSet<>();
+    for (EventPair pair : pairs) {
+      OperationInvoked call = pair.call().getOperationInvoked();
+      boolean reported =
+          pair.answer().hasOperationFailed() || pair.answer().getOperationOk().getEtag() != 0;
+      if (!reported && Set.of("copy", "restore").contains(call.getKind())) {
+        names.add(topName(call.getPath()));
+      }
+    }
+    return names;
+  }
+
+  private static void remove(
+      Set<String> names, List<Operation> all, List<String> remarks, String what) {
+    for (int known = 0; known < names.size(); ) { // a rename joins two names
+      known = names.size();
       all.stream()
           .filter(o -> o.is(OperationType.RENAME))
           .map(o -> List.of(topName(o.key()), topName(o.argument().text())))
-          .filter(names -> !Collections.disjoint(unrecorded, names))
-          .forEach(unrecorded::addAll);
+          .filter(both -> !Collections.disjoint(names, both))
+          .forEach(names::addAll);
     }
-    if (!unrecorded.isEmpty()) {
-      all.removeIf(o -> unrecorded.contains(topName(o.key())));
-      remarks.add("left out: HTTP requests, and the top-level files and folders that they changed");
+    if (!names.isEmpty()) {
+      all.removeIf(o -> names.contains("/") || names.contains(topName(o.key())));
+      remarks.add("left out: " + what + ", and the top-level files and folders that they changed");
     }
   }
 
@@ -93,7 +109,9 @@ public final class HistoryRecorder {
     List<String> remarks = new ArrayList<>(operations.remarks());
     List<Operation> all = new ArrayList<>(operations.all());
     all.addAll(clientLog.operations());
-    removeUnrecorded(all, remarks);
+    remove(unrecorded, all, remarks, "HTTP requests");
+    remove(
+        unknownContents(), all, remarks, "restored folders, copies and restores without an answer");
     all.sort(Comparator.comparingLong(Operation::invoked));
     for (int i = 0; i < all.size(); i++) {
       all.set(i, all.get(i).numbered(i + 1));

@@ -204,6 +204,11 @@ public final class Cluster implements AutoCloseable {
     return stateFile.spec();
   }
 
+  /** Decides which operations the home allows. */
+  public HomeFormat format() {
+    return new HomeFormat(stateFile, faults);
+  }
+
   /** Resolves words such as {@code leader} against the current view. */
   public NodeSelector selector() {
     return new NodeSelector(stateFile.nodeList(), view());

@@ -108,7 +108,7 @@ public record ClusterSpec(
     }
   }
 
-  boolean isRaft() {
+  public boolean isRaft() {
     return topology.equals("raft");
   }
 

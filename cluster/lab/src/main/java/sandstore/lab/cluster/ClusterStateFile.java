@@ -43,7 +43,9 @@ final class ClusterStateFile {
 
   /** Forces the number to disk, so that no older version opens the home after a power loss. */
   synchronized void raiseFormat(int format) {
-    write(new StoredCluster(stored.cluster(), stored.spec(), stored.nodeList(), format));
+    write(
+        new StoredCluster(
+            stored.cluster(), stored.spec(), stored.nodeList(), Math.max(format, stored.format())));
     for (Path path : List.of(file, file.resolveSibling("."))) {
       try (FileChannel channel = FileChannel.open(path)) {
         channel.force(true);

@@ -155,7 +155,7 @@ public final class FaultPublisher {
 
   /** Lets the nodes accept the operations of this format of the home. */
   void setFormat(int newFormat) throws InterruptedException {
-    awaitApplied(publish(() -> format = newFormat));
+    awaitApplied(publish(() -> format = Math.max(format, newFormat)));
   }
 
   /** How soon and how fast the leader re-replicates chunks. */

@@ -10,6 +10,7 @@ import sandstore.lab.history.HistoryRecorder;
 import sandstore.wire.NodeId;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
+import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
 
 /**
@@ -19,8 +20,7 @@ import sandstore.wire.object.ObjectKeys;
 public final class S3Access {
   final LabClients clients;
   private final LocalEvents events;
-  private final ClusterStateFile stateFile;
-  private final FaultPublisher faults;
+  private final HomeFormat format;
   private final HistoryRecorder history;
   private boolean objectsAllowed;
   private volatile boolean closed;
@@ -33,8 +33,7 @@ public final class S3Access {
       FaultPublisher faults,
       HistoryRecorder history) {
     this.history = history;
-    this.stateFile = stateFile;
-    this.faults = faults;
+    format = new HomeFormat(stateFile, faults);
     events = new LocalEvents(NodeId.S3, feed);
     clients =
         new LabClients(
@@ -74,9 +73,15 @@ public final class S3Access {
    */
   public synchronized void allowObjects() throws InterruptedException {
     if (!objectsAllowed && !closed) {
-      stateFile.raiseFormat(ObjectKeys.FORMAT);
-      faults.setFormat(ObjectKeys.FORMAT);
+      format.require(ObjectKeys.FORMAT);
       objectsAllowed = true;
+    }
+  }
+
+  /** Gives the home format 3. Then the nodes accept policies and versions. */
+  public void allowVersions() throws InterruptedException {
+    if (!closed) {
+      format.require(StoragePolicy.FORMAT);
     }
   }
 }

@@ -15,7 +15,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
 import sandstore.wire.chunk.PlacementName;
-import sandstore.wire.object.ObjectKeys;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * The content of {@code cluster.properties}: the cluster that the folders of a home belong to. It
@@ -47,7 +47,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
     try {
       p.load(new StringReader(TextFile.read(file, MAX_BYTES).text()));
       int format = number(p, "format");
-      if (format < 1 || format > ObjectKeys.FORMAT) {
+      if (format < 1 || format > StoragePolicy.FORMAT) {
         throw new IllegalArgumentException(
             "format " + format + ", which this version does not know");
       }

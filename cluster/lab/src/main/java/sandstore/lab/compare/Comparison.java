@@ -23,31 +23,37 @@ public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<St
           + "metadata on 2 of 3 nodes; read: checksums verified; "
           + "ours linearizable";
 
+  private static final String CODED_GUARANTEES =
+      "written: 3 data and 2 parity parts on 5 nodes, each fsynced before the answer; ours also hashes (SHA-256) and fsyncs metadata on 3 of 5 nodes; read: checksums verified";
+
   /** The result, as text and as JSON fields. */
-  public record Table(List<String> text, List<Map<String, Object>> rows) {}
+  public record Table(List<String> text, List<Map<String, Object>> rows, String guarantees) {}
 
   /**
    * Runs the comparison.
    *
    * @param words selects the tasks whose name contains one of them; all tasks if empty
+   * @param coded whether to compare erasure coding instead; it has its own tasks
    */
-  public Table run(List<String> words) throws IOException, InterruptedException {
+  public Table run(List<String> words, boolean coded) throws IOException, InterruptedException {
     List<String> wanted = words.stream().map(w -> w.toLowerCase(Locale.ROOT)).toList();
     List<ComparisonTask> tasks =
         ComparisonRound.TASKS.stream()
             .filter(task -> wanted.isEmpty() || wanted.stream().anyMatch(task.name()::contains))
             .toList();
     Path folder = settings.home().resolve("hdfs-" + ProcessHandle.current().pid());
-    progress.accept("starting HDFS and three nodes");
+    progress.accept("starting HDFS and " + (coded ? "five" : "three") + " nodes");
     List<TaskResult> results;
-    try (StoreSide theirs = HdfsSide.start(settings.java(), hdfs, folder);
-        StoreSide ours = SandstoreSide.start(settings)) {
-      results = new ComparisonRound(ours, theirs, times, progress).run(tasks);
+    try (StoreSide theirs = HdfsSide.start(settings.java(), hdfs, folder, coded);
+        StoreSide ours = SandstoreSide.start(settings, coded)) {
+      ComparisonRound round = new ComparisonRound(ours, theirs, times, progress);
+      results = coded ? round.runCoded() : round.run(tasks);
     }
     List<String> text = new ArrayList<>();
     text.add(TaskResult.HEADER);
     results.forEach(result -> text.add(result.describe()));
-    text.add(GUARANTEES);
-    return new Table(text, results.stream().map(TaskResult::fields).toList());
+    String guarantees = coded ? CODED_GUARANTEES : GUARANTEES;
+    text.add(guarantees);
+    return new Table(text, results.stream().map(TaskResult::fields).toList(), guarantees);
   }
 }

@@ -20,6 +20,7 @@ record ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<Str
 
   private static final double LARGE_WARM_UP_SECONDS = 150;
 
+  private static final double CODED_WARM_UP_SECONDS = 45;
   private static final long MEBI = 1 << 20;
   private static final long MILLIS = 2000;
 
@@ -34,6 +35,22 @@ record ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<Str
           new ComparisonTask("create empty, 64 clients", OperationKind.CREATE, 64, MILLIS, 3.0),
           new ComparisonTask("stat, 16 clients", OperationKind.STAT, 16, MILLIS, 1.0));
 
+  /** Compares stores with the code 3+2, first healthy and then without two nodes. */
+  List<TaskResult> runCoded() throws IOException, InterruptedException {
+    progress.accept("warming up, some 2 minutes");
+    warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), CODED_WARM_UP_SECONDS);
+    List<TaskResult> results = new ArrayList<>();
+    results.add(
+        measure(new ComparisonTask("put 256 MiB, 3+2", OperationKind.PUT, 1, 256 * MEBI, 1)));
+    results.add(
+        measure(new ComparisonTask("get 256 MiB, 3+2", OperationKind.GET, 1, 256 * MEBI, 1)));
+    ours.killTwoNodes();
+    theirs.killTwoNodes();
+    results.add(
+        measure(new ComparisonTask("get, 2 of 5 nodes dead", OperationKind.GET, 1, 256 * MEBI, 1)));
+    return results;
+  }
+
   List<TaskResult> run(List<ComparisonTask> tasks) throws IOException, InterruptedException {
     List<TaskResult> results = new ArrayList<>();
     double both = 2 * (SMALL_WARM_UP_SECONDS + LARGE_WARM_UP_SECONDS);
@@ -41,25 +58,29 @@ record ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<Str
     warmUp(unmeasured(OperationKind.CREATE, 16, MILLIS), SMALL_WARM_UP_SECONDS);
     warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), LARGE_WARM_UP_SECONDS);
     for (ComparisonTask task : tasks) {
-      progress.accept(task.name() + ": warming up");
       prepare(task);
-      warmUp(task, WARM_UP_SECONDS);
-      progress.accept(task.name());
-      List<Trial> ourTrials = new ArrayList<>();
-      List<Trial> theirTrials = new ArrayList<>();
-      for (int i = 0; i <= times; i++) {
-        Trial our = trial(ours, task);
-        Trial their = trial(theirs, task);
-        if (i > 0) {
-          ourTrials.add(our);
-          theirTrials.add(their);
-        }
-      }
-      TaskResult result = new TaskResult(task, ourTrials, theirTrials);
-      progress.accept(result.describe());
-      results.add(result);
+      results.add(measure(task));
     }
     return results;
+  }
+
+  private TaskResult measure(ComparisonTask task) throws IOException, InterruptedException {
+    progress.accept(task.name() + ": warming up");
+    warmUp(task, WARM_UP_SECONDS);
+    progress.accept(task.name());
+    List<Trial> ourTrials = new ArrayList<>();
+    List<Trial> theirTrials = new ArrayList<>();
+    for (int i = 0; i <= times; i++) {
+      Trial our = trial(ours, task);
+      Trial their = trial(theirs, task);
+      if (i > 0) {
+        ourTrials.add(our);
+        theirTrials.add(their);
+      }
+    }
+    TaskResult result = new TaskResult(task, ourTrials, theirTrials);
+    progress.accept(result.describe());
+    return result;
   }
 
   private void warmUp(ComparisonTask task, double seconds)

@@ -9,17 +9,16 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.syntax.UsageException;
 
 /**
  * Controls the driver in {@code lab-shell/hdfs} with lines of text. The driver is a process that
- * starts a namenode and three datanodes, and is their client.
+ * starts a namenode and its datanodes, and is their client.
  */
 final class HdfsSide implements StoreSide {
   private static final String DRIVER = "sandstore.hdfs.HdfsDriver";
-  private static final List<String> NAMES =
-      List.of("namenode", "datanode1", "datanode2", "datanode3");
 
   private final Process driver;
   private final BufferedWriter to;
@@ -38,7 +37,7 @@ final class HdfsSide implements StoreSide {
    * @param built the driver's build folder, with {@code classes/} and {@code libraries}
    * @param folder an empty folder for its data
    */
-  static HdfsSide start(Path java, Path built, Path folder) throws IOException {
+  static HdfsSide start(Path java, Path built, Path folder, boolean coded) throws IOException {
     Path libraries = built.resolve("libraries");
     if (!Files.isRegularFile(libraries)) {
       throw new UsageException(
@@ -47,7 +46,13 @@ final class HdfsSide implements StoreSide {
     Files.createDirectories(folder);
     String classPath = built.resolve("classes") + ":" + Files.readString(libraries).strip();
     Process process =
-        new ProcessBuilder(java.toString(), "-cp", classPath, DRIVER, folder.toString())
+        new ProcessBuilder(
+                java.toString(),
+                "-cp",
+                classPath,
+                DRIVER,
+                folder.toString(),
+                coded ? "coded" : "copies")
             .redirectError(folder.resolve("driver.log").toFile())
             .start();
     HdfsSide side = new HdfsSide(process);
@@ -66,10 +71,18 @@ final class HdfsSide implements StoreSide {
       throw new IOException("HDFS did not start; see " + folder.resolve("driver.log"));
     }
     String[] words = line.split(" ");
-    for (int i = 0; i < NAMES.size(); i++) {
-      pids.put(NAMES.get(i), Long.parseLong(words[i + 1]));
+    for (int i = 1; i < words.length; i++) {
+      pids.put(i == 1 ? "namenode" : "datanode" + (i - 1), Long.parseLong(words[i]));
     }
     pids.put("client", driver.pid());
+  }
+
+  @Override
+  public void killTwoNodes() {
+    for (String name : List.of("datanode1", "datanode2")) {
+      ProcessHandle.of(Objects.requireNonNull(pids.remove(name)))
+          .ifPresent(ProcessHandle::destroyForcibly);
+    }
   }
 
   @Override

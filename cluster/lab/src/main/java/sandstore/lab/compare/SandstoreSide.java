@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
@@ -28,11 +29,18 @@ import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.cluster.NodeEndpoints;
 import sandstore.lab.cluster.UnrecordedClient;
 import sandstore.lab.figures.RandomBytes;
+import sandstore.lab.reply.CommandResult;
+import sandstore.proto.Policy;
+import sandstore.wire.NodeId;
+import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.transport.DaemonThreads;
 
-/** A cluster of three nodes in a home of its own, and a client in this process. */
+/**
+ * A cluster of three nodes, or of five with the code 3+2, in a home of its own, and a client in
+ * this process.
+ */
 final class SandstoreSide implements StoreSide {
-  private static final int NODES = 3;
+
   private static final Call CALL = new Call(Optional.empty(), Duration.ofMinutes(2), false);
 
   private final Lab lab;
@@ -50,15 +58,23 @@ final class SandstoreSide implements StoreSide {
   }
 
   /** Starts the cluster. The home must hold nothing else. */
-  static SandstoreSide start(LabSettings settings) throws IOException, InterruptedException {
+  static SandstoreSide start(LabSettings settings, boolean coded)
+      throws IOException, InterruptedException {
     Lab lab = new LocalLab(settings);
     try {
       lab.lifecycle().reset();
-      ClusterSpec spec = ClusterSpec.withDefaults("raft", NODES);
-      return new SandstoreSide(
-          lab,
+      ClusterSpec spec = ClusterSpec.withDefaults("raft", coded ? 5 : 3);
+      Cluster cluster =
           lab.lifecycle()
-              .up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.BOTH, (done, total, what) -> {}));
+              .up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.BOTH, (done, total, what) -> {});
+      if (coded) {
+        cluster.format().require(StoragePolicy.FORMAT);
+        cluster
+            .client()
+            .policies()
+            .set("/", Policy.newBuilder().setData(3).setParity(2).build(), CALL);
+      }
+      return new SandstoreSide(lab, cluster);
     } catch (Throwable e) {
       lab.close();
       throw e;
@@ -72,6 +88,17 @@ final class SandstoreSide implements StoreSide {
   @Override
   public Map<String, Long> pids() {
     return ResourceUsage.pids(cluster);
+  }
+
+  @Override
+  public void killTwoNodes() throws IOException {
+    var followers =
+        cluster.view().nodeIds(node -> !node.leads()).stream().limit(2).map(NodeId::name);
+    CommandResult killed =
+        lab.run("kill " + followers.collect(Collectors.joining(",")), reply -> {});
+    if (killed.status() != 0) {
+      throw new IOException(killed.message());
+    }
   }
 
   private interface Work {

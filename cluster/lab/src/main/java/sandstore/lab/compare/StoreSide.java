@@ -7,6 +7,9 @@ import java.util.Map;
 interface StoreSide extends AutoCloseable {
   TaskRun run(ComparisonTask task) throws IOException, InterruptedException;
 
+  /** Kills two nodes that store data, and that the metadata does not need. */
+  void killTwoNodes() throws IOException, InterruptedException;
+
   /** Every process whose processor time counts, by name. */
   Map<String, Long> pids();
 

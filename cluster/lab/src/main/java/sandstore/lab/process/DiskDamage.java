@@ -32,7 +32,9 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, Kin
     FLIP,
     /** The second half is cut off. */
     TRUNCATE,
-    DELETE
+    DELETE,
+    /** Some bytes of a chunk are inverted, and its header gets the checksums of the new bytes. */
+    FORGE
   }
 
   DiskDamage(FileFinder files, LongFunction<List<Long>> offsets) {
@@ -108,6 +110,10 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, Kin
     List<Place> done = new ArrayList<>();
     for (Path path : files.in(folder)) {
       String name = folder.relativize(path).toString();
+      if (kind == Kind.FORGE) {
+        done.add(ChunkForgery.forge(path, name));
+        continue;
+      }
       if (kind != Kind.FLIP) {
         done.add(shorten(path, name));
         continue;

@@ -6,6 +6,7 @@ import sandstore.proto.Event;
 import sandstore.proto.NodeJudged;
 import sandstore.proto.NodeStalled;
 import sandstore.proto.RepairAwaits;
+import sandstore.proto.ReplicasReplaced;
 import sandstore.proto.RequestServed;
 import sandstore.proto.RpcAnswered;
 import sandstore.proto.Work;
@@ -103,14 +104,28 @@ public final class EventSentence {
       case CHUNK_STARTED -> fillTemplate("{self} is receiving {id}");
       case CHUNK_STORED -> fillTemplate("{self} stored {id}, {length:byte}");
       case CHUNK_VERIFIED -> fillTemplate("{self} verified {id}");
-      case REPLICA_CORRUPT -> fillTemplate("{self}'s copy of {id} is damaged: {reason}");
-      case REPLICA_REPAIRED -> fillTemplate("{self} repaired its copy of {id} from {from}");
+      case REPLICA_CORRUPT ->
+          fillTemplate(
+              event.getReplicaCorrupt().getId().getFragment() == 0
+                  ? "{self}'s copy of {id} is damaged: {reason}"
+                  : "{id} is damaged on {self}: {reason}");
+      case REPLICA_REPAIRED ->
+          fillTemplate(
+              event.getReplicaRepaired().getId().getFragment() == 0
+                  ? "{self} repaired its copy of {id} from {from}"
+                  : "{self} repaired {id} from {from}");
       case CHUNK_TRASHED -> fillTemplate("{self} put {id} into its trash: {reason}");
       case CHUNK_DELETED -> fillTemplate("{self} deleted {id}");
 
       // The namespace
       case FILE_COMMITTED ->
           fillTemplate(APPLIED + "{path} has {length:byte} in {chunks:chunk}")
+              + switch (event.getFileCommitted().getOrigin()) {
+                case COPIED -> ", as a copy";
+                case RESTORED -> ", restored";
+                case CONVERTED -> ", converted";
+                default -> "";
+              }
               + (event.getFileCommitted().getVersion() > 1
                   ? fillTemplate(", version {version}")
                   : "");
@@ -138,11 +153,17 @@ public final class EventSentence {
 
       // Repair
       case REPAIR_QUEUED ->
-          fillTemplate("{id} has {copies} of {wanted:copy} and is being repaired");
+          fillTemplate(
+              event.getRepairQueued().getId().getFragment() == 0
+                  ? "{id} has {copies} of {wanted:copy} and is being repaired"
+                  : "{id} is being repaired; {copies} of the chunk's fragments can be read");
       case REPAIR_DONE ->
           event.getRepairDone().getFrom().isEmpty()
               ? fillTemplate("{id} is intact on {to}")
-              : fillTemplate("{id} was copied from {from} to {to}");
+              : fillTemplate(
+                  event.getRepairDone().getRebuilt() == 0
+                      ? "{id} was copied from {from} to {to}"
+                      : "{to} computed {id}: it read {bytes:byte} from {from} to get {rebuilt}");
       case REPAIR_PROGRESS -> progress(event.getRepairProgress().getWork());
       case SCRUB_PROGRESS ->
           progress(event.getScrubProgress().getWork()) + fillTemplate(", {work.problems} damaged");
@@ -153,9 +174,16 @@ public final class EventSentence {
               ? fillTemplate(APPLIED + "{node} is draining and gets no new chunks")
               : fillTemplate(APPLIED + "{node} is no longer draining");
       case NODE_DRAINED -> fillTemplate("nothing depends on {node} any more: it may be removed");
-      case GARBAGE_MARKED -> fillTemplate(APPLIED + "{chunks:chunk} marked as garbage");
-      case REPLICAS_REPLACED -> fillTemplate(APPLIED + "{id} is on {replicas_list}");
-      case CHUNK_LOST -> fillTemplate("{id} is lost: its copies on {nodes_list} are all damaged");
+      case GARBAGE_MARKED ->
+          fillTemplate(
+              APPLIED + "{chunks:chunk} marked as garbage[; another file or version keeps {kept}]");
+      case REPLICAS_REPLACED ->
+          fillTemplate(APPLIED + "{id} is on ") + holders(event.getReplicasReplaced());
+      case CHUNK_LOST ->
+          fillTemplate(
+              event.getChunkLost().getCoded()
+                  ? "{id} is lost: too few of its fragments are intact"
+                  : "{id} is lost: its copies on {nodes_list} are all damaged");
 
       // Faults
       case FAULT_SET -> FaultSentences.set(event.getFaultSet());
@@ -255,5 +283,12 @@ public final class EventSentence {
     String left =
         (wait.getMillis() + 999) / 1000 + fillTemplate(" s more before it copies {chunks:chunk}");
     return fillTemplate("{self}: repair waits for {nodes_list} for ") + left;
+  }
+
+  private static String holders(ReplicasReplaced replaced) {
+    int fragment = replaced.getId().getFragment();
+    return fragment < 1 || fragment > replaced.getReplicasCount()
+        ? String.join(", ", replaced.getReplicasList())
+        : replaced.getReplicas(fragment - 1);
   }
 }

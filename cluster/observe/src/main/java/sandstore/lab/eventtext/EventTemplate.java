@@ -75,7 +75,12 @@ record EventTemplate(Event event) {
   private static String plain(Object value) {
     if (value instanceof ChunkId id) {
       String attempt = id.getAttempt() == 0 ? "" : ", attempt " + id.getAttempt();
-      return "chunk " + id.getIndex() + " of upload " + id.getUpload() + attempt;
+      return (id.getFragment() == 0 ? "" : "fragment " + id.getFragment() + " of ")
+          + "chunk "
+          + id.getIndex()
+          + " of upload "
+          + id.getUpload()
+          + attempt;
     }
     return value instanceof List<?> list
         ? list.stream().map(String::valueOf).collect(Collectors.joining(", "))

@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.Redundancy;
 
 /**
  * Draws which nodes have a copy of each chunk. A column is a node. A row is a chunk, or a run of
@@ -41,9 +44,32 @@ public final class PlacementPicture {
     }
   }
 
-  private record Row(int first, int last, long length, List<Mark> marks) {
+  /**
+   * @param stored the bytes after compression; of a run, their sum
+   * @param fragments for each node, the name of its fragment; empty if it has none
+   */
+  private record Row(
+      int first, int last, long length, long stored, List<Mark> marks, List<String> fragments) {
     boolean continuesWith(Row next) {
-      return next.first == last + 1 && next.length == length && next.marks.equals(marks);
+      return next.first == last + 1
+          && next.length == length
+          && next.marks.equals(marks)
+          && next.fragments.equals(fragments);
+    }
+
+    String cell(int node, boolean plain) {
+      String fragment = fragments.get(node);
+      return fragment.isEmpty()
+          ? marks.get(node).drawn(plain)
+          : fragment + (marks.get(node) == Mark.STORED ? "" : marks.get(node).drawn(plain));
+    }
+
+    /** Says to how much of their size the chunks are compressed; empty if they are not. */
+    String compression() {
+      long whole = length * (last - first + 1);
+      return stored == whole
+          ? ""
+          : "compressed to " + Math.max(1, Math.round(100.0 * stored / whole)) + " %";
     }
   }
 
@@ -69,16 +95,37 @@ public final class PlacementPicture {
     lines.add(line("chunk", "bytes", nodes.stream().map(NodeId::name).toList(), names));
     Set<Mark> used = EnumSet.noneOf(Mark.class);
     for (Row row : rows) {
-      used.addAll(row.marks);
+      IntStream.range(0, nodes.size())
+          .filter(n -> row.fragments.get(n).isEmpty() || row.marks.get(n) != Mark.STORED)
+          .forEach(n -> used.add(row.marks.get(n)));
       String range = EventSentence.range(row.first, row.last);
-      List<String> cells = row.marks.stream().map(m -> m.drawn(plain)).toList();
+      List<String> cells = new ArrayList<>();
+      IntStream.range(0, nodes.size()).forEach(n -> cells.add(row.cell(n, plain)));
+      cells.add(row.compression());
       lines.add(line(range, String.valueOf(row.length), cells, names));
     }
+    chunks.stream()
+        .map(Redundancy::of)
+        .filter(Redundancy::isCoded)
+        .distinct()
+        .forEach(code -> lines.add(legend(code)));
     if (!used.isEmpty()) {
       List<String> legend = used.stream().map(m -> m.drawn(plain) + " " + m.meaning).toList();
       lines.add(String.join(", ", legend));
     }
     return List.copyOf(lines);
+  }
+
+  /** {@code 1 2 3 data fragments, P Q parities: any 3 give the chunk}. */
+  private static String legend(Redundancy code) {
+    List<String> names = IntStream.rangeClosed(1, code.nodes(0)).mapToObj(code::label).toList();
+    return "%s data fragments, %s %s (from %s on in events): any %s give the chunk"
+        .formatted(
+            String.join(" ", names.subList(0, code.data())),
+            String.join(" ", names.subList(code.data(), names.size())),
+            code.parity() == 1 ? "parity" : "parities",
+            code.data() + 1,
+            code.data());
   }
 
   /** The same in words, a line for each row: {@code chunk 0..3, 8 bytes, stored: node1, node2}. */
@@ -95,11 +142,19 @@ public final class PlacementPicture {
       List<String> there =
           nodes.stream()
               .filter(n -> row.marks.get(nodes.indexOf(n)) == mark)
-              .map(NodeId::name)
+              .map(
+                  n ->
+                      n.name()
+                          + (row.fragments.get(nodes.indexOf(n)).isEmpty()
+                              ? ""
+                              : " (fragment " + row.fragments.get(nodes.indexOf(n)) + ")"))
               .toList();
       if (!there.isEmpty()) {
         words.add(mark.meaning + ": " + String.join(", ", there));
       }
+    }
+    if (!row.compression().isEmpty()) {
+      words.add(row.compression());
     }
     String range = EventSentence.range(row.first, row.last);
     return "chunk " + range + ", " + EventSentence.count(row.length, "byte") + ", " + words;
@@ -113,10 +168,18 @@ public final class PlacementPicture {
     for (ChunkRef chunk : chunks) {
       int index = chunk.getId().getIndex();
       List<Mark> marks = nodes.stream().map(n -> mark(chunk, n, stored.get(n))).toList();
-      Row row = new Row(index, index, chunk.getLength(), marks);
+      List<String> fragments =
+          nodes.stream()
+              .map(n -> ChunkRefs.idOn(chunk, n.name()).getFragment())
+              .map(f -> f == 0 ? "" : Redundancy.of(chunk).label(f))
+              .toList();
+      Row row =
+          new Row(index, index, ChunkRefs.plainLength(chunk), chunk.getLength(), marks, fragments);
       Row above = rows.isEmpty() ? row : rows.get(rows.size() - 1);
       if (above.continuesWith(row)) {
-        rows.set(rows.size() - 1, new Row(above.first, index, above.length, above.marks));
+        rows.set(
+            rows.size() - 1,
+            new Row(above.first, index, above.length, above.stored + row.stored, marks, fragments));
       } else {
         rows.add(row);
       }
@@ -142,7 +205,8 @@ public final class PlacementPicture {
 
   private static String line(String chunk, String bytes, List<String> cells, int width) {
     StringBuilder line = new StringBuilder(String.format("%-12s %10s", chunk, bytes));
-    cells.forEach(c -> line.append("  ").append(c).append(" ".repeat(width - c.length())));
+    cells.forEach(
+        c -> line.append("  ").append(c).append(" ".repeat(Math.max(0, width - c.length()))));
     return line.toString().stripTrailing();
   }
 }

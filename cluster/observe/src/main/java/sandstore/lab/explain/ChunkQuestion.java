@@ -2,8 +2,10 @@ package sandstore.lab.explain;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -16,6 +18,8 @@ import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
 import sandstore.proto.FileCommitted;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
 
 /** Explains where the copies of a chunk are, and why some are missing. */
 @AutoService(Question.class)
@@ -81,19 +85,43 @@ public final class ChunkQuestion implements Question {
     }
     List<String> intact = new ArrayList<>();
     List<String> gone = new ArrayList<>();
+    Redundancy code = StoragePolicy.of(committed.getPolicy()).redundancy();
+    Set<Integer> fragments = new HashSet<>();
     latest.forEach(
         (node, event) -> {
           String lost = lost(event.event());
           String trouble = lost.isEmpty() ? story.whyUnreachable(node, NodeId.CLIENT) : "";
           if (lost.isEmpty() && trouble.isEmpty()) {
-            intact.add(node.name());
+            int fragment = id(event.event()).getFragment();
+            fragments.add(fragment);
+            intact.add(node.name() + (fragment == 0 ? "" : " (" + code.label(fragment) + ")"));
           } else {
-            gone.add(node + (lost.isEmpty() ? ", which has it, " + trouble : lost));
+            int fragment = id(event.event()).getFragment();
+            String part = fragment == 0 ? "copy" : "fragment " + code.label(fragment);
+            gone.add(
+                node
+                    + (lost.isEmpty()
+                        ? ", which has " + (fragment == 0 ? "it" : part) + ", " + trouble
+                        : lost.replaceFirst("copy", part)));
           }
         });
     String what = "chunk " + index + " of " + committed.getPath();
     if (latest.isEmpty()) {
       return story.answer(what + ": the lab did not see where it was stored");
+    }
+    if (latest.values().stream().anyMatch(e -> id(e.event()).getFragment() != 0)) {
+      gone.add(
+          0,
+          "%s %s: it needs %s of its %s fragments, and %s"
+              .formatted(
+                  what,
+                  fragments.size() < code.data() ? "is unavailable" : "can be read",
+                  code.data(),
+                  code.nodes(0),
+                  intact.isEmpty()
+                      ? "none is there"
+                      : "has " + fragments.size() + ", on " + String.join(", ", intact)));
+      return story.answer(String.join("; ", gone));
     }
     String there =
         intact.isEmpty() ? what + " is unavailable" : what + " is on " + String.join(", ", intact);

@@ -1,14 +1,21 @@
 package sandstore.shell.view.storage;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import sandstore.lab.event.LabEvent;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
+import sandstore.proto.FileCommitted;
+import sandstore.proto.RepairDone;
+import sandstore.shell.reply.Amounts;
 import sandstore.shell.view.draw.Ink;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
 
 /** Which node has which copy of which chunk, by the events so far. */
 final class ChunkMap {
@@ -31,12 +38,21 @@ final class ChunkMap {
   /** One chunk of one upload. */
   static final class Chunk {
     final TreeMap<String, Copy> copies = new TreeMap<>();
+
+    /** Of a coded chunk, the fragment that each node has. */
+    final TreeMap<String, Integer> fragments = new TreeMap<>();
+
     boolean repairing;
+
+    /** What the last repair of a fragment read; empty if there was none. */
+    String rebuilt = "";
   }
 
-  /** One upload: the chunks of one version of one file. */
+  /** One upload: chunks that were written together. Copies of a file share them. */
   static final class Upload {
     final TreeMap<Integer, Chunk> chunks = new TreeMap<>();
+    final Set<String> owners = new LinkedHashSet<>();
+    Redundancy redundancy = Redundancy.DEFAULT;
     String path = "";
     boolean removed;
     long newest;
@@ -59,9 +75,8 @@ final class ChunkMap {
       case CHUNK_TRASHED -> set(at, e.getChunkTrashed().getId(), Copy.TRASHED);
       case CHUNK_DELETED -> deleted(at, e.getChunkDeleted().getId());
       case REPAIR_QUEUED -> chunk(at, e.getRepairQueued().getId()).repairing = true;
-      case REPAIR_DONE -> chunk(at, e.getRepairDone().getId()).repairing = false;
-      case FILE_COMMITTED ->
-          committed(e.getFileCommitted().getUploadsList(), e.getFileCommitted().getPath());
+      case REPAIR_DONE -> repaired(chunk(at, e.getRepairDone().getId()), e.getRepairDone());
+      case FILE_COMMITTED -> committed(e.getFileCommitted());
       case FILE_REMOVED -> removed(e.getFileRemoved().getPath());
       case FILE_RENAMED -> renamed(e.getFileRenamed().getFrom(), e.getFileRenamed().getTo());
       default -> {
@@ -93,28 +108,62 @@ final class ChunkMap {
   }
 
   private void set(LabEvent at, ChunkId id, Copy copy) {
-    chunk(at, id).copies.put(at.event().getNode(), copy);
+    Chunk chunk = chunk(at, id);
+    String node = at.event().getNode();
+    if (copy == Copy.TRASHED
+        && chunk.fragments.getOrDefault(node, id.getFragment()) != id.getFragment()) {
+      return; // the node has another fragment now
+    }
+    chunk.copies.put(node, copy);
+    if (id.getFragment() != 0) {
+      chunk.fragments.put(node, id.getFragment());
+    }
+  }
+
+  private static void repaired(Chunk chunk, RepairDone done) {
+    chunk.repairing = false;
+    if (done.getRebuilt() > 0) {
+      chunk.rebuilt =
+          "repair read "
+              + Amounts.of(done.getBytes(), 0, "bytes")
+              + " for "
+              + Amounts.of(done.getRebuilt(), 0, "bytes");
+    }
   }
 
   private void deleted(LabEvent at, ChunkId id) {
     Chunk chunk = chunk(at, id);
-    chunk.copies.remove(at.event().getNode());
+    if (chunk.fragments.remove(at.event().getNode(), id.getFragment()) || id.getFragment() == 0) {
+      chunk.copies.remove(at.event().getNode());
+    }
     Upload upload = uploads.get(id.getUpload());
     if (upload != null && upload.chunks.values().stream().allMatch(c -> c.copies.isEmpty())) {
       uploads.remove(id.getUpload());
     }
   }
 
+  private void committed(FileCommitted file) {
+    committed(file.getUploadsList(), file.getPath());
+    Redundancy redundancy = StoragePolicy.of(file.getPolicy()).redundancy();
+    file.getUploadsList()
+        .forEach(id -> uploads.computeIfAbsent(id, u -> new Upload()).redundancy = redundancy);
+  }
+
   private void committed(List<String> ids, String path) {
     List<String> before = current.put(path, ids);
     if (before != null) {
-      before.stream().filter(id -> !ids.contains(id)).forEach(this::markRemoved);
+      before.stream().filter(id -> !ids.contains(id)).forEach(id -> disown(id, path));
     }
-    ids.forEach(id -> uploads.computeIfAbsent(id, u -> new Upload()).path = path);
+    for (String id : ids) {
+      Upload upload = uploads.computeIfAbsent(id, u -> new Upload());
+      upload.owners.add(path);
+      upload.path = upload.owners.iterator().next();
+      upload.removed = false;
+    }
   }
 
   private void removed(String path) {
-    take(path).values().forEach(ids -> ids.forEach(this::markRemoved));
+    take(path).forEach((file, ids) -> ids.forEach(id -> disown(id, file)));
   }
 
   /** Removes and returns a file, or all files of a folder. */
@@ -125,14 +174,21 @@ final class ChunkMap {
     return files;
   }
 
-  private void markRemoved(String id) {
+  private void disown(String id, String path) {
     Upload upload = uploads.get(id);
     if (upload != null) {
-      upload.removed = true;
+      upload.owners.remove(path);
+      upload.removed = upload.owners.isEmpty();
+      upload.path = upload.removed ? path : upload.owners.iterator().next();
     }
   }
 
   private void renamed(String from, String to) {
-    take(from).forEach((path, ids) -> committed(ids, to + path.substring(from.length())));
+    take(from)
+        .forEach(
+            (path, ids) -> {
+              ids.forEach(id -> disown(id, path));
+              committed(ids, to + path.substring(from.length()));
+            });
   }
 }

@@ -58,7 +58,7 @@ public final class ChunkSection implements PageSection {
                       node,
                       copy == ChunkMap.Copy.STORED && !ChunksView.runs(view, node)
                           ? "x"
-                          : String.valueOf(copy.glyph)));
+                          : row.sign(node, copy)));
       rows.put(
           ids.get(row.upload()) + "-" + row.first(),
           Map.of(
@@ -72,8 +72,12 @@ public final class ChunkSection implements PageSection {
               row.last(),
               "live",
               row.live(),
-              "repair",
-              row.chunk().repairing,
+              "code",
+              row.isCoded() ? row.amount() : "",
+              "margin",
+              row.margin(),
+              "remark",
+              row.remark(),
               "copies",
               copies));
     }

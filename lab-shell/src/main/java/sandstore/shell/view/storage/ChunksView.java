@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -38,9 +40,48 @@ public final class ChunksView implements View {
   /**
    * Consecutive chunks with the same copies.
    *
-   * @param live complete copies on running nodes
+   * @param live complete copies, or different fragments, on running nodes
    */
-  record Row(Upload upload, int first, int last, Chunk chunk, long live) {}
+  record Row(Upload upload, int first, int last, Chunk chunk, long live) {
+    boolean isCoded() {
+      return !chunk.fragments.isEmpty();
+    }
+
+    /** How many more nodes may fail; negative if too few are left. */
+    long margin() {
+      return live - (isCoded() ? upload.redundancy.needed() : 1);
+    }
+
+    /** The sign for a node's copy. Until the commit, the events do not say which is a parity. */
+    String sign(String node, Copy copy) {
+      int fragment = chunk.fragments.getOrDefault(node, 0);
+      if (fragment == 0 || copy != Copy.STORED) {
+        return String.valueOf(copy.glyph);
+      }
+      return upload.redundancy.isCoded()
+          ? upload.redundancy.label(fragment)
+          : Integer.toString(fragment);
+    }
+
+    /** {@code 3 copies}, or {@code 4 of 3+2}. */
+    String amount() {
+      if (!isCoded()) {
+        return live + (live == 1 ? " copy" : " copies");
+      }
+      return upload.redundancy.isCoded()
+          ? live + " of " + upload.redundancy.describe(0)
+          : EventSentence.count(live, "fragment");
+    }
+
+    /** About repair and sharing; empty if there is nothing to say. */
+    String remark() {
+      return Stream.of(
+              chunk.repairing ? "repair queued" : chunk.rebuilt,
+              upload.owners.size() > 1 ? "shared by " + upload.owners.size() + " files" : "")
+          .filter(text -> !text.isEmpty())
+          .collect(Collectors.joining(", "));
+    }
+  }
 
   @Override
   public Info info() {
@@ -59,12 +100,15 @@ public final class ChunksView implements View {
     return List.of(
         new LegendEntry("0..3", "chunks 0 to 3 of the file, which are on the same nodes"),
         new LegendEntry("●", "a complete copy"),
+        new LegendEntry(
+            "1 2 P Q", "fragments of a coded chunk: data have numbers, parities letters"),
         new LegendEntry("~", "a copy that is being written"),
         new LegendEntry("!", "a damaged copy: its checksum is wrong"),
         new LegendEntry("x", "a copy on a node that does not run"),
         new LegendEntry("○", "deleted: in the node's trash for a while"),
         new LegendEntry("·", "no copy"),
         new LegendEntry("3 copies", "complete copies on nodes that run"),
+        new LegendEntry("4 of 3+2", "fragments on nodes that run; any 3 of the 5 give the chunk"),
         new LegendEntry("██░░", "the node's bytes, compared with the fullest node"));
   }
 
@@ -73,7 +117,14 @@ public final class ChunksView implements View {
     ClusterView view = moment.view();
     Canvas inside = canvas.panel("Chunks");
     int nodes = view.nodes().size();
-    int label = Math.max(18, Math.min(44, inside.width() - nodes * NODE - 10));
+    List<Row> rows = rows(moment);
+    int remarks =
+        rows.stream()
+            .filter(r -> !r.chunk().repairing)
+            .mapToInt(r -> r.remark().length())
+            .max()
+            .orElse(0);
+    int label = Math.max(18, Math.min(44, inside.width() - nodes * NODE - 10 - remarks));
     List<NodeView> all = List.copyOf(view.nodes().values());
     long most = Math.max(1, all.stream().mapToLong(NodeView::chunkBytes).max().orElse(1));
     inside.text(0, 0, counts(view), Ink.DIM);
@@ -92,7 +143,6 @@ public final class ChunksView implements View {
     inside.text(0, 3, "bytes", Ink.DIM);
     inside.text(0, 4, "share of fullest", Ink.DIM);
     inside.row(5, '─', Ink.FRAME);
-    List<Row> rows = rows(moment);
     int room = inside.height() - 6;
     int skip = Math.max(0, Math.min(options.down(), rows.size() - room));
     for (int i = 0; i < room && skip + i < rows.size(); i++) {
@@ -116,7 +166,11 @@ public final class ChunksView implements View {
               : "all chunks were stored before the saved events:   :chunks FILE   shows them";
       inside.fitted(0, 7, says, inside.width(), Ink.DIM);
     }
-    canvas.footer("● stored  ~ writing  ! corrupt  x on a dead node  ○ trash  · none");
+    String stored =
+        rows.stream().anyMatch(Row::isCoded)
+            ? "● copy  1 data  P parity  ~ writing  ! corrupt  x dead"
+            : "● stored  ~ writing  ! corrupt  x on a dead node";
+    canvas.footer(stored + "  ○ trash  · none");
   }
 
   private static String counts(ClusterView view) {
@@ -142,6 +196,8 @@ public final class ChunksView implements View {
         if (run != null
             && run.last() + 1 == c.getKey()
             && run.chunk().copies.equals(chunk.copies)
+            && run.chunk().fragments.equals(chunk.fragments)
+            && run.chunk().rebuilt.equals(chunk.rebuilt)
             && run.chunk().repairing == chunk.repairing) {
           run = new Row(upload, run.first(), c.getKey(), run.chunk(), run.live());
           rows.set(rows.size() - 1, run);
@@ -153,7 +209,7 @@ public final class ChunksView implements View {
     }
     rows.sort(
         Comparator.comparing((Row r) -> r.upload().removed)
-            .thenComparingLong(Row::live)
+            .thenComparingLong(Row::margin)
             .thenComparingLong(r -> -r.upload().newest)
             .thenComparingInt(Row::first));
     return rows;
@@ -163,6 +219,12 @@ public final class ChunksView implements View {
   private static long live(ClusterView view, Chunk chunk) {
     return chunk.copies.entrySet().stream()
         .filter(e -> e.getValue() == Copy.STORED && runs(view, e.getKey()))
+        .map(
+            e ->
+                chunk.fragments.containsKey(e.getKey())
+                    ? String.valueOf(chunk.fragments.get(e.getKey()))
+                    : e.getKey())
+        .distinct()
         .count();
   }
 
@@ -172,7 +234,7 @@ public final class ChunksView implements View {
 
   private static void row(Canvas canvas, int y, Row row, ClusterView view, int label) {
     String chunks = row.first() == row.last() ? "" + row.first() : row.first() + ".." + row.last();
-    Ink ink = row.upload().removed ? Ink.DIM : row.live() < 2 ? Ink.WARN : Ink.PLAIN;
+    Ink ink = row.upload().removed ? Ink.DIM : row.margin() < 1 ? Ink.WARN : Ink.PLAIN;
     canvas.fitted(0, y, file(row.upload()), label - chunks.length() - 2, ink);
     canvas.textTo(label - 1, y, chunks, Ink.DIM);
     int i = 0;
@@ -184,13 +246,12 @@ public final class ChunksView implements View {
       } else if (copy == Copy.STORED && !runs(view, node.name())) {
         canvas.put(x, y, 'x', Ink.BAD);
       } else {
-        canvas.put(x, y, copy.glyph, copy.ink);
+        canvas.text(x, y, row.sign(node.name(), copy), copy.ink);
       }
     }
-    String copies = row.live() + (row.live() == 1 ? " copy" : " copies");
-    String repair = row.chunk().repairing ? " repair queued" : "";
     int x = label + view.nodes().size() * NODE;
-    canvas.fitted(x, y, copies + repair, canvas.width() - x, row.live() < 2 ? Ink.WARN : Ink.DIM);
+    String says = (row.amount() + " " + row.remark()).strip();
+    canvas.fitted(x, y, says, canvas.width() - x, row.margin() < 1 ? Ink.WARN : Ink.DIM);
   }
 
   static String file(Upload upload) {
@@ -215,8 +276,14 @@ public final class ChunksView implements View {
           row.first() == row.last()
               ? "chunk " + row.first()
               : "chunks " + row.first() + " to " + row.last();
-      String copies = row.live() + (row.live() == 1 ? " complete copy" : " complete copies");
-      String repair = row.chunk().repairing ? ", repair is queued" : "";
+      String copies =
+          row.isCoded()
+              ? EventSentence.count(row.live(), "fragment")
+              : row.live() + (row.live() == 1 ? " complete copy" : " complete copies");
+      String repair =
+          row.remark().isEmpty()
+              ? ""
+              : ", " + row.remark().replace("repair queued", "repair is queued");
       lines.add(
           "%s, %s: %s on running nodes%s.".formatted(file(row.upload()), chunks, copies, repair));
     }

@@ -4,6 +4,9 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,9 +21,12 @@ import sandstore.lab.process.DiskDamage;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.ChunkRef;
 import sandstore.proto.Manifest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.Redundancy;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -35,6 +41,7 @@ import sandstore.wire.chunk.ChunkKey;
       "",
       "  corrupt node2 /big.iso",
       "  corrupt node2 0123456789abcdef-0-0",
+      "  corrupt node2 /big.iso --fragment P --how forge",
       "  corrupt node2 log; restart node2",
       "  corrupt node2 meta --how delete"
     })
@@ -51,8 +58,15 @@ public final class Corrupt implements LabCommand {
   @Option(
       names = "--how",
       paramLabel = "HOW",
-      description = "flip some bytes, truncate the file by half, or delete it (flip)")
+      description =
+          "flip some bytes, truncate the file by half, delete it, or forge a chunk: flip bytes and adjust its own checksums (flip)")
   private DiskDamage.Kind how = DiskDamage.Kind.FLIP;
+
+  @Option(
+      names = "--fragment",
+      paramLabel = "NAME",
+      description = "of a coded file: only where the node has this fragment, such as 2 or P")
+  private @Nullable String fragment;
 
   @Mixin private ReadOptions options = new ReadOptions();
 
@@ -63,6 +77,11 @@ public final class Corrupt implements LabCommand {
     String detected =
         "detected when " + node + " starts: " + (exited ? "start " : "restart ") + node;
     String hint = "up raft has all three";
+    if ((how == DiskDamage.Kind.FORGE || fragment != null)
+        && Set.of("log", "meta", "snapshot").contains(what)) {
+      throw new UsageException(
+          "--how forge and --fragment are for chunks", "corrupt " + node + " " + what);
+    }
     DiskDamage damage;
     switch (what) {
       case "log" -> damage = DiskDamage.log();
@@ -72,16 +91,26 @@ public final class Corrupt implements LabCommand {
         hint = "snapshot " + node + " makes one";
       }
       default -> {
-        damage = DiskDamage.chunks(chunks(context));
+        damage = DiskDamage.chunks(chunks(context, node));
         hint = "chunks FILE shows which nodes have it";
-        detected = "detected when a client or the scrubber reads the chunk there";
+        detected =
+            how == DiskDamage.Kind.FORGE
+                ? "its own checksums fit; only the checksum in the metadata can reveal it"
+                : "detected when a client or the scrubber reads the chunk there";
       }
     }
     List<DiskDamage.Place> places = context.cluster().disks().corrupt(node, damage.withKind(how));
     if (places.isEmpty()) {
-      throw new UsageException(node + " has no " + what + " on its disk", hint);
+      throw new UsageException(
+          node
+              + " has no "
+              + (fragment == null ? "" : "fragment " + Style.sanitize(fragment) + " of ")
+              + what
+              + " on its disk",
+          hint);
     }
-    String done = how == DiskDamage.Kind.FLIP ? "flipped" : "removed";
+    String done =
+        how == DiskDamage.Kind.FLIP || how == DiskDamage.Kind.FORGE ? "flipped" : "removed";
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
     for (DiskDamage.Place place : places) {
@@ -95,13 +124,25 @@ public final class Corrupt implements LabCommand {
   }
 
   /** The chunk of this id, or all chunks of this file. */
-  private List<ChunkKey> chunks(CommandContext context) throws InterruptedException {
+  private List<ChunkKey> chunks(CommandContext context, NodeId node) throws InterruptedException {
     if (ChunkKey.isName(what)) {
-      return List.of(ChunkKey.parse(what));
+      ChunkKey key = ChunkKey.parse(what);
+      return key.fragment() != 0
+          ? List.of(key)
+          : IntStream.rangeClosed(0, ChunkKey.MAX_FRAGMENT).mapToObj(key::withFragment).toList();
     }
     StoreClient client = context.cluster().client();
     Manifest manifest =
         client.manifest(RemoteFiles.path(what), options.call(context)).getManifest();
-    return manifest.getChunksList().stream().map(c -> ChunkKey.of(c.getId())).toList();
+    List<ChunkKey> keys = new ArrayList<>();
+    for (ChunkRef chunk : manifest.getChunksList()) {
+      ChunkKey key = ChunkKey.of(ChunkRefs.idOn(chunk, node.name()));
+      if (fragment == null
+          || (key.fragment() != 0
+              && Redundancy.of(chunk).label(key.fragment()).equalsIgnoreCase(fragment))) {
+        keys.add(key);
+      }
+    }
+    return keys;
   }
 }

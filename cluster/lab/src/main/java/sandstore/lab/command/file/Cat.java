@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,6 +22,7 @@ import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.proto.FileInfo;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -45,6 +47,13 @@ public final class Cat implements LabCommand {
       description = "only these bytes, as in 0-99, 1MiB-, or -100 (the last hundred)")
   private Range range = Range.WHOLE;
 
+  @Option(
+      names = "--version",
+      paramLabel = "N",
+      converter = Quantities.AsVersion.class,
+      description = "an older version; ls --versions lists them")
+  private @Nullable Long version;
+
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
@@ -52,17 +61,24 @@ public final class Cat implements LabCommand {
     String path = RemoteFiles.path(remote);
     StoreClient client = context.cluster().client();
     Call call = options.call(context);
-    long length = client.stat(path, call).getInfo().getLength();
+    FileInfo file =
+        version == null
+            ? client.stat(path, call).getInfo()
+            : client.versions().manifest(path, version, call).getManifest().getInfo();
+    long length = file.getLength();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    if (!range.equals(Range.WHOLE)) {
-      Range shown = new Range(range.offset(), Math.min(range.length(), MAX_BYTES));
-      client.getRange(path, shown, bytes, Optional.empty(), call, Progress.NONE);
-    } else if (length <= MAX_BYTES) {
-      client.get(path, bytes, Optional.empty(), call, Progress.NONE);
-    } else {
+    boolean whole = range.equals(Range.WHOLE);
+    Range shown = whole ? range : new Range(range.offset(), Math.min(range.length(), MAX_BYTES));
+    if (whole && length > MAX_BYTES) {
       throw new UsageException(
           path + " has " + Quantities.bytes(length) + "; cat shows 1 MiB at most",
           "get " + path + ", or a part: cat --range 0-999 " + path);
+    } else if (version != null) {
+      client.versions().get(path, version, shown, bytes, Optional.empty(), call, Progress.NONE);
+    } else if (whole) {
+      client.get(path, bytes, Optional.empty(), call, Progress.NONE);
+    } else {
+      client.getRange(path, shown, bytes, Optional.empty(), call, Progress.NONE);
     }
     String text = bytes.toString(StandardCharsets.UTF_8);
     List<String> lines = text.lines().map(Style::sanitize).toList();

@@ -18,6 +18,7 @@ import sandstore.client.Range;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.syntax.UsageException;
@@ -64,6 +65,13 @@ public final class Get implements LabCommand {
   @Option(names = "--sha256", description = "verify the SHA-256 of a large file, too")
   private boolean hashed;
 
+  @Option(
+      names = "--version",
+      paramLabel = "N",
+      converter = Quantities.AsVersion.class,
+      description = "an older version; ls --versions lists them")
+  private @Nullable Long version;
+
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
@@ -76,12 +84,23 @@ public final class Get implements LabCommand {
     TransferReport report = new TransferReport(context, "get " + path);
     FileInfo info;
     try (LocalTarget target = LocalTarget.open(to, context)) {
-      long length = client.stat(path, options.call(context)).getInfo().getLength();
-      Call call = options.call(context, length);
-      info =
-          range.equals(Range.WHOLE)
-              ? client.get(path, target.stream(), source, hashed ? call.withHash() : call, report)
-              : client.getRange(path, range, target.stream(), source, call, report);
+      FileInfo file =
+          version == null
+              ? client.stat(path, options.call(context)).getInfo()
+              : client
+                  .versions()
+                  .manifest(path, version, options.call(context))
+                  .getManifest()
+                  .getInfo();
+      Call plain = options.call(context, file.getLength());
+      Call call = hashed ? plain.withHash() : plain;
+      if (version != null) {
+        info = client.versions().get(path, version, range, target.stream(), source, call, report);
+      } else if (range.equals(Range.WHOLE)) {
+        info = client.get(path, target.stream(), source, call, report);
+      } else {
+        info = client.getRange(path, range, target.stream(), source, call, report);
+      }
       target.finish();
     }
     Map<String, Object> fields = RemoteFiles.fields(info);

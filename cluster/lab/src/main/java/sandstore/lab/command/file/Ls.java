@@ -29,6 +29,7 @@ import sandstore.proto.ListResponse;
       "",
       "  ls",
       "  ls /images",
+      "  ls --versions /notes",
       "  ls /images --after cat-0999.png --limit 1000"
     })
 public final class Ls implements LabCommand {
@@ -50,11 +51,20 @@ public final class Ls implements LabCommand {
       description = "only names after this one, in the order of their characters")
   private String after = "";
 
+  @Option(
+      names = "--versions",
+      description = "list the versions of a file, or the older and removed files below a folder")
+  private boolean versions;
+
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(remote);
+    if (versions) {
+      VersionListing.show(context, path, after, limit, options.call(context));
+      return;
+    }
     StoreClient client = context.cluster().client();
     List<FileInfo> entries = new ArrayList<>();
     String last = after;

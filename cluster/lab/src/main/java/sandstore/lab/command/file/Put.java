@@ -12,14 +12,18 @@ import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.cluster.HomeFormat;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.command.shared.StorageOptions;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
+import sandstore.proto.Policy;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -33,6 +37,7 @@ import sandstore.wire.DefiniteFailure;
       "",
       "  put big.iso",
       "  put big.iso /images/",
+      "  put big.iso --code 3+2 --compress",
       "  put --text hello /greeting",
       "  put --text hello /greeting --if-etag none"
     })
@@ -61,6 +66,7 @@ public final class Put implements LabCommand {
       description = "only if the file has this etag; none: only if there is no file")
   private @Nullable Long ifEtag;
 
+  @Mixin private StorageOptions storage = new StorageOptions();
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
@@ -113,7 +119,13 @@ public final class Put implements LabCommand {
     long length = source.length();
     Call call = options.call(context, length, false);
     StoreClient client = context.cluster().client();
-    FileInfo info = client.put(source.stream(), length, path, ifEtag, call, report);
+    Policy changes = storage.changes(context.cluster().spec());
+    HomeFormat format = context.cluster().format();
+    if (!StoragePolicy.of(changes).isDefault() && !format.has(StoragePolicy.FORMAT)) {
+      var unused = client.stat(RemoteFiles.parent(path), call); // a typo must not change the format
+      format.require(StoragePolicy.FORMAT);
+    }
+    FileInfo info = client.put(source.stream(), length, path, ifEtag, changes, call, report);
     report.uploaded("put", info, source.remark());
   }
 }

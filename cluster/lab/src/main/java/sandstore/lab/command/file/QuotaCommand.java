@@ -23,7 +23,8 @@ import sandstore.proto.Quota;
     description = "Shows or sets the limits of a folder and all below it.",
     footer = {
       "An operation that would exceed a limit fails; existing files stay. Bytes are those of",
-      "files, not of their replicas. The command removes a limit that it does not name.",
+      "files, whatever copies, codes, compression and sharing make of them. An older version adds",
+      "the chunks that no newer one has. The command removes a limit that it does not name.",
       "",
       "  quota /images",
       "  quota /images --files 1000 --bytes 2GiB",

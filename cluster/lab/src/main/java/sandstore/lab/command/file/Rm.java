@@ -6,17 +6,27 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.proto.RemoveVersions;
+import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
 @Command(
     name = "rm",
     headerHeading = "Files",
     description = "Removes a file or an empty folder of the store.",
-    footer = {"  rm /big.iso", "  rm -r /images"})
+    footer = {
+      "In a folder that keeps versions, restore brings back what you removed.",
+      "",
+      "  rm /big.iso",
+      "  rm -r /images",
+      "  rm --versions /notes/secret",
+      "  rm -r --older /notes"
+    })
 public final class Rm implements LabCommand {
   @Parameters(paramLabel = "REMOTE", description = "path in the store")
   private String remote = "";
@@ -26,12 +36,32 @@ public final class Rm implements LabCommand {
       description = "remove a folder with all that is in it")
   private boolean recursive;
 
+  @Option(names = "--versions", description = "delete it and all its older versions for good")
+  private boolean versions;
+
+  @Option(names = "--older", description = "delete only its older versions, for good")
+  private boolean older;
+
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(remote);
-    context.cluster().client().remove(path, recursive, options.call(context));
-    context.result("rm", Map.of("path", path), "removed " + path);
+    StoreClient client = context.cluster().client();
+    boolean anyKept = context.cluster().format().has(StoragePolicy.FORMAT);
+    if ((versions || older) && anyKept) {
+      var remove =
+          RemoveVersions.newBuilder().setPath(path).setRecursive(recursive).setCurrent(!older);
+      client.versions().remove(remove.build(), options.call(context));
+    } else if (older) {
+      var unused = client.stat(path, options.call(context));
+    } else {
+      client.remove(path, recursive, options.call(context));
+    }
+    String done =
+        older
+            ? path + " has no older versions now"
+            : "removed " + path + (versions ? " and all its versions" : "");
+    context.result("rm", Map.of("path", path), done);
   }
 }

@@ -12,13 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.figures.SampleKind;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -26,7 +27,7 @@ import sandstore.lab.syntax.UsageException;
     name = "sample",
     headerHeading = "Files",
     description = "Makes a local file to play with. The same size gives the same bytes.",
-    footer = {"  sample 20MiB", "  sample 300MB big.bin"})
+    footer = {"  sample 20MiB", "  sample 300MB big.bin", "  sample 2MiB access.log --kind text"})
 public final class Sample implements LabCommand {
   private static final int BLOCK_BYTES = 1 << 16;
 
@@ -44,8 +45,16 @@ public final class Sample implements LabCommand {
       description = "its name; the default is sample.bin")
   private String name = "sample.bin";
 
+  @Option(names = "--kind", paramLabel = "KIND", description = "noise, text or zip (noise)")
+  private SampleKind kind = SampleKind.NOISE;
+
   @Override
   public void run(CommandContext context) throws IOException, InterruptedException {
+    if (kind == SampleKind.ZIP
+        && (size < SampleKind.MIN_ZIP_BYTES || size > SampleKind.MAX_ZIP_BYTES)) {
+      throw new UsageException(
+          "a sample zip has 64 KiB to 256 MiB", "sample 2MiB logs.zip --kind zip");
+    }
     Path file = context.local(name);
     if (!Files.exists(file)) {
       make(context, file);
@@ -92,20 +101,15 @@ public final class Sample implements LabCommand {
     return sample.hash().equals(MoreFiles.asByteSource(file).hash(Hashing.sha256()));
   }
 
-  /** Writes pseudo-random bytes; the size is the seed. */
   private void write(CommandContext context, OutputStream out, Path file)
       throws IOException, InterruptedException {
-    SplittableRandom random = new SplittableRandom(size);
-    byte[] block = new byte[BLOCK_BYTES];
-    for (long done = 0; done < size; done += BLOCK_BYTES) {
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
-      random.nextBytes(block);
-      out.write(block, 0, (int) Math.min(BLOCK_BYTES, size - done));
-      if (done % (64L * BLOCK_BYTES) == 0) {
-        context.progress("sample " + file.getFileName(), done, size, "bytes", "");
-      }
-    }
+    kind.write(
+        size,
+        out,
+        done -> {
+          if (done / BLOCK_BYTES % 64 == 0) {
+            context.progress("sample " + file.getFileName(), done, size, "bytes", "");
+          }
+        });
   }
 }

@@ -14,9 +14,11 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.command.shared.StorageText;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ReadStamp;
 import sandstore.proto.StatResponse;
+import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -43,6 +45,11 @@ public final class Stat implements LabCommand {
       Instant modified = Instant.ofEpochMilli(info.getModifiedMillis());
       String chunkSize = Quantities.bytes(info.getChunkSize());
       text.add("etag " + info.getEtag() + ", modified " + modified + ", chunks of " + chunkSize);
+      if (info.hasPolicy()) {
+        StoragePolicy policy = StoragePolicy.of(info.getPolicy());
+        text.add("stored by the policy: " + StorageText.describe(policy, context.cluster().spec()));
+        fields.put("policy", StorageText.fields(policy, context.cluster().spec()));
+      }
       if (!info.getSha256().isEmpty()) {
         text.add("sha256 " + fields.get("sha256"));
       }

@@ -1,6 +1,8 @@
 package sandstore.lab.command.file;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -8,10 +10,18 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
+import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.reply.Style;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.ChunkRef;
 import sandstore.proto.FileInfo;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
 
 /** Reports the progress of a transfer, at most every 50 ms, and its result. */
 final class TransferReport implements Progress {
@@ -26,6 +36,7 @@ final class TransferReport implements Progress {
   private long reported;
   private long moved;
   private OptionalInt copies = OptionalInt.empty();
+  private List<ChunkRef> chunks = List.of();
 
   TransferReport(CommandContext context, String task) {
     this.context = context;
@@ -47,6 +58,11 @@ final class TransferReport implements Progress {
     copies = OptionalInt.of(fewest);
   }
 
+  @Override
+  public synchronized void storedAs(List<ChunkRef> stored) {
+    chunks = stored;
+  }
+
   /**
    * Replies with the stored file, and warns if a chunk has too few copies so far.
    *
@@ -59,7 +75,9 @@ final class TransferReport implements Progress {
     fields.put("seconds", seconds());
     int replicas = context.cluster().spec().replicas();
     copies.ifPresent(c -> fields.put("copies", c));
-    if (copies.orElse(replicas) < replicas) {
+    if (info.hasPolicy() && !chunks.isEmpty()) {
+      describeStorage(info, text, fields);
+    } else if (copies.orElse(replicas) < replicas) {
       String nodes = Quantities.count(copies.getAsInt(), "node", "nodes");
       text.add(
           Style.WARN.of("on " + nodes + " so far, of " + replicas + ": repair makes the others"));
@@ -69,6 +87,31 @@ final class TransferReport implements Progress {
       fields.put("remark", remark);
     }
     context.result(kind, fields, text);
+  }
+
+  private void describeStorage(FileInfo info, List<String> text, Map<String, Object> fields) {
+    ClusterSpec spec = context.cluster().spec();
+    StoragePolicy policy = StoragePolicy.of(info.getPolicy());
+    text.add(StorageText.asStored(policy, chunks, spec) + ": " + StorageText.cost(chunks, spec));
+    ChunkRef worst = Collections.min(chunks, Comparator.comparingInt(TransferReport::survives));
+    ClusterView view = context.view();
+    int metadata = StorageText.metadataSurvives(view, node -> view.hasNode(node, NodeView::alive));
+    int wanted = Redundancy.of(worst).nodes(spec.replicas());
+    int have = ChunkRefs.nodes(worst).size();
+    if (have < wanted) {
+      text.add(
+          Style.WARN.of(
+              "%s of %s %s so far; repair makes the others when it has nodes for them"
+                  .formatted(have, wanted, worst.getData() > 1 ? "fragments" : "copies")));
+    }
+    text.add("it now " + StorageText.promise(survives(worst), metadata, view));
+    fields.put("policy", StorageText.fields(policy, spec));
+    fields.put("storedBytes", StorageText.storedBytes(chunks));
+    fields.put("survivesNodes", Math.min(survives(worst), metadata));
+  }
+
+  private static int survives(ChunkRef chunk) {
+    return ChunkRefs.nodes(chunk).size() - Redundancy.of(chunk).needed();
   }
 
   double seconds() {

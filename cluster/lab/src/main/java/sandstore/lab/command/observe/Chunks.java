@@ -1,11 +1,13 @@
 package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,22 +15,30 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.eventtext.PlacementPicture;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.ChunkOwner;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
 import sandstore.proto.FileInfo;
+import sandstore.proto.Manifest;
 import sandstore.proto.ManifestResponse;
+import sandstore.proto.OwnersResponse;
 import sandstore.proto.StatChunksRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -38,6 +48,7 @@ import sandstore.wire.chunk.FaultTolerance;
     footer = {"  chunks", "  chunks /big.iso"})
 public final class Chunks implements LabCommand {
   private static final int CHUNKS_PER_REQUEST = 1000;
+  private static final int NAMED_OWNERS = 12;
 
   @Parameters(paramLabel = "REMOTE", arity = "0..1", description = "a file in the store")
   private @Nullable String remote;
@@ -83,26 +94,101 @@ public final class Chunks implements LabCommand {
     Map<NodeId, Map<ChunkKey, ChunkState.Condition>> found = new HashMap<>();
     view.running().forEach(n -> found.put(n.id(), conditions(cluster, n.id(), chunks)));
     FaultToleranceText toleranceText = new FaultToleranceText(view);
-    FaultTolerance tolerance =
-        toleranceText.of(chunks.stream().map(c -> stored(c, found)).toList());
-    String headline = RemoteFiles.describe(info) + ": " + toleranceText.words(tolerance);
+    FaultTolerance tolerance = toleranceText.of(chunks, c -> stored(c, found));
+    boolean coded = chunks.stream().anyMatch(c -> c.getData() > 1);
+    String headline = RemoteFiles.describe(info) + ": " + toleranceText.words(tolerance, coded);
+    Map<String, Object> fields = RemoteFiles.fields(info);
+    List<String> storage =
+        cluster.format().has(StoragePolicy.FORMAT)
+            ? storage(context, answer.getManifest(), tolerance, fields)
+            : List.of();
     String source =
         "list of chunks as of log entry %s, answered by %s"
             .formatted(answer.getStamp().getAppliedIndex(), answer.getStamp().getNode());
 
     List<NodeId> nodes = List.copyOf(view.nodes().keySet());
     List<String> text = new ArrayList<>(List.of(headline));
+    text.addAll(storage);
     text.addAll(PlacementPicture.draw(chunks, nodes, found, false));
     text.add(Style.DIM.of(source));
     List<String> sentences = new ArrayList<>(List.of(headline));
+    sentences.addAll(storage);
     sentences.addAll(PlacementPicture.describe(chunks, nodes, found));
     sentences.add(source);
-    Map<String, Object> fields = RemoteFiles.fields(info);
     fields.put("appliedIndex", answer.getStamp().getAppliedIndex());
-    fields.putAll(toleranceText.fields(tolerance));
+    fields.putAll(toleranceText.fields(tolerance, coded));
     fields.put("sentences", sentences);
     fields.put("placement", chunks.stream().map(c -> placement(c, found)).toList());
     context.result("chunks", fields, text);
+  }
+
+  /** Says what the file's policy costs and promises, and which files share its chunks. */
+  private List<String> storage(
+      CommandContext context, Manifest file, FaultTolerance tolerance, Map<String, Object> fields)
+      throws InterruptedException {
+    List<String> text = new ArrayList<>();
+    List<ChunkRef> chunks = file.getChunksList();
+    if (file.getInfo().hasPolicy() && !chunks.isEmpty()) {
+      ClusterSpec spec = context.cluster().spec();
+      StoragePolicy policy = StoragePolicy.of(file.getInfo().getPolicy());
+      text.add(StorageText.asStored(policy, chunks, spec) + ": " + StorageText.cost(chunks, spec));
+      ClusterView view = context.view();
+      int metadata =
+          StorageText.metadataSurvives(view, node -> view.hasNode(node, NodeView::alive));
+      if (metadata < tolerance.nodes()) {
+        text.add(
+            Style.WARN.of(
+                "with its metadata, it " + StorageText.promise(tolerance.nodes(), metadata, view)));
+      }
+      fields.put("policy", StorageText.fields(policy, spec));
+      fields.put("storedBytes", StorageText.storedBytes(chunks));
+    }
+    OwnersResponse owners =
+        context
+            .cluster()
+            .client()
+            .versions()
+            .owners(file.getInfo().getPath(), options.call(context));
+    if (owners.getFiles() + owners.getOlderVersions() > 1) {
+      text.add(sharing(owners, chunks.size()));
+    }
+    fields.put(
+        "sharedBy",
+        owners.getOwnersList().stream()
+            .map(
+                o ->
+                    Map.of(
+                        "path",
+                        o.getPath(),
+                        "olderVersion",
+                        o.getOlderVersion(),
+                        "chunks",
+                        o.getChunks()))
+            .toList());
+    return text;
+  }
+
+  /** {@code shared by 3 files: /a, /b, /c (2 chunks)}. */
+  private static String sharing(OwnersResponse owners, int chunks) {
+    StringJoiner names = new StringJoiner(", ");
+    for (ChunkOwner owner : Iterables.limit(owners.getOwnersList(), NAMED_OWNERS)) {
+      names.add(
+          Style.sanitize(owner.getPath())
+              + (owner.getOlderVersion() == 0 ? "" : " version " + owner.getOlderVersion())
+              + (owner.getChunks() == chunks
+                  ? ""
+                  : " (" + Quantities.count(owner.getChunks(), "chunk", "chunks") + ")"));
+    }
+    long more = owners.getFiles() + owners.getOlderVersions() - NAMED_OWNERS;
+    return "shared by "
+        + Quantities.count(owners.getFiles(), "file", "files")
+        + (owners.getOlderVersions() == 0
+            ? ""
+            : " and "
+                + Quantities.count(owners.getOlderVersions(), "older version", "older versions"))
+        + ": "
+        + names
+        + (more > 0 ? " and " + more + " more" : "");
   }
 
   /** The condition of each chunk on a node, as the node reports it. */
@@ -111,9 +197,9 @@ public final class Chunks implements LabCommand {
     Map<ChunkKey, ChunkState.Condition> conditions = new HashMap<>();
     for (List<ChunkRef> part : Lists.partition(chunks, CHUNKS_PER_REQUEST)) {
       StatChunksRequest.Builder request = StatChunksRequest.newBuilder();
-      part.forEach(c -> request.addIds(c.getId()));
+      part.forEach(c -> request.addIds(ChunkRefs.idOn(c, node.name())));
       var states = cluster.calls().chunks(node).stat(request.build()).getStatesList();
-      states.forEach(s -> conditions.put(ChunkKey.of(s.getId()), s.getCondition()));
+      states.forEach(s -> conditions.put(ChunkKey.of(s.getId()).whole(), s.getCondition()));
     }
     return conditions;
   }
@@ -121,10 +207,18 @@ public final class Chunks implements LabCommand {
   private static Map<String, Object> placement(
       ChunkRef chunk, Map<NodeId, Map<ChunkKey, ChunkState.Condition>> found) {
     return Map.of(
-        "chunk", ChunkKey.of(chunk.getId()).toString(),
-        "length", chunk.getLength(),
-        "replicas", List.copyOf(chunk.getReplicasList()),
-        "stored", NodeText.names(stored(chunk, found)));
+        "chunk",
+        ChunkKey.of(chunk.getId()).toString(),
+        "length",
+        ChunkRefs.plainLength(chunk),
+        "storedLength",
+        chunk.getLength(),
+        "code",
+        chunk.getData() > 1 ? Redundancy.of(chunk).describe(0) : "",
+        "replicas",
+        List.copyOf(chunk.getReplicasList()),
+        "stored",
+        NodeText.names(stored(chunk, found)));
   }
 
   /** The nodes that have an intact copy, in order. */

@@ -1,23 +1,25 @@
 package sandstore.lab.command.observe;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.ChunkRef;
 import sandstore.proto.Consistency;
 import sandstore.proto.PromiseCount;
 import sandstore.proto.PromisesRequest;
 import sandstore.proto.PromisesResponse;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.Redundancy;
 
 /** Describes how many nodes or zones may fail before data is lost, from the nodes that run now. */
 final class FaultToleranceText {
@@ -37,16 +39,26 @@ final class FaultToleranceText {
   /**
    * The fault tolerance of a file.
    *
-   * @param copies for each chunk, the nodes that have an intact copy
+   * @param copies for each chunk, the nodes that have an intact copy or fragment
    */
-  FaultTolerance of(Collection<List<NodeId>> copies) {
-    return copies.stream()
-        .map(chunk -> FaultTolerance.ofCopies(chunk, zones))
+  FaultTolerance of(List<ChunkRef> chunks, Function<ChunkRef, List<NodeId>> copies) {
+    return chunks.stream()
+        .map(chunk -> FaultTolerance.ofChunk(Redundancy.of(chunk), copies.apply(chunk), zones))
         .reduce(FaultTolerance.NOTHING_TO_LOSE, FaultTolerance::and);
   }
 
-  String words(FaultTolerance tolerance) {
-    return style(tolerance).of(withLoss(tolerance.describe(zonesMatter())));
+  String words(FaultTolerance tolerance, boolean coded) {
+    return style(tolerance).of(withLoss(describe(tolerance, coded)));
+  }
+
+  /** A coded chunk is lost before its last fragment is, so it needs other words than copies. */
+  private String describe(FaultTolerance tolerance, boolean coded) {
+    if (!coded || tolerance.nodes() > 0) {
+      return tolerance.describe(zonesMatter());
+    }
+    return tolerance.isAvailable()
+        ? "readable, but survives no further loss"
+        : "lost for now: too little of a chunk is on live nodes";
   }
 
   /** The shorter words are a value in JSON, so they stay there. */
@@ -62,10 +74,10 @@ final class FaultToleranceText {
   }
 
   /** For {@code --json}. */
-  Map<String, Object> fields(FaultTolerance tolerance) {
+  Map<String, Object> fields(FaultTolerance tolerance, boolean coded) {
     boolean empty = tolerance.equals(FaultTolerance.NOTHING_TO_LOSE);
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("promise", tolerance.describe(zonesMatter()));
+    fields.put("promise", describe(tolerance, coded));
     fields.put("survivesNodes", empty ? zones.size() : tolerance.nodes());
     fields.put("survivesZones", empty ? Set.copyOf(zones.values()).size() : tolerance.zones());
     return fields;
@@ -94,10 +106,10 @@ final class FaultToleranceText {
               ? FaultTolerance.NOTHING_TO_LOSE
               : new FaultTolerance(count.getNodes(), count.getZones());
       String noun = count.getFiles() == 1 ? "file " : "files";
-      text.add("%8s %s  %s".formatted(count.getFiles(), noun, words(tolerance)));
+      text.add("%8s %s  %s".formatted(count.getFiles(), noun, words(tolerance, count.getCoded())));
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("files", count.getFiles());
-      fields.putAll(fields(tolerance));
+      fields.putAll(fields(tolerance, count.getCoded()));
       files.add(fields);
     }
     if (!view.voters().isEmpty()) {

@@ -1,22 +1,26 @@
 package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
+import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabServer;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.network.FaultRules;
 import sandstore.lab.command.network.HeldMessageNames;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
+import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.condition.StatusDocument;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.reply.Style;
@@ -25,8 +29,12 @@ import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.lab.view.SafetySetting;
+import sandstore.proto.Consistency;
 import sandstore.proto.Role;
+import sandstore.proto.UsageRequest;
+import sandstore.proto.UsageResponse;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -56,11 +64,19 @@ public final class Status implements LabCommand {
                   Stream.of("files", "chunks", "underReplicated", "corrupt", "orphans")
                       .map(field -> Objects.requireNonNullElse(fields.get(field), "not known yet"))
                       .toArray()));
+      Optional<UsageResponse> used = usage(context.cluster(), view);
+      used.ifPresent(
+          usage -> {
+            text.add(StorageText.cost(usage, context.cluster().spec()));
+            fields.put("bytes", usage.getFileBytes());
+            fields.put("storedBytes", usage.getStoredBytes());
+          });
       view.heldMessages()
           .held()
           .forEach(h -> text.add(Style.WARN.of("held: ") + HeldMessageNames.line(h)));
       repair.underWay().forEach(w -> text.add(RepairText.describe(w)));
       RepairText.obstacle(view, context.cluster().spec(), System.nanoTime())
+          .or(() -> used.flatMap(usage -> RepairText.fragmentObstacle(view, usage)))
           .ifPresent(obstacle -> text.add(Style.WARN.of(obstacle)));
       repair.drained().forEach(n -> text.add(Style.GOOD.of(n + " is drained; you may remove it")));
     }
@@ -70,6 +86,22 @@ public final class Status implements LabCommand {
       text.addAll(server.status());
     }
     context.result("status", fields, text);
+  }
+
+  /** What the files take, by the leader's own state. Empty if all files can only have copies. */
+  private static Optional<UsageResponse> usage(Cluster cluster, ClusterView view) {
+    if (!cluster.format().has(StoragePolicy.FORMAT)) {
+      return Optional.empty();
+    }
+    var request = UsageRequest.newBuilder().setPath("/").setConsistency(Consistency.STALE).build();
+    try {
+      return view.leader()
+          .filter(n -> n.process() == NodeView.Process.RUNNING)
+          .map(n -> cluster.calls().files(n.id()).usage(request))
+          .filter(usage -> usage.getStoredBytes() > 0);
+    } catch (StatusRuntimeException justDied) {
+      return Optional.empty();
+    }
   }
 
   /** Repair work in progress, for {@code --json}. */

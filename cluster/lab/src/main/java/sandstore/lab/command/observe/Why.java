@@ -31,6 +31,7 @@ import sandstore.lab.syntax.UsageException;
       "  why leader node3 --at e812",
       "  why not committed 17",
       "  why chunk c9 missing",
+      "  why garbage",
       "  why request r17",
       "  why chunk /big 9 missing"
     })
@@ -39,7 +40,8 @@ public final class Why implements LabCommand {
       paramLabel = "QUESTION",
       arity = "1..*",
       completionCandidates = Names.class,
-      description = "leader [NODE], not committed INDEX, chunk [FILE] NUMBER missing, request [ID]")
+      description =
+          "leader [NODE], not committed INDEX, chunk [FILE] NUMBER missing, garbage, request [ID]")
   private List<String> words = List.of();
 
   @Option(

@@ -1,17 +1,20 @@
 package sandstore.lab.command.repair;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
+import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -19,6 +22,7 @@ import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
 @Command(
@@ -27,21 +31,28 @@ import sandstore.wire.NodeId;
     description = "Reads every copy on nodes, and compares its checksum with the metadata.",
     footer = {
       "Each node also does this every hour, at a low rate. A damaged copy is set aside, and",
-      "replaced by a copy of an intact one.",
+      "replaced by a copy of an intact one. The metadata has no checksum of a fragment, so only",
+      "--parity and the hourly scrub find one that is wrong and matches its own checksums.",
       "",
       "  scrub now",
-      "  scrub now node2,node3"
+      "  scrub now node2,node3",
+      "  scrub now --parity"
     })
 public final class Scrub implements LabCommand {
   @Parameters(
       paramLabel = "now [NODES]",
-      arity = "1..*",
+      arity = "0..*",
       description = "node2, leader, all (if not said: all that run)")
   private List<String> words = List.of();
 
+  @Option(
+      names = "--parity",
+      description = "also compute each fragment from the others, and compare")
+  private boolean parity;
+
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    if (!words.get(0).equals("now")) {
+    if (words.isEmpty() ? !parity : !words.get(0).equals("now")) {
       throw new UsageException("scrub needs the word now", "scrub now node2");
     }
     List<NodeId> nodes =
@@ -49,7 +60,9 @@ public final class Scrub implements LabCommand {
             ? context.nodes(words.subList(1, words.size()))
             : context.view().running().stream().map(NodeView::id).toList();
     BeginRequest request =
-        BeginRequest.newBuilder().setScrub(sandstore.proto.Scrub.getDefaultInstance()).build();
+        BeginRequest.newBuilder()
+            .setScrub(sandstore.proto.Scrub.newBuilder().setParity(parity))
+            .build();
     Map<NodeId, Long> endedBefore = new HashMap<>();
     long chunks = 0;
     long bytes = 0;
@@ -67,13 +80,38 @@ public final class Scrub implements LabCommand {
             .filter(Objects::nonNull)
             .mapToLong(RepairState.Work::problems)
             .sum();
-    String copies = Quantities.count(chunks, "copy", "copies");
+    String copies =
+        context.cluster().format().has(StoragePolicy.FORMAT)
+            ? Quantities.count(chunks, "copy or fragment", "copies or fragments")
+            : Quantities.count(chunks, "copy", "copies");
     String found = damaged == 0 ? "none is damaged" : damaged + " damaged or missing";
+    List<String> text =
+        new ArrayList<>(List.of(copies + " (" + Quantities.bytes(bytes) + ") read: " + found));
+    List<String> unchecked =
+        nodes.stream()
+            .map(node -> works.get(work(node)))
+            .filter(Objects::nonNull)
+            .map(RepairState.Work::problem)
+            .filter(p -> !p.isEmpty())
+            .distinct()
+            .toList();
+    unchecked.forEach(
+        problem ->
+            text.add(Style.WARN.of("not all parities were checked: " + Style.sanitize(problem))));
     context.result(
         "scrub",
         Map.of(
-            "nodes", NodeText.names(nodes), "copies", chunks, "bytes", bytes, "damaged", damaged),
-        copies + " (" + Quantities.bytes(bytes) + ") read: " + found);
+            "nodes",
+            NodeText.names(nodes),
+            "copies",
+            chunks,
+            "bytes",
+            bytes,
+            "damaged",
+            damaged,
+            "unchecked",
+            unchecked),
+        text);
   }
 
   private static String work(NodeId node) {

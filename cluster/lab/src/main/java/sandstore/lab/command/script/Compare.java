@@ -39,6 +39,11 @@ public final class Compare implements LabCommand {
       description = "pairs of runs for each task (${DEFAULT-VALUE})")
   private int times = 5;
 
+  @Option(
+      names = "--coded",
+      description = "instead: five nodes each with the code 3+2, also with two of them dead")
+  private boolean coded;
+
   @Parameters(
       paramLabel = "WORD",
       arity = "0..*",
@@ -50,8 +55,8 @@ public final class Compare implements LabCommand {
     Comparison.Table table =
         new Comparison(
                 Figures.settings(context, "compare"), context.local(hdfs), times, context::note)
-            .run(words);
+            .run(words, coded);
     context.result(
-        "compare", Map.of("promise", Comparison.GUARANTEES, "tasks", table.rows()), table.text());
+        "compare", Map.of("promise", table.guarantees(), "tasks", table.rows()), table.text());
   }
 }

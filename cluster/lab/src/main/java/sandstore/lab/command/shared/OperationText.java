@@ -22,6 +22,10 @@ public final class OperationText {
           }
           case REMOVE -> o.getRemove().getPath();
           case SET_QUOTA -> o.getSetQuota().getPath();
+          case SET_POLICY -> o.getSetPolicy().getPath();
+          case COPY_FILE -> o.getCopyFile().getFrom() + " -> " + o.getCopyFile().getTo();
+          case RESTORE -> o.getRestore().getPath();
+          case REMOVE_VERSIONS -> o.getRemoveVersions().getPath();
           case RENAME -> o.getRename().getFrom() + " -> " + o.getRename().getTo();
           case OPEN_SESSION -> o.getOpenSession().getClient();
           case REGISTER_NODE ->

@@ -157,6 +157,18 @@ public final class Quantities {
     }
   }
 
+  /** The number of a version of a file, from 1. */
+  public static final class AsVersion implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      if (!value.matches("[1-9][0-9]{0,17}")) {
+        throw new TypeConversionException(
+            "'" + value + "' is not a version: ls --versions FILE shows their numbers");
+      }
+      return Long.valueOf(value);
+    }
+  }
+
   /** An etag; {@code none} is 0, which stands for no file. */
   public static final class AsEtag implements ITypeConverter<Long> {
     @Override

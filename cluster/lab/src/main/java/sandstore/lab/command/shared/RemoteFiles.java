@@ -39,6 +39,19 @@ public final class RemoteFiles {
     return folder.endsWith("/") ? folder + name : folder + "/" + name;
   }
 
+  /** The folder that holds a path. */
+  public static String parent(String path) {
+    return path.substring(0, Math.max(1, path.lastIndexOf('/')));
+  }
+
+  /** A path as the user must type it, for a hint. */
+  public static String typed(String path) {
+    String shown = Style.sanitize(path);
+    return shown.matches("[\\p{L}\\p{N}/._%+-]+")
+        ? shown
+        : "'" + shown.replace("'", "'\"'\"'") + "'";
+  }
+
   /** The last name of a path. */
   public static String name(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
@@ -57,6 +70,7 @@ public final class RemoteFiles {
       fields.put("entries", info.getEntries());
       fields.put("filesBelow", info.getFilesBelow());
       fields.put("bytesBelow", info.getBytesBelow());
+      fields.put("olderBytes", info.getOlderBytes());
       fields.put("quotaFiles", quota.hasFiles() ? quota.getFiles() : -1);
       fields.put("quotaBytes", quota.hasBytes() ? quota.getBytes() : -1);
     }
@@ -81,7 +95,10 @@ public final class RemoteFiles {
             Quantities.count(info.getEntries(), "entry", "entries"),
             Quantities.count(info.getFilesBelow(), "file", "files"),
             quota.hasFiles() ? " (of at most " + quota.getFiles() + ")" : "",
-            Quantities.bytes(info.getBytesBelow()),
+            Quantities.bytes(info.getBytesBelow())
+                + (info.getOlderBytes() == 0
+                    ? ""
+                    : ", and " + Quantities.bytes(info.getOlderBytes()) + " in older versions"),
             quota.hasBytes() ? " (of at most " + Quantities.bytes(quota.getBytes()) + ")" : "");
   }
 

@@ -12,6 +12,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
+import sandstore.proto.UsageResponse;
 
 /** Describes repair, scrub, drain and rebalance, and waits for their end. */
 public final class RepairText {
@@ -42,7 +43,7 @@ public final class RepairText {
     if (work.secondsLeft() >= 0 && !work.finished()) {
       line.append(", ").append(work.secondsLeft()).append(" s left");
     }
-    if (!work.problem().isEmpty()) {
+    if (!work.problem().isEmpty() && !work.what().startsWith("scrub")) {
       line.append("; ").append(work.problems()).append(" failed, the last on ");
       line.append(Style.sanitize(work.problem()));
     }
@@ -69,6 +70,17 @@ public final class RepairText {
     return Optional.of(
         "repair: %s copies need %s nodes, and %s can take them; %s"
             .formatted(replicas, replicas, candidates, remedy));
+  }
+
+  /** What a coded chunk needs, if some chunks are short and no repair runs. */
+  public static Optional<String> fragmentObstacle(ClusterView view, UsageResponse usage) {
+    boolean waits =
+        usage.getCodedChunks() > 0
+            && view.underReplicated().orElse(0) > 0
+            && view.repairState().underWay().isEmpty();
+    return waits
+        ? Optional.of("repair: a fragment needs a live node of its own; start one, or: member add")
+        : Optional.empty();
   }
 
   /** {@code repair waits for node3 for 8 s more; without it 12 chunks are copied}. */

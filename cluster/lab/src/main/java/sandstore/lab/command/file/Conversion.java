@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import sandstore.client.PolicyClient;
+import sandstore.client.Progress;
+import sandstore.client.StoreClient;
+import sandstore.lab.CommandContext;
+import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.Style;
+import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.ListResponse;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.StoreException;
+import sandstore.wire.chunk.StoragePolicy;
+
+/**
+ * Stores the files below a folder again, each by the policy of its own folder. It keeps no state:
+ * each pass looks for the files that differ. So it takes a file again that was written meanwhile or
+ * that failed, and a later run goes on where this one stopped.
+ */
+final class Conversion {
+  private static final int MAX_PASSES = 6;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** After so many failures in a row, the cause is the cluster and not the file. */
+  private static final int MAX_FAILURES = 3;
+
+  private final CommandContext context;
+  private final CallOptions options;
+  private final StoreClient client;
+  private long files;
+  private long bytes;
+  private long total;
+  private @Nullable StoreException failure;
+
+  private record Task(String path, long length, StoragePolicy policy) {}
+
+  Conversion(CommandContext context, CallOptions options) {
+    this.context = context;
+    this.options = options;
+    this.client = context.cluster().client();
+  }
+
+  /**
+   * @throws StoreException if files are left. Each file is whole, in its old or its new form
+   */
+  void run(String folder) throws InterruptedException {
+    List<Task> tasks = find(folder);
+    for (int pass = 0; pass < MAX_PASSES && !tasks.isEmpty(); pass++) {
+      long before = files;
+      total = bytes + tasks.stream().mapToLong(Task::length).sum();
+      int failures = 0;
+      for (int i = 0; i < tasks.size() && failures < MAX_FAILURES; i++) {
+        failures = convert(tasks.get(i)) ? 0 : failures + 1;
+      }
+      if (files == before) {
+        TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis()); // until the nodes have noticed a failure
+      }
+      tasks = find(folder);
+      Collections.rotate(tasks, -(pass + 1) * MAX_FAILURES); // lost files must not block others
+    }
+    context.result(
+        "convert",
+        Map.of("path", folder, "files", files, "bytes", bytes, "left", tasks.size()),
+        files == 0 && tasks.isEmpty()
+            ? "all files are stored by their policy already"
+            : "converted "
+                + Quantities.count(files, "file", "files")
+                + ", "
+                + Quantities.bytes(bytes));
+    if (!tasks.isEmpty()) {
+      String why = failure == null ? "they change too often" : String.valueOf(failure.getMessage());
+      throw new DefiniteFailure(
+          failure == null ? Failure.Code.ETAG_MISMATCH : failure.code(),
+          "%s not converted (%s); the policy is set, and --convert goes on from here"
+              .formatted(Quantities.count(tasks.size(), "file is", "files are"), why));
+    }
+  }
+
+  /** Returns false after a failure that is not just another client's write. */
+  private boolean convert(Task task) throws InterruptedException {
+    String detail = Style.sanitize(task.path());
+    long before = bytes;
+    Progress progress =
+        (moved, length, chunk) ->
+            context.progress("convert", Math.min(total, before + moved), total, "bytes", detail);
+    try {
+      client
+          .policies()
+          .convert(
+              task.path(),
+              task.policy(),
+              options.call(context, 2 * task.length(), false),
+              progress);
+      files++;
+      bytes += task.length();
+      return true;
+    } catch (StoreException e) {
+      if (e.code() == Failure.Code.CANCELLED) {
+        throw e;
+      }
+      boolean changed =
+          Set.of(Failure.Code.ETAG_MISMATCH, Failure.Code.NOT_FOUND, Failure.Code.VERSION_GONE)
+              .contains(e.code());
+      failure = changed ? failure : e;
+      return changed;
+    }
+  }
+
+  private List<Task> find(String top) throws InterruptedException {
+    List<Task> tasks = new ArrayList<>();
+    find(top, StoragePolicy.of(client.stat(top, options.call(context)).getPolicy()), tasks);
+    return tasks;
+  }
+
+  private void find(String folder, StoragePolicy policy, List<Task> tasks)
+      throws InterruptedException {
+    ListResponse page;
+    String after = "";
+    do {
+      try {
+        page = client.list(folder, after, 0, options.call(context));
+      } catch (DefiniteFailure e) {
+        if (e.code() == Failure.Code.NOT_FOUND || e.code() == Failure.Code.NOT_A_FOLDER) {
+          return; // it was removed meanwhile
+        }
+        throw e;
+      }
+      for (FileInfo entry : page.getEntriesList()) {
+        if (entry.getFolder()) {
+          find(
+              entry.getPath(),
+              entry.hasPolicy() ? StoragePolicy.of(entry.getPolicy()) : policy,
+              tasks);
+        } else if (PolicyClient.differs(entry, policy)) {
+          tasks.add(new Task(entry.getPath(), entry.getLength(), policy));
+        }
+        after = RemoteFiles.name(entry.getPath());
+      }
+    } while (page.getMore());
+  }
+}

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import com.google.auto.service.AutoService;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.client.Call;
+import sandstore.client.VersionClient;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.StoragePolicy;
+
+@AutoService(LabCommand.class)
+@Command(
+    name = "cp",
+    headerHeading = "Files",
+    description = "Copies a file of the store by one log entry; the copy shares all chunks.",
+    footer = {
+      "No byte moves, so the copy is no backup: a lost chunk is lost for each file that has it.",
+      "Like put, it replaces a file at the new path. A chunk is garbage when no file has it.",
+      "",
+      "  cp /big.iso /second.iso",
+      "  cp /big.iso /images/",
+      "  cp /big.iso /second.iso --if-etag none"
+    })
+public final class Cp implements LabCommand {
+  @Parameters(index = "0", paramLabel = "REMOTE", description = "the file to copy")
+  private String from = "";
+
+  @Parameters(
+      index = "1",
+      paramLabel = "REMOTE",
+      description = "the path of the copy, or a folder for it")
+  private String to = "";
+
+  @Option(
+      names = "--if-etag",
+      paramLabel = "ETAG",
+      converter = Quantities.AsEtag.class,
+      description = "only if the new path has this etag; none: only if there is no file")
+  private @Nullable Long ifEtag;
+
+  @Mixin private CallOptions options = new CallOptions();
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    VersionClient client = cluster.client().versions();
+    Call call = options.call(context);
+    String source = RemoteFiles.path(from);
+    String target = RemoteFiles.target(to, RemoteFiles.name(source));
+    if (!cluster.format().has(StoragePolicy.FORMAT)) {
+      // A mistyped line must not change the format of the home.
+      if (cluster.client().stat(source, call).getInfo().getFolder()) {
+        throw folder(source);
+      }
+      var unused = cluster.client().stat(RemoteFiles.parent(target), call);
+      cluster.format().require(StoragePolicy.FORMAT);
+    }
+    FileInfo copy;
+    try {
+      copy = client.copy(source, target, ifEtag, call);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.IS_A_FOLDER) {
+        throw e;
+      }
+      if (cluster.client().stat(source, call).getInfo().getFolder()) {
+        throw folder(source);
+      }
+      copy = client.copy(source, RemoteFiles.in(target, RemoteFiles.name(source)), ifEtag, call);
+    }
+    Map<String, Object> fields = RemoteFiles.fields(copy);
+    fields.put("from", source);
+    context.result(
+        "cp",
+        fields,
+        RemoteFiles.describe(copy)
+            + (copy.getLength() == 0 ? "" : "; shares its chunks with " + Style.sanitize(source)));
+  }
+
+  private static UsageException folder(String path) {
+    return new UsageException(
+        Style.sanitize(path) + " is a folder; cp copies one file",
+        "ls " + RemoteFiles.typed(path) + " lists its files");
+  }
+}

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import com.google.auto.service.AutoService;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.client.StoreClient;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.command.shared.StorageOptions;
+import sandstore.lab.command.shared.StorageText;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Policy;
+import sandstore.proto.StatResponse;
+import sandstore.proto.UsageResponse;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
+
+@AutoService(LabCommand.class)
+@Command(
+    name = "policy",
+    headerHeading = "Files",
+    description =
+        "Shows or sets how a folder stores files: copies or a code, compression, versions.",
+    footer = {
+      "What you do not name stays. The nearest folder with a policy counts. A policy applies to",
+      "new files; mv, cp and append keep a file as it is stored. --convert stores the existing",
+      "files again. You can stop it, and run it again later.",
+      "",
+      "  policy /archive",
+      "  policy /archive --code 3+2 --compress --convert",
+      "  policy /notes --versions 10",
+      "  policy /archive --no-compress",
+      "  policy /archive --default"
+    })
+public final class PolicyCommand implements LabCommand {
+  @Parameters(
+      paramLabel = "REMOTE",
+      arity = "0..1",
+      description = "a folder of the store; the default is /")
+  private String remote = "/";
+
+  @Mixin private StorageOptions storage = new StorageOptions();
+
+  @Option(
+      names = "--versions",
+      paramLabel = "N",
+      description = "keep so many older versions of each file, at most 1000")
+  private @Nullable Integer versions;
+
+  @Option(
+      names = {"--no-code", "--no-copies"},
+      description = "use the cluster's number of copies")
+  private boolean noRedundancy;
+
+  @Option(
+      names = "--no-versions",
+      description = "keep no further versions; rm --versions deletes the kept ones")
+  private boolean noVersions;
+
+  @Option(names = "--no-chunk-size", description = "use the cluster's chunk size")
+  private boolean noChunkSize;
+
+  @Option(names = "--default", description = "switch off all that you do not name")
+  private boolean toDefault;
+
+  @Option(names = "--inherit", description = "use the policy of the parent folder again")
+  private boolean inherit;
+
+  @Option(
+      names = "--convert",
+      description = "store the existing files again, by their folder's policy")
+  private boolean convert;
+
+  @Mixin private CallOptions options = new CallOptions();
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    StoreClient client = cluster.client();
+    String path = RemoteFiles.path(remote);
+    Policy changes = changes(cluster.spec());
+    StatResponse folder = client.stat(path, options.call(context));
+    if (!folder.getInfo().getFolder()) {
+      throw new UsageException(
+          Style.sanitize(path) + " is a file; a folder has a policy",
+          "stat shows how a file is stored");
+    }
+    StoragePolicy before = StoragePolicy.of(folder.getPolicy());
+    StoragePolicy after = before.with(changes);
+    if (inherit && folder.getInfo().hasPolicy()) {
+      client.policies().inherit(path, options.call(context));
+    } else if (!changes.equals(Policy.getDefaultInstance())
+        && !(before.isDefault() && after.isDefault())) {
+      requirePossible(after, changes, cluster.spec());
+      cluster.format().require(StoragePolicy.FORMAT);
+      client.policies().set(path, changes, options.call(context));
+    }
+    if (convert) {
+      new Conversion(context, options).run(path);
+    }
+    show(context, path, !convert && !after.withoutVersions().equals(before.withoutVersions()));
+  }
+
+  private Policy changes(ClusterSpec spec) {
+    Policy named = storage.changes(spec);
+    if ((noRedundancy && named.hasData())
+        || (noChunkSize && named.hasChunkSize())
+        || (noVersions && versions != null)) {
+      throw new UsageException("an option and its --no- form contradict each other");
+    }
+    if (versions != null && (versions < 0 || versions > StoragePolicy.MAX_VERSIONS)) {
+      throw new UsageException(
+          "a folder keeps 0 to 1000 older versions of a file", "--versions 10");
+    }
+    Policy.Builder changes =
+        toDefault ? StoragePolicy.DEFAULT.toProto().toBuilder() : Policy.newBuilder();
+    if (noRedundancy) {
+      changes.setData(0).setParity(0);
+    }
+    if (noChunkSize) {
+      changes.setChunkSize(0);
+    }
+    if (noVersions || versions != null) {
+      changes.setVersions(versions == null ? 0 : versions);
+    }
+    if (inherit && changes.mergeFrom(named).build().getSerializedSize() > 0) {
+      throw new UsageException("--inherit removes the folder's policy, so it takes no settings");
+    }
+    return changes.mergeFrom(named).build();
+  }
+
+  private static void requirePossible(StoragePolicy policy, Policy changes, ClusterSpec spec) {
+    Redundancy code = policy.redundancy();
+    if (code.isCoded() && changes.hasData() && code.nodes(0) > spec.nodes()) {
+      throw new UsageException(
+          "%s needs %s nodes, one for each fragment, and the cluster has %s"
+              .formatted(code.describe(0), code.nodes(0), spec.nodes()),
+          spec.nodes() < 3
+              ? "member add"
+              : "--code %s+1, or: member add".formatted(spec.nodes() - 1));
+    }
+    int chunkSize = policy.chunkSize() == 0 ? spec.chunkSize() : policy.chunkSize();
+    if (code.isCoded() && chunkSize < code.minCodedBytes()) {
+      throw new UsageException(
+          "%s needs chunks of at least %s, not %s"
+              .formatted(
+                  code.describe(0),
+                  Quantities.bytes(code.minCodedBytes()),
+                  Quantities.bytes(chunkSize)),
+          "add --chunk-size 1MiB");
+    }
+  }
+
+  /**
+   * @param changed whether existing files are stored in another way now
+   */
+  private void show(CommandContext context, String path, boolean changed)
+      throws InterruptedException {
+    StoreClient client = context.cluster().client();
+    ClusterSpec spec = context.cluster().spec();
+    StatResponse folder = client.stat(path, options.call(context));
+    UsageResponse usage = client.policies().usage(path, options.call(context));
+    StoragePolicy policy = StoragePolicy.of(folder.getPolicy());
+    Redundancy redundancy = policy.redundancy();
+    int nodes = Math.min(spec.nodes(), redundancy.nodes(spec.replicas()));
+    int chunks = nodes - redundancy.needed();
+    int metadata = StorageText.metadataSurvives(context.view(), node -> true);
+    double cost = (double) nodes / redundancy.needed();
+    String from = folder.getPolicyFolder();
+    String source =
+        from.isEmpty()
+            ? " (the cluster's default)"
+            : from.equals(folder.getInfo().getPath()) ? "" : " (from " + Style.sanitize(from) + ")";
+    List<String> text = new ArrayList<>();
+    text.add(
+        Style.STRONG.of(Style.sanitize(path)) + ": " + StorageText.describe(policy, spec) + source);
+    text.add(
+        "a byte takes %s on disks%s"
+                .formatted(
+                    new BigDecimal(cost, new MathContext(3)).stripTrailingZeros().toPlainString(),
+                    policy.compress() ? ", or less if it compresses" : "")
+            + (redundancy.isCoded()
+                ? "; a chunk under %s gets %s"
+                    .formatted(
+                        Quantities.bytes(redundancy.minCodedBytes()),
+                        redundancy.forLength(1).describe(0))
+                : ""));
+    text.add("with all nodes up, a file " + StorageText.promise(chunks, metadata, context.view()));
+    if (usage.getFiles() + usage.getOlderVersions() > 0) {
+      text.add(
+          Quantities.count(usage.getFiles(), "file", "files")
+              + ": "
+              + StorageText.cost(usage, spec));
+    }
+    if (changed && usage.getFileBytes() > 0) {
+      text.add(
+          Style.DIM.of(
+              "existing files stay as they are until: policy "
+                  + RemoteFiles.typed(path)
+                  + " --convert"));
+    }
+    Map<String, Object> fields = new LinkedHashMap<>(Map.of("path", path));
+    fields.putAll(StorageText.fields(policy, spec));
+    fields.put("from", from);
+    fields.put("cost", cost);
+    fields.put("survivesNodes", Math.min(chunks, metadata));
+    fields.put("chunksSurvive", chunks);
+    fields.put("metadataSurvives", metadata);
+    fields.put("files", usage.getFiles());
+    fields.put("bytes", usage.getFileBytes());
+    fields.put("olderVersions", usage.getOlderVersions());
+    fields.put("olderBytes", usage.getOlderBytes());
+    fields.put("storedBytes", usage.getStoredBytes());
+    context.result("policy", fields, text);
+  }
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import com.google.auto.service.AutoService;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.Restore;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.StoragePolicy;
+
+@AutoService(LabCommand.class)
+@Command(
+    name = "restore",
+    headerHeading = "Files",
+    description = "Brings back an older version, a removed file, or a removed folder.",
+    footer = {
+      "It needs a folder that keeps versions: policy FOLDER --versions 10. A removed file returns",
+      "as it was. An older version becomes a new one, so the current version is kept, too.",
+      "A folder returns with what its last rm removed. A file that exists now stays.",
+      "",
+      "  restore /notes/plan",
+      "  restore /notes/plan --version 3",
+      "  restore /notes",
+      "  restore /notes --all"
+    })
+public final class RestoreCommand implements LabCommand {
+  @Parameters(paramLabel = "REMOTE", description = "path in the store")
+  private String remote = "";
+
+  @Option(
+      names = "--version",
+      paramLabel = "N",
+      converter = Quantities.AsVersion.class,
+      description = "as ls --versions shows it; the default is the newest older one")
+  private @Nullable Long version;
+
+  @Option(names = "--all", description = "of a folder: each removed file, whenever it was removed")
+  private boolean all;
+
+  @Mixin private CallOptions options = new CallOptions();
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    String path = RemoteFiles.path(remote);
+    if (!context.cluster().format().has(StoragePolicy.FORMAT)) {
+      throw new DefiniteFailure(
+          Failure.Code.NOT_FOUND,
+          "no folder keeps older versions (policy FOLDER --versions 10 keeps them from now on)");
+    }
+    Restore restore =
+        Restore.newBuilder()
+            .setPath(path)
+            .setVersion(version == null ? 0 : version)
+            .setAll(all)
+            .build();
+    FileInfo info = context.cluster().client().versions().restore(restore, options.call(context));
+    context.result("restore", RemoteFiles.fields(info), "restored " + RemoteFiles.describe(info));
+  }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import sandstore.client.Call;
+import sandstore.client.StoreClient;
+import sandstore.lab.CommandContext;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.Style;
+import sandstore.proto.FileHistory;
+import sandstore.proto.FileInfo;
+import sandstore.proto.ListedVersion;
+import sandstore.proto.VersionsResponse;
+
+/** The table of {@code ls --versions}: a row for each version, newest first. */
+final class VersionListing {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT)
+          .withZone(ZoneId.systemDefault());
+
+  private VersionListing() {}
+
+  /**
+   * @param after starts after this path
+   * @param limit the number of files
+   */
+  static void show(CommandContext context, String path, String after, int limit, Call call)
+      throws InterruptedException {
+    StoreClient client = context.cluster().client();
+    List<FileHistory> files = new ArrayList<>();
+    String last = after;
+    boolean more = true;
+    while (more && files.size() < limit) {
+      VersionsResponse page = client.versions().list(path, last, call);
+      int room = limit - files.size();
+      page.getFilesList().stream().limit(room).forEach(files::add);
+      more = page.getMore() || page.getFilesCount() > room;
+      last = files.isEmpty() ? last : files.get(files.size() - 1).getPath();
+    }
+    List<String> text = new ArrayList<>();
+    List<Map<String, Object>> rows = new ArrayList<>();
+    for (FileHistory file : files) {
+      text.add(Style.STRONG.of(Style.sanitize(file.getPath())));
+      for (ListedVersion version : file.getVersionsList()) {
+        text.add(line(version));
+        Map<String, Object> fields =
+            RemoteFiles.fields(version.getInfo().toBuilder().setPath(file.getPath()).build());
+        fields.put("current", version.getCurrent());
+        fields.put("removed", version.getRemovedIndex() != 0);
+        rows.add(fields);
+      }
+    }
+    if (files.isEmpty()) {
+      boolean keeps = client.stat(path, call).getPolicy().getVersions() > 0;
+      text.add(
+          Style.DIM.of(
+              "no older versions"
+                  + (keeps
+                      ? ""
+                      : "; to keep them: policy " + RemoteFiles.typed(path) + " --versions 10")));
+    }
+    if (more) {
+      text.add(
+          Style.DIM.of(
+              "and more: ls --versions "
+                  + RemoteFiles.typed(path)
+                  + " --after "
+                  + RemoteFiles.typed(last)));
+    }
+    context.result(
+        "versions", Map.of("path", path, "versions", rows, "more", more, "last", last), text);
+  }
+
+  private static String line(ListedVersion version) {
+    FileInfo info = version.getInfo();
+    String state =
+        version.getCurrent()
+            ? Style.GOOD.of("current")
+            : version.getRemovedIndex() == 0
+                ? ""
+                : Style.WARN.of(
+                    "removed " + TIME.format(Instant.ofEpochMilli(version.getRemovedMillis())));
+    return "  version %-4s %10s  %s  %s"
+        .formatted(
+            info.getVersion(),
+            Quantities.bytes(info.getLength()),
+            TIME.format(Instant.ofEpochMilli(info.getModifiedMillis())),
+            state)
+        .stripTrailing();
+  }
+}

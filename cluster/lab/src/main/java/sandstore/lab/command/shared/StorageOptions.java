@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.shared;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Policy;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
+
+/** The options of {@code put} and {@code policy} that say how chunks are stored. */
+public final class StorageOptions {
+  private static final Pattern CODE = Pattern.compile("([0-9]{1,2}) *\\+ *([0-9]{1,2})");
+
+  @Option(
+      names = "--copies",
+      paramLabel = "N",
+      converter = Quantities.AsCount.class,
+      description = "store each chunk on so many nodes")
+  private @Nullable Integer copies;
+
+  @Option(
+      names = "--code",
+      paramLabel = "K+M",
+      description = "cut each chunk into K fragments, and add M parities: 2+1 to 10+4 (raft)")
+  private @Nullable String code;
+
+  @Option(names = "--compress", description = "compress chunks where that saves an eighth")
+  private boolean compress;
+
+  @Option(names = "--no-compress", description = "do not compress")
+  private boolean noCompress;
+
+  @Option(
+      names = "--chunk-size",
+      paramLabel = "SIZE",
+      converter = Quantities.AsSize.class,
+      description = "64KiB to 64MiB")
+  private @Nullable Long chunkSize;
+
+  /**
+   * The fields that the options name.
+   *
+   * @throws UsageException if they contradict each other, or this cluster cannot have them
+   */
+  public Policy changes(ClusterSpec spec) {
+    Policy.Builder changes = Policy.newBuilder();
+    if (copies != null && code != null) {
+      throw new UsageException(
+          "a chunk has copies or a code, not both", "--copies 3, or --code 3+2");
+    }
+    if (compress && noCompress) {
+      throw new UsageException("--compress and --no-compress contradict each other");
+    }
+    if (copies != null) {
+      if (copies > spec.nodes()) {
+        throw new UsageException(
+            "%s copies need %s nodes, and the cluster has %s"
+                .formatted(copies, copies, spec.nodes()),
+            "--copies " + spec.nodes());
+      }
+      changes.setData(1).setParity(copies - 1);
+    }
+    if (code != null) {
+      Redundancy parsed = code(code, spec);
+      changes.setData(parsed.data()).setParity(parsed.parity());
+    }
+    if (compress || noCompress) {
+      changes.setCompress(compress);
+    }
+    if (chunkSize != null) {
+      if (chunkSize < StoragePolicy.MIN_CHUNK_SIZE || chunkSize > StoragePolicy.MAX_CHUNK_SIZE) {
+        throw new UsageException("a chunk size is 64 KiB to 64 MiB", "--chunk-size 8MiB");
+      }
+      changes.setChunkSize(chunkSize.intValue());
+    }
+    return changes.build();
+  }
+
+  private static Redundancy code(String text, ClusterSpec spec) {
+    Matcher numbers = CODE.matcher(text);
+    int data = numbers.matches() ? Integer.parseInt(numbers.group(1)) : 0;
+    int parity = data == 0 ? 0 : Integer.parseInt(numbers.group(2));
+    if (data < 2 || data > Redundancy.MAX_DATA || parity < 1 || parity > Redundancy.MAX_PARITY) {
+      throw new UsageException(
+          "a code has 2 to 10 data fragments and 1 to 4 parities, not \""
+              + Style.sanitize(text)
+              + "\"",
+          data == 1 ? "--copies " + (parity + 1) + " is the same" : "--code 3+2");
+    }
+    if (!spec.isRaft()) {
+      throw new UsageException(
+          "erasure coding needs the topology raft", "reset; up raft --nodes " + (data + parity));
+    }
+    return new Redundancy(data, parity);
+  }
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.shared;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.view.ClusterView;
+import sandstore.proto.ChunkRef;
+import sandstore.proto.UsageResponse;
+import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
+
+/** Describes how files are stored, what that costs, and what they survive. */
+public final class StorageText {
+  private StorageText() {}
+
+  /** {@code 3+2, compressed, chunks of 1.0 MiB}. */
+  public static String describe(StoragePolicy policy, ClusterSpec spec) {
+    return policy.redundancy().describe(spec.replicas())
+        + (policy.compress() ? ", compressed" : "")
+        + (policy.chunkSize() == 0 ? "" : ", chunks of " + Quantities.bytes(policy.chunkSize()))
+        + (policy.versions() == 0
+            ? ""
+            : ", keeps " + Quantities.count(policy.versions(), "older version", "older versions"));
+  }
+
+  /** Like {@link #describe}, but says where the chunks were too small to code or did not shrink. */
+  public static String asStored(StoragePolicy policy, List<ChunkRef> chunks, ClusterSpec spec) {
+    Redundancy wanted = policy.redundancy();
+    boolean tooSmall = wanted.isCoded() && chunks.stream().allMatch(chunk -> chunk.getData() <= 1);
+    long compressed = chunks.stream().filter(chunk -> chunk.getPlain() != 0).count();
+    String compression =
+        compressed == chunks.size()
+            ? ", compressed"
+            : compressed > 0
+                ? ", partly compressed"
+                : policy.compress() ? ", does not compress" : "";
+    return (tooSmall
+            ? wanted.forLength(1).describe(0) + " (too small for " + wanted.describe(0) + ")"
+            : wanted.describe(spec.replicas()))
+        + compression;
+  }
+
+  /** For {@code --json}. */
+  public static Map<String, Object> fields(StoragePolicy policy, ClusterSpec spec) {
+    Redundancy redundancy = policy.redundancy();
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("code", redundancy.isCoded() ? redundancy.describe(0) : "");
+    fields.put("copies", redundancy.isCoded() ? 0 : redundancy.nodes(spec.replicas()));
+    fields.put("compress", policy.compress());
+    fields.put("versions", policy.versions());
+    fields.put("chunkSize", policy.chunkSize() == 0 ? spec.chunkSize() : policy.chunkSize());
+    return fields;
+  }
+
+  /** {@code 50.0 MiB stored in 17.0 MiB on all disks (3 copies would take 150 MiB)}. */
+  public static String cost(long fileBytes, long storedBytes, ClusterSpec spec) {
+    return "%s stored in %s on all disks (%s would take %s)"
+        .formatted(
+            Quantities.bytes(fileBytes),
+            Quantities.bytes(storedBytes),
+            Redundancy.DEFAULT.describe(spec.replicas()),
+            Quantities.bytes(fileBytes * spec.replicas()));
+  }
+
+  /** The same for a folder, with its older versions. */
+  public static String cost(UsageResponse usage, ClusterSpec spec) {
+    String older = Quantities.count(usage.getOlderVersions(), "older version", "older versions");
+    return cost(usage.getFileBytes() + usage.getOlderBytes(), usage.getStoredBytes(), spec)
+        + (usage.getOlderVersions() == 0
+            ? ""
+            : "; " + Quantities.bytes(usage.getOlderBytes()) + " of it for " + older);
+  }
+
+  /** The same for some chunks, as far as they are listed. */
+  public static String cost(List<ChunkRef> chunks, ClusterSpec spec) {
+    return cost(chunks.stream().mapToLong(ChunkRefs::plainLength).sum(), storedBytes(chunks), spec);
+  }
+
+  /** The bytes of all listed copies and fragments. */
+  public static long storedBytes(List<ChunkRef> chunks) {
+    return chunks.stream()
+        .mapToLong(c -> (long) ChunkRefs.bytesOnNode(c) * ChunkRefs.nodes(c).size())
+        .sum();
+  }
+
+  /**
+   * How many more nodes may fail before the metadata is unavailable.
+   *
+   * @param counts which nodes count as running
+   */
+  public static int metadataSurvives(ClusterView view, Predicate<NodeId> counts) {
+    return view.voters().isEmpty()
+        ? (int) view.nodes().keySet().stream().filter(counts).count() - 1
+        : (int) view.voters().stream().filter(counts).count() - (view.voters().size() / 2 + 1);
+  }
+
+  /** A file needs its chunks and its metadata, so the smaller number is the promise. */
+  public static String promise(int chunks, int metadata, ClusterView view) {
+    int nodes = Math.min(chunks, metadata);
+    return "survives %s: the chunks survive %s, the %s %s"
+        .formatted(
+            nodes <= 0
+                ? "no loss of a node"
+                : "the loss of any " + Quantities.count(nodes, "node", "nodes"),
+            Math.max(0, chunks),
+            view.voters().isEmpty() ? "metadata" : "voters",
+            Math.max(0, metadata));
+  }
+}
