@@ -3,9 +3,11 @@ package sandstore.lab.chaos.invariant;
 import com.google.auto.service.AutoService;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.ToIntFunction;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
+import sandstore.wire.chunk.Redundancy;
 
 /** I6: a minute after the last fault is healed, each chunk has all its replicas intact. */
 @AutoService(Invariant.class)
@@ -30,7 +32,7 @@ public final class EnoughReplicas extends Invariant {
   @Override
   void finalCheck(InvariantContext context, InvariantFindings findings)
       throws InterruptedException {
-    CommandResult scrubbed = context.lab().run("scrub now", reply -> {});
+    CommandResult scrubbed = context.lab().run("scrub now --parity", reply -> {});
     Cluster cluster = context.cluster();
     if (!cluster.await(v -> v.underReplicated().orElse(-1) == 0, context.within(MINUTE))) {
       OptionalLong missing = cluster.view().underReplicated();
@@ -42,12 +44,19 @@ public final class EnoughReplicas extends Invariant {
       return;
     }
     List<ReplicaInspection.Chunk> chunks = ReplicaInspection.of(cluster);
-    int wanted = Math.min(cluster.spec().replicas(), cluster.view().running().size());
-    var few = chunks.stream().filter(c -> c.sound().size() < wanted).toList();
+    ToIntFunction<ReplicaInspection.Chunk> wanted =
+        c ->
+            Math.min(
+                Redundancy.of(c.ref()).nodes(cluster.spec().replicas()),
+                cluster.view().running().size());
+    var few = chunks.stream().filter(c -> c.sound().size() < wanted.applyAsInt(c)).toList();
     if (!few.isEmpty()) {
       findings.broken(
           "%s with fewer than %s sound copies on disk, though the leader counts none; the first: %s"
-              .formatted(EventSentence.count(few.size(), "chunk"), wanted, few.get(0).describe()));
+              .formatted(
+                  EventSentence.count(few.size(), "chunk"),
+                  wanted.applyAsInt(few.get(0)),
+                  few.get(0).describe()));
     }
     if (scrubbed.status() != 0) {
       findings.unknown("not every copy could be read: " + scrubbed.message());

@@ -32,7 +32,7 @@ public final class OnlyGarbageDeleted extends Invariant {
   void finalCheck(InvariantContext context, InvariantFindings findings)
       throws InterruptedException {
     List<ReplicaInspection.Chunk> chunks = ReplicaInspection.of(context.cluster());
-    List<ReplicaInspection.Chunk> none = chunks.stream().filter(c -> c.sound().isEmpty()).toList();
+    List<ReplicaInspection.Chunk> none = chunks.stream().filter(c -> !c.isReadable()).toList();
     if (!none.isEmpty()) {
       String count = EventSentence.count(none.size(), "chunk");
       findings.broken(

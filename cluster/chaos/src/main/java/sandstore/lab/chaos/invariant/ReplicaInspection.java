@@ -16,11 +16,16 @@ import sandstore.lab.cluster.UnrecordedClient;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
+import sandstore.proto.FileHistory;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
+import sandstore.proto.ListedVersion;
 import sandstore.proto.StatChunksRequest;
+import sandstore.proto.VersionsResponse;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.Redundancy;
 
 /** Asks each node which replicas are on its disk. It does not trust the metadata for that. */
 final class ReplicaInspection {
@@ -35,6 +40,11 @@ final class ReplicaInspection {
    * @param sound the running nodes of the manifest that have it with the right checksum
    */
   record Chunk(String path, ChunkRef ref, List<String> sound) {
+    /** Whether the sound copies or fragments give the chunk. */
+    boolean isReadable() {
+      return sound.size() >= Redundancy.of(ref).needed();
+    }
+
     String describe() {
       String listed = String.join(" ", ref.getReplicasList());
       String intact = sound.isEmpty() ? "none" : String.join(" ", sound);
@@ -48,9 +58,31 @@ final class ReplicaInspection {
     // These reads must not enter the history.
     try (UnrecordedClient connection = cluster.openClient("copies")) {
       List<Chunk> chunks = listed(connection.client());
+      addOlderVersions(connection.client(), chunks);
       statReplicas(cluster, chunks);
       return chunks;
     }
+  }
+
+  private static void addOlderVersions(StoreClient client, List<Chunk> chunks)
+      throws InterruptedException {
+    VersionsResponse page;
+    String after = "";
+    do {
+      page = client.versions().list("/", after, CALL);
+      for (FileHistory file : page.getFilesList()) {
+        after = file.getPath();
+        for (ListedVersion version : file.getVersionsList()) {
+          long number = version.getInfo().getVersion();
+          if (!version.getCurrent()) {
+            for (ChunkRef ref :
+                client.versions().manifest(after, number, CALL).getManifest().getChunksList()) {
+              chunks.add(new Chunk(after + " version " + number, ref, new ArrayList<>()));
+            }
+          }
+        }
+      }
+    } while (page.getMore());
   }
 
   private static List<Chunk> listed(StoreClient client) throws InterruptedException {
@@ -82,7 +114,7 @@ final class ReplicaInspection {
   private static void statReplicas(Cluster cluster, List<Chunk> chunks) {
     Map<String, List<Chunk>> byNode = new LinkedHashMap<>();
     for (Chunk chunk : chunks) {
-      for (String node : chunk.ref.getReplicasList()) {
+      for (String node : ChunkRefs.nodes(chunk.ref)) {
         byNode.computeIfAbsent(node, n -> new ArrayList<>()).add(chunk);
       }
     }
@@ -97,14 +129,10 @@ final class ReplicaInspection {
 
   private static void statReplicas(Cluster cluster, NodeId node, List<Chunk> listed) {
     StatChunksRequest.Builder request = StatChunksRequest.newBuilder();
-    listed.forEach(c -> request.addIds(c.ref.getId()));
+    listed.forEach(c -> request.addIds(ChunkRefs.idOn(c.ref, node.name())));
     List<ChunkState> states = cluster.calls().chunks(node).stat(request.build()).getStatesList();
     for (int i = 0; i < listed.size(); i++) {
-      ChunkRef ref = listed.get(i).ref;
-      ChunkState state = states.get(i);
-      if (state.getCondition() == ChunkState.Condition.STORED
-          && state.getCrc32C() == ref.getCrc32C()
-          && state.getLength() == ref.getLength()) {
+      if (ChunkRefs.isSound(listed.get(i).ref, states.get(i))) {
         listed.get(i).sound.add(node.name());
       }
     }

@@ -11,12 +11,15 @@ import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.UnrecordedClient;
+import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
 import sandstore.proto.FileInfo;
 import sandstore.proto.StatChunksRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.Redundancy;
 
 /** Replaces the placeholders of a step by their current values. */
 record StepPlaceholders(Cluster cluster, Random random) {
@@ -69,7 +72,10 @@ record StepPlaceholders(Cluster cluster, Random random) {
     return leader.orElseThrow(() -> new NoValueException("there is no leader")).id().name();
   }
 
-  /** Chooses a file in a top-level folder, and a running node that has its first chunk. */
+  /**
+   * Chooses a file in or just below a top-level folder, and a running node that has its first
+   * chunk.
+   */
   private void chooseFile(Map<String, String> values)
       throws InterruptedException, NoValueException {
     try (UnrecordedClient connection = cluster.openClient("nemesis")) {
@@ -80,10 +86,14 @@ record StepPlaceholders(Cluster cluster, Random random) {
         if (!folder.getFolder()) {
           continue;
         }
-        List<FileInfo> files =
-            client.list(folder.getPath(), "", 0, CALL).getEntriesList().stream()
-                .filter(f -> f.getLength() > 0)
-                .toList();
+        List<FileInfo> entries = client.list(folder.getPath(), "", 0, CALL).getEntriesList();
+        if (!entries.isEmpty() && entries.stream().allMatch(FileInfo::getFolder)) {
+          entries =
+              client
+                  .list(entries.get(random.nextInt(entries.size())).getPath(), "", 0, CALL)
+                  .getEntriesList();
+        }
+        List<FileInfo> files = entries.stream().filter(f -> f.getLength() > 0).toList();
         if (!files.isEmpty()
             && chooseHolder(client, values, files.get(random.nextInt(files.size())))) {
           return;
@@ -103,7 +113,7 @@ record StepPlaceholders(Cluster cluster, Random random) {
       throws InterruptedException {
     List<ChunkRef> chunks = client.manifest(file.getPath(), CALL).getManifest().getChunksList();
     List<String> sound = chunks.isEmpty() ? List.of() : sound(chunks.get(0));
-    if (sound.size() < 2) {
+    if (chunks.isEmpty() || sound.size() <= Redundancy.of(chunks.get(0)).needed()) {
       return false;
     }
     values.put("{file}", file.getPath());
@@ -112,15 +122,16 @@ record StepPlaceholders(Cluster cluster, Random random) {
   }
 
   private List<String> sound(ChunkRef chunk) {
-    StatChunksRequest request = StatChunksRequest.newBuilder().addIds(chunk.getId()).build();
+
     return cluster.view().running().stream()
         .filter(n -> chunk.getReplicasList().contains(n.id().name()))
-        .filter(n -> isSound(n.id(), request))
+        .filter(n -> isSound(n.id(), ChunkRefs.idOn(chunk, n.id().name())))
         .map(n -> n.id().name())
         .toList();
   }
 
-  private boolean isSound(NodeId node, StatChunksRequest request) {
+  private boolean isSound(NodeId node, ChunkId id) {
+    StatChunksRequest request = StatChunksRequest.newBuilder().addIds(id).build();
     try {
       return cluster.calls().chunks(node).stat(request).getStatesList().stream()
           .anyMatch(s -> s.getCondition() == ChunkState.Condition.STORED);

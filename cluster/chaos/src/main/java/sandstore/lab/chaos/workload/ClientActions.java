@@ -82,6 +82,38 @@ record ClientActions(
         });
   }
 
+  /** Copies a file to a path outside the history. For the source, that is a read. */
+  @Nullable Version copy(String from, String to) throws InterruptedException {
+    return read(
+        from,
+        () -> {
+          FileInfo copy = client.versions().copy(from, to, null, CALL);
+          return new Version(
+              valueOf(from, HexFormat.of().formatHex(copy.getSha256().toByteArray())),
+              copy.getEtag());
+        });
+  }
+
+  /** Runs operations that the history does not judge. It reports only lost or wrong bytes. */
+  void unrecorded(String path, Write operations) throws InterruptedException {
+    try {
+      operations.run();
+    } catch (StoreException e) {
+      reportDataLoss(path, e);
+    }
+  }
+
+  /** Reads a file outside the history, which must have this content. */
+  void expect(String path, Version expected) throws InterruptedException {
+    ByteArrayOutputStream got = new ByteArrayOutputStream();
+    client.get(path, got, Optional.empty(), CALL, Progress.NONE);
+    if (!valueOf(path, WorkloadContents.hex(got.toByteArray())).equals(expected.value())) {
+      observe(
+          new ClientObservation.BadBytes(
+              path, lane.client(), "other bytes than were copied there"));
+    }
+  }
+
   private HistoryValue valueOf(String path, String sha256) {
     Optional<HistoryValue> known = folder.contents().known(sha256);
     if (known.isEmpty()) {

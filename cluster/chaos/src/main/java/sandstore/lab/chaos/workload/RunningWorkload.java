@@ -25,6 +25,7 @@ public final class RunningWorkload implements AutoCloseable {
   /** A limiter without a warm-up saves permits during an outage, and sends a burst after it. */
   private static final Duration LIMITER_WARM_UP = Duration.ofMillis(1);
 
+  private final Cluster cluster;
   private final String name;
   private final Workload workload;
   private final Plan plan;
@@ -69,6 +70,7 @@ public final class RunningWorkload implements AutoCloseable {
       Workload workload,
       Plan plan,
       Consumer<ClientObservation> observer) {
+    this.cluster = cluster;
     this.name = name;
     this.workload = workload;
     this.plan = plan;
@@ -92,6 +94,7 @@ public final class RunningWorkload implements AutoCloseable {
   public void start() throws InterruptedException {
     try {
       finalReader.client().makeFolder(folder.path(), true, MAKE_FOLDER);
+      workload.prepare(cluster, finalReader, MAKE_FOLDER);
     } catch (InterruptedException | RuntimeException | Error e) {
       close();
       throw e;

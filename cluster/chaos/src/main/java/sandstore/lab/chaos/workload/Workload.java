@@ -1,7 +1,9 @@
 package sandstore.lab.chaos.workload;
 
+import sandstore.client.Call;
 import sandstore.lab.catalog.CatalogEntry;
 import sandstore.lab.catalog.ServiceCatalog;
+import sandstore.lab.cluster.Cluster;
 
 /**
  * What the clients of a workload do. To add a workload, write a subclass with {@code @AutoService}.
@@ -22,6 +24,9 @@ public abstract class Workload extends CatalogEntry {
   public final int clients() {
     return clients;
   }
+
+  /** Prepares the workload's folder, which exists, before the clients start. */
+  void prepare(Cluster cluster, ClientActions actions, Call call) throws InterruptedException {}
 
   /**
    * Runs the next operation of one client, on that client's thread. A failure of the store is not
