@@ -7,8 +7,11 @@ import sandstore.proto.CommitFile;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.proto.Operation;
+import sandstore.proto.Policy;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.Remove;
+import sandstore.proto.RemoveVersions;
+import sandstore.proto.SetPolicy;
 import sandstore.wire.chunk.StoragePolicy;
 
 /**
@@ -73,6 +76,24 @@ public final class ObjectChange {
     var remove = Remove.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
     return new ObjectChange(
         Operation.newBuilder().setRemove(ifEtag == null ? remove : remove.setIfEtag(ifEtag)));
+  }
+
+  /**
+   * Deletes one version for good, or undoes one removal. It needs format 3 of the home.
+   *
+   * @param id the etag of the version, or the index of the removal
+   */
+  public static ObjectChange removeVersion(ObjectName name, long id) {
+    var remove =
+        RemoveVersions.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
+    return new ObjectChange(Operation.newBuilder().setRemoveVersions(remove.setId(id)));
+  }
+
+  /** Sets how many older versions a bucket keeps of each object. It needs format 3 of the home. */
+  public static ObjectChange keepVersions(String bucket, int count) {
+    var set =
+        SetPolicy.newBuilder().setPath(bucket).setChanges(Policy.newBuilder().setVersions(count));
+    return new ObjectChange(Operation.newBuilder().setSetPolicy(set));
   }
 
   /** Removes the file at a path if it has this etag. Its folder stays. */

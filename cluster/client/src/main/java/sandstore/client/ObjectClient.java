@@ -12,6 +12,7 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.Manifest;
+import sandstore.proto.ManifestRequest;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.Policy;
 import sandstore.proto.ProposeResponse;
@@ -61,6 +62,20 @@ public final class ObjectClient {
     return new MetadataReads(client.loop())
         .manifest(name.path(), name.bucketDepth(), call())
         .getManifest();
+  }
+
+  /** Like {@link #open(ObjectName)}, for the current or older version that has this etag. */
+  public Manifest open(ObjectName name, long etag) throws InterruptedException {
+    var request =
+        ManifestRequest.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
+    return new MetadataReads(client.loop())
+        .manifest(request.setEtag(etag).build(), call())
+        .getManifest();
+  }
+
+  /** Returns how many older versions a bucket keeps of each object. */
+  public int keptVersions(String bucket) throws InterruptedException {
+    return new MetadataReads(client.loop()).stat(bucket, call()).getPolicy().getVersions();
   }
 
   /**

@@ -57,12 +57,24 @@ final class ApplyCommitFile {
     if (request.getConvert()) {
       after = converted(request, before, after);
     }
-    replacement.commit(path, before, after, !request.getConvert());
+    if (request.getKeepModified()
+        && before != null
+        && draft.tree.policy(path.parent()).versions() > 0
+        && hasSameChunks(before, after)) {
+      after = after.as(before.id(), before.version(), before.etag(), before.modifiedMillis());
+    }
+    replacement.commit(path, before, after, after.etag() == draft.index);
     if (!request.getConvert()) {
       draft.checkQuotas(path);
     }
     Origin origin = request.getConvert() ? Origin.CONVERTED : Origin.WRITTEN;
     return OperationResult.newBuilder().setFile(draft.reportCommitted(path, after, origin)).build();
+  }
+
+  private static boolean hasSameChunks(FileVersion before, FileVersion after) {
+    return before.length() == after.length()
+        && before.sha256().equals(after.sha256())
+        && after.chunks().stream().allMatch(chunk -> before.has(chunk.name()));
   }
 
   /** The old version with the new chunks. */

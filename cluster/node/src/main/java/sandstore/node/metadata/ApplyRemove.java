@@ -4,6 +4,7 @@ import static sandstore.node.metadata.Results.badRequest;
 
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
 import sandstore.proto.OperationResult;
 import sandstore.proto.Remove;
 import sandstore.wire.DefiniteFailure;
@@ -42,7 +43,12 @@ final class ApplyRemove {
 
     remove(draft, path, request);
     object.removeParents(draft, path);
-    return Results.DONE;
+    if (draft.versions.isEmpty() || draft.versions.removedIndex(path) != draft.index) {
+      return Results.DONE;
+    }
+    return OperationResult.newBuilder()
+        .setFile(FileInfo.newBuilder().setEtag(draft.index).setVersioned(true))
+        .build();
   }
 
   private static void remove(NamespaceDraft draft, CheckedPath path, Remove request) {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePSet;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.proto.ChunkRef;
+import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
@@ -55,8 +56,8 @@ record ChunkRecords(
   }
 
   /** Lists the chunks of a version with their current replicas. */
-  Manifest manifest(String path, FileVersion file) {
-    Manifest.Builder manifest = Manifest.newBuilder().setInfo(file.info(path));
+  Manifest manifest(FileInfo info, FileVersion file) {
+    Manifest.Builder manifest = Manifest.newBuilder().setInfo(info);
     if (file.chunks().size() > PackedChunkList.MAX_UNPACKED) {
       return manifest.setPacked(PlacedChunks.pack(current(file.chunks()), file.length())).build();
     }

@@ -29,7 +29,7 @@ record FileReplacement(NamespaceDraft draft) {
   /** Puts an uploaded version at a path. It may name chunks of the version before it. */
   void commit(CheckedPath path, @Nullable FileVersion before, FileVersion after, boolean mayKeep) {
     draft.chunks = draft.chunks.claim(after, before);
-    int limit = before != null && mayKeep ? limit(path, draft.tree.policy(path)) : 0;
+    int limit = before != null && mayKeep ? limit(path, draft.tree.policy(path.parent())) : 0;
     for (PlacedChunk chunk : before == null ? List.<PlacedChunk>of() : before.chunks()) {
       if (limit > 0 && after.has(chunk.name())) {
         draft.chunks = draft.chunks.share(chunk.name());

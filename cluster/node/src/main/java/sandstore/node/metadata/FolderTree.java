@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
@@ -118,10 +119,19 @@ record FolderTree(Folder root, long folders, long hash) {
 
   /** The policy that applies at a path, which need not exist. */
   StoragePolicy policy(CheckedPath path) {
+
     CheckedPath folder = policyFolder(path);
     return folder == null
         ? StoragePolicy.DEFAULT
         : Objects.requireNonNull(requireFolder(folder).policy());
+  }
+
+  /** Describes a file or folder at this path. For a file, it says whether its versions are kept. */
+  FileInfo described(CheckedPath path, Inode inode) {
+    FileInfo info = inode.info(path.toString());
+    return inode instanceof FileVersion && policy(path.parent()).versions() > 0
+        ? info.toBuilder().setVersioned(true).build()
+        : info;
   }
 
   /** Like {@link #require}, for a file. */

@@ -144,6 +144,13 @@ sealed interface Inode {
           id, version, etag, length, chunkSize, modifiedMillis, sha256, placed, attributes, policy);
     }
 
+    /** Describes it without a path, and with only the attributes of these names. */
+    FileInfo listed(List<String> names) {
+      FileInfo.Builder info = info("").toBuilder().clearAttributes();
+      attributes.stream().filter(a -> names.contains(a.getName())).forEach(info::addAttributes);
+      return info.build();
+    }
+
     /** The same content as another version of a file. */
     FileVersion as(long newId, long newVersion, long newEtag, long millis) {
       return new FileVersion(

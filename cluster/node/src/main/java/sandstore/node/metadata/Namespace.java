@@ -136,7 +136,7 @@ public final class Namespace {
   public FileInfo stat(String path) {
     CheckedPath parsed = CheckedPath.parse(path);
     Inode inode = parsed.isRoot() ? visibleRoot() : tree.require(parsed);
-    FileInfo info = inode.info(parsed.toString());
+    FileInfo info = tree.described(parsed, inode);
     long older = versions.bytesBelow(parsed);
     return older == 0 ? info : info.toBuilder().setOlderBytes(older).build();
   }
@@ -167,14 +167,20 @@ public final class Namespace {
    * @param bucketDepth how many names of the path are the bucket; 0 returns the path as it is
    */
   public String resolve(String path, int bucketDepth) {
-    return bucketDepth == 0
-        ? path
-        : ObjectLocation.of(tree, path, bucketDepth).existingFile(tree).toString();
+    if (bucketDepth == 0) {
+      return path;
+    }
+    ObjectLocation object = ObjectLocation.of(tree, path, bucketDepth);
+    long removedIndex = versions.isEmpty() ? 0 : versions.removedIndex(object.path());
+    if (removedIndex != 0 && tree.find(object.file(tree)) == null) {
+      throw VersionQueries.removed("no such object: " + path, removedIndex);
+    }
+    return object.existingFile(tree).toString();
   }
 
   /** Lists one page of the files below a folder, in the order of their keys. */
   public ListObjectsResponse listObjects(ListObjectsRequest request) {
-    return new ObjectListing(request).in(tree);
+    return new ObjectListing(request).in(tree, versions);
   }
 
   /**
@@ -198,7 +204,8 @@ public final class Namespace {
   /** Lists the chunks of the file's current version, in order. */
   public Manifest manifest(String path) {
     CheckedPath parsed = CheckedPath.parse(path);
-    return chunks.manifest(parsed.toString(), tree.requireFile(parsed));
+    FileVersion file = tree.requireFile(parsed);
+    return chunks.manifest(tree.described(parsed, file), file);
   }
 
   /** The chunks of a file with their current replicas. */

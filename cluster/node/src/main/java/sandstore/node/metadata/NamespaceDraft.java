@@ -137,7 +137,7 @@ final class NamespaceDraft {
 
   /** Reports that a file has a new current version, or new chunks. */
   FileInfo reportCommitted(CheckedPath path, FileVersion file, Origin origin) {
-    FileInfo info = file.info(path.toString());
+    FileInfo info = tree.described(path, file);
     Set<Long> uploads = new LinkedHashSet<>();
     file.chunks().forEach(chunk -> uploads.add(chunk.name().upload()));
     List<String> names =

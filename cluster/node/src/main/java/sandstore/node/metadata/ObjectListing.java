@@ -3,9 +3,8 @@ package sandstore.node.metadata;
 import static sandstore.node.metadata.FolderEntries.byCodePoints;
 
 import org.jspecify.annotations.Nullable;
+import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
-import sandstore.proto.Attribute;
-import sandstore.proto.FileInfo;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.ListedObject;
@@ -32,9 +31,12 @@ final class ObjectListing {
     start = byCodePoints(last, request.getPrefix()) > 0 ? last : request.getPrefix();
   }
 
-  ListObjectsResponse in(FolderTree tree) {
+  ListObjectsResponse in(FolderTree tree, VersionTable versions) {
     walk(ObjectLocation.requireBucket(tree, CheckedPath.parse(request.getBucket())), "");
-    return page.build();
+    return request.getVersions()
+        ? new VersionMerge(request, versions)
+            .into(page.build(), Math.min(request.getLimit(), MAX_KEYS))
+        : page.build();
   }
 
   private void walk(Folder folder, String base) {
@@ -73,15 +75,8 @@ final class ObjectListing {
       return;
     }
     ListedObject.Builder object = ListedObject.newBuilder().setKey(key);
-    if (file != null) {
-      FileInfo whole = file.info("");
-      FileInfo.Builder info = whole.toBuilder().clearAttributes();
-      for (Attribute attribute : whole.getAttributesList()) {
-        if (request.getAttributesList().contains(attribute.getName())) {
-          info.addAttributes(attribute);
-        }
-      }
-      object.setInfo(info);
+    if (file instanceof FileVersion version) {
+      object.setInfo(version.listed(request.getAttributesList()));
     }
     ListedObject listed = object.build();
     bytes += listed.getSerializedSize();

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.node.metadata;
 
+import java.util.List;
 import sandstore.node.metadata.Inode.FileVersion;
+import sandstore.proto.ListedVersion;
 
 /**
  * A version that is no longer current. It still owns its chunks.
@@ -16,5 +18,13 @@ record OlderVersion(FileVersion file, long fileHash, long removedIndex, long rem
 
   OlderVersion removed(long index, long millis) {
     return new OlderVersion(file, fileHash, index, millis);
+  }
+
+  /** Describes it for a listing, with only the attributes of these names. */
+  ListedVersion.Builder toProto(List<String> attributes) {
+    return ListedVersion.newBuilder()
+        .setInfo(file.listed(attributes))
+        .setRemovedIndex(removedIndex)
+        .setRemovedMillis(removedMillis);
   }
 }

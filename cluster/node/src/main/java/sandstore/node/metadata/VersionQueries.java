@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.proto.Failure;
 import sandstore.proto.FileHistory;
-import sandstore.proto.FileInfo;
-import sandstore.proto.ListedVersion;
 import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.OwnersResponse;
@@ -44,6 +42,10 @@ public final class VersionQueries {
       var unused = ObjectLocation.of(tree, request.getPath(), request.getBucketDepth());
     }
     String key = VersionTable.key(path);
+    if (request.getEtag() != 0
+        && versions.of(key).stream().anyMatch(v -> v.removedIndex() == request.getEtag())) {
+      throw removed(path + " was removed by that entry", request.getEtag());
+    }
     FileVersion file =
         Stream.concat(
                 Stream.ofNullable(VersionTable.current(tree, key)),
@@ -63,7 +65,17 @@ public final class VersionQueries {
                             + (request.getEtag() == 0
                                 ? Long.toString(request.getVersion())
                                 : "with etag " + request.getEtag())));
-    return chunks.manifest(path.toString(), file);
+    return chunks.manifest(tree.described(path, file), file);
+  }
+
+  /** A NOT_FOUND that names the entry that removed the file. */
+  static DefiniteFailure removed(String message, long index) {
+    return new DefiniteFailure(
+        Failure.newBuilder()
+            .setCode(Failure.Code.NOT_FOUND)
+            .setMessage(message)
+            .setEtag(index)
+            .build());
   }
 
   /** Lists one page of the files that have older versions. A file is listed also without any. */
@@ -91,23 +103,15 @@ public final class VersionQueries {
     FileHistory.Builder history = FileHistory.newBuilder().setPath(key);
     FileVersion current = VersionTable.current(tree, key);
     if (current != null) {
-      history.addVersions(listed(current, request).setCurrent(true));
+      history
+          .addVersionsBuilder()
+          .setInfo(current.listed(request.getAttributesList()))
+          .setCurrent(true);
     }
     for (OlderVersion older : versions.of(key)) {
-      history.addVersions(
-          listed(older.file(), request)
-              .setRemovedIndex(older.removedIndex())
-              .setRemovedMillis(older.removedMillis()));
+      history.addVersions(older.toProto(request.getAttributesList()));
     }
     return history.build();
-  }
-
-  private static ListedVersion.Builder listed(FileVersion file, VersionsRequest request) {
-    FileInfo.Builder info = file.info("").toBuilder().clearAttributes();
-    file.attributes().stream()
-        .filter(a -> request.getAttributesList().contains(a.getName()))
-        .forEach(info::addAttributes);
-    return ListedVersion.newBuilder().setInfo(info);
   }
 
   /** Counts what a file or folder takes. Except for the root, this visits each of its chunks. */

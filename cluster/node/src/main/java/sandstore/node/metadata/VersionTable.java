@@ -17,16 +17,19 @@ import sandstore.wire.object.ObjectKeys;
  * The older versions of files, and the removed folders that held some, by path. A path need not
  * exist in the tree.
  *
+ * @param pathsByKey the paths in {@code files}, by their decoded names as objects; derived
  * @param bytesAt what the older versions at or below each path add to a quota; derived
  * @param hash the sum over all records
  */
 record VersionTable(
     TreePMap<String, History> files,
     TreePMap<String, RemovedFolder> folders,
+    TreePMap<String, String> pathsByKey,
     PMap<String, Long> bytesAt,
     long hash) {
   static final VersionTable EMPTY =
       new VersionTable(
+          TreePMap.empty(FolderEntries::byCodePoints),
           TreePMap.empty(FolderEntries::byCodePoints),
           TreePMap.empty(FolderEntries::byCodePoints),
           HashTreePMap.empty(),
@@ -117,8 +120,31 @@ record VersionTable(
             ? files.minus(key)
             : files.plus(key, new History(List.copyOf(versions), bytes)),
         folders,
+        indexed(path, key, !versions.isEmpty()),
         counted,
         hash - hash(key, of(key)) + hash(key, versions));
+  }
+
+  private TreePMap<String, String> indexed(CheckedPath path, String key, boolean present) {
+    if (present == files.containsKey(key)) {
+      return pathsByKey;
+    }
+    StringBuilder decoded = new StringBuilder();
+    for (String name : path.names()) {
+      String part = ObjectKeys.decode(name);
+      if (part == null) {
+        return pathsByKey;
+      }
+      decoded.append('/').append(part);
+    }
+    String objectKey = key.contentEquals(decoded) ? key : decoded.toString();
+    return present ? pathsByKey.plus(objectKey, key) : pathsByKey.minus(objectKey);
+  }
+
+  /** The entry that removed the file at this path, if its version is kept; otherwise 0. */
+  long removedIndex(CheckedPath path) {
+    List<OlderVersion> older = of(key(path));
+    return older.isEmpty() ? 0 : older.get(0).removedIndex();
   }
 
   private static long ownBytes(List<OlderVersion> versions, @Nullable FileVersion current) {
@@ -140,10 +166,11 @@ record VersionTable(
     RemovedFolder before = folders.get(path);
     long rest = hash - (before == null ? 0 : StateHash.removedFolder(path, before));
     return removed == null
-        ? new VersionTable(files, folders.minus(path), bytesAt, rest)
+        ? new VersionTable(files, folders.minus(path), pathsByKey, bytesAt, rest)
         : new VersionTable(
             files,
             folders.plus(path, removed),
+            pathsByKey,
             bytesAt,
             rest + StateHash.removedFolder(path, removed));
   }
