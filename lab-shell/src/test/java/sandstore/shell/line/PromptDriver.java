@@ -105,8 +105,19 @@ final class PromptDriver implements AutoCloseable {
     await().untilAsserted(() -> assertThat(thread.isAlive()).isFalse());
   }
 
+  /**
+   * Leaves the prompt first. On a closed terminal its thread would throw, and Awaitility would pass
+   * that exception to another test that waits.
+   */
   @Override
   public void close() throws IOException {
+    await()
+        .pollInterval(Duration.ofMillis(20))
+        .until(
+            () -> {
+              types("\025\177\004"); // removes one typed line, then Ctrl-D
+              return !thread.isAlive();
+            });
     terminal.close();
   }
 }
