@@ -33,6 +33,9 @@ public final class MetricsView implements View {
   /** One line: its label, and how to compute it. */
   record Measure(String label, String unit, Ink ink, ToDoubleFunction<Second> value) {
     String format(double v) {
+      if (unit.equals("ms") && v == 0) {
+        return "none"; // a second without a call has no time
+      }
       if (unit.equals("bytes/s")) {
         return Amounts.of(Math.round(v), 0, "bytes") + "/s";
       }
