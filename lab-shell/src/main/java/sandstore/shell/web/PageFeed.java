@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.web;
 
+import com.google.common.primitives.Longs;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class PageFeed implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(200);
   private static final long BATCH_MILLIS = 20;
   private static final long LOADED_BATCH_MILLIS = 120;
+  private static final long MILLIS_A_VIEWER = 2;
   private static final long CLOCK_NANOS = 1_000_000_000;
 
   final Broadcast viewers = new Broadcast();
@@ -55,7 +57,7 @@ final class PageFeed implements AutoCloseable {
         Thread.sleep(
             watched.isEmpty()
                 ? POLL.toMillis()
-                : writer.isUnderLoad() ? LOADED_BATCH_MILLIS : BATCH_MILLIS);
+                : batchMillis(viewers.size(), writer.isUnderLoad()));
         if (watched.isPresent()) {
           watched.get().await(view -> view.order() > writer.order(), POLL);
         }
@@ -65,6 +67,13 @@ final class PageFeed implements AutoCloseable {
     } catch (RuntimeException e) {
       LOG.error("the web page no longer follows the cluster", e);
     }
+  }
+
+  /** The time between two batches. Each batch wakes a thread for each viewer. */
+  static long batchMillis(int viewers, boolean underLoad) {
+    return underLoad
+        ? LOADED_BATCH_MILLIS
+        : Longs.constrainToRange(MILLIS_A_VIEWER * viewers, BATCH_MILLIS, LOADED_BATCH_MILLIS);
   }
 
   /** False after an error. The page must not show an old state as live then. */

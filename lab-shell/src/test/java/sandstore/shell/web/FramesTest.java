@@ -51,6 +51,13 @@ final class FramesTest {
   }
 
   @Test
+  void aClassGetsFewerBatchesThanOneViewer() {
+    assertThat(PageFeed.batchMillis(30, false))
+        .isStrictlyBetween(PageFeed.batchMillis(1, false), PageFeed.batchMillis(1, true));
+    assertThat(PageFeed.batchMillis(200, false)).isEqualTo(PageFeed.batchMillis(1, true));
+  }
+
+  @Test
   void theOldestMomentsGoFirst() {
     FrameHistory history = new FrameHistory(700_000);
     byte[] noise = new byte[300_000];
