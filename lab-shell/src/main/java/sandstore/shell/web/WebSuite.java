@@ -32,8 +32,13 @@ import sandstore.wire.transport.DaemonThreads;
 public final class WebSuite implements BenchmarkSuite {
   private static final int NODES = 5;
   private static final int CLASS = 30;
-  private static final Duration PERIOD = Duration.ofSeconds(8);
-  private static final String PUTS = "bench puts --size 8MiB --threads 2 --warm-up 1s --seconds 5s";
+  private static final Duration PERIOD = Duration.ofSeconds(6);
+
+  /** After this time without a viewer, nodes defer their events. */
+  private static final Duration UNTIL_DEFERRED = Duration.ofSeconds(7);
+
+  private static final Duration UNTIL_STEADY = Duration.ofSeconds(2);
+  private static final String PUTS = "bench puts --size 8MiB --threads 2 --warm-up 1s --seconds 4s";
 
   @Override
   public String name() {
@@ -58,18 +63,24 @@ public final class WebSuite implements BenchmarkSuite {
           List<Double> one = new ArrayList<>();
           List<Double> thirty = new ArrayList<>();
           List<Double> puts = new ArrayList<>();
+          TestBed.Action<Double> idle = () -> idlePercent(cluster, UNTIL_STEADY);
+          // Or the compiler's first work would count as the cost without the page.
+          watched(lab, CLASS, () -> idlePercent(cluster, PERIOD));
           for (int i = 1; i <= bed.times(); i++) {
             bed.progress().accept("idle nodes, " + i + " of " + bed.times());
-            double alone = idlePercent(cluster);
-            one.add(watched(lab, 1, () -> idlePercent(cluster)) - alone);
-            thirty.add(watched(lab, CLASS, () -> idlePercent(cluster)) - alone);
+            double alone = idlePercent(cluster, UNTIL_DEFERRED);
+            one.add(watched(lab, 1, idle) - alone);
+            thirty.add(watched(lab, CLASS, idle) - alone);
           }
           TestBed.Action<Double> rate = () -> putRate(lab);
           watched(lab, CLASS, rate); // warms up
+          double before = rate.run();
           for (int i = 1; i <= bed.times(); i++) {
             bed.progress().accept("puts, " + i + " of " + bed.times());
-            double before = rate.run();
-            puts.add(2 * watched(lab, CLASS, rate) / (before + rate.run()));
+            double with = watched(lab, CLASS, rate);
+            double after = rate.run();
+            puts.add(2 * with / (before + after));
+            before = after;
           }
           return List.of(
               new MeasuredFigure("one viewer: more of one core", one, "%", 10),
@@ -78,8 +89,8 @@ public final class WebSuite implements BenchmarkSuite {
         });
   }
 
-  private static double idlePercent(Cluster cluster) throws InterruptedException {
-    Thread.sleep(PERIOD.toMillis()); // until nodes without a viewer defer their events
+  private static double idlePercent(Cluster cluster, Duration delay) throws InterruptedException {
+    Thread.sleep(delay.toMillis());
     double before = TestBed.cpuSeconds(cluster);
     Thread.sleep(PERIOD.toMillis());
     return 100 * (TestBed.cpuSeconds(cluster) - before) / PERIOD.toSeconds();

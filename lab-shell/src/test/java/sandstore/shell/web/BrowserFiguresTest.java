@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -69,7 +70,9 @@ new Promise(function look(done) {
             browser.open(web.acting);
             return browser.value(USABLE);
           });
+      print("page", "KB", 150, 1, i -> "" + PageDocument.live().length / 1e3);
       print("frames in the page", "/s", 30, 5, i -> browser.value(FRAME_RATE));
+      print("the browser, share of one core", "%", Double.NaN, 3, i -> browserPercent(browser));
       web.ok("export run.html --to 20s");
       long bytes = Files.size(folder.resolve("run.html"));
       print("replay of 20 s", "KB", 100, 1, i -> "" + bytes / 1e3);
@@ -95,6 +98,21 @@ new Promise(function look(done) {
                 unit,
                 goal)
             .describe());
+  }
+
+  private static String browserPercent(Browser browser) {
+    long before = browserMillis();
+    browser.value("new Promise(done => setTimeout(done, 4000))");
+    return "" + (browserMillis() - before) / 40.0;
+  }
+
+  private static long browserMillis() {
+    return ProcessHandle.current()
+        .descendants()
+        .map(ProcessHandle::info)
+        .filter(info -> info.command().orElse("").endsWith("/chromium"))
+        .mapToLong(info -> info.totalCpuDuration().orElse(Duration.ZERO).toMillis())
+        .sum();
   }
 
   private static void printDelay(Browser browser, WebLab web) throws IOException {
