@@ -49,7 +49,7 @@ final class LessonSection {
             ? Map.of()
             : Map.of(
                 "position",
-                panel.position(),
+                panel.position().replace(" ?", ""), // the prompt's sign of an open question
                 "title",
                 panel.title(),
                 "pieces",

@@ -42,7 +42,7 @@ class Actions {
     let texts;
     try {
       const response = await this.#source.fetch('run', {method: 'POST', body: JSON.stringify({line})});
-      texts = parseLines(await response.text()).flatMap(reply => [reply.text, reply.message, reply.hint]);
+      texts = parseLines(await response.text()).flatMap(reply => [reply.text, reply.message && `${reply.outcome}: ${reply.message}`, reply.hint && `  ${reply.hint}`]);
     } catch {
       texts = ['The lab did not answer. The command may have happened.'];
     }

@@ -59,7 +59,10 @@ function stored(storage, name, value) {
   }
 }
 
-const legend = (...parts) => h('p', {class: 'legend'}, parts.filter(Boolean).join(' · '));
+/** Explains a view. An entry is a text, or a sign and its meaning. On a narrow screen, it opens on request. */
+const legend = (...entries) => h('details', {class: 'legend', open: innerWidth >= 960 && ''}, h('summary', {}, 'Legend'),
+  entries.filter(Boolean).map(entry => [h('span', {}, Array.isArray(entry) ? [h('b', {}, entry[0]), `\u00a0${entry[1]}`] : entry), ' ']));
+const caption = text => h('p', {class: 'legend'}, text);
 const scrolling = (label, ...children) => h('div', {class: 'scroll', tabindex: 0, role: 'group', 'aria-label': label}, children);
 const count = (n, one, many = one + 's') => `${n} ${n === 1 ? one : many}`;
 const seconds = (millis, digits = 1) => `${(millis / 1000).toFixed(digits)} s`;

@@ -13,7 +13,7 @@ function drawLesson(lesson) {
     h('h2', {}, `${lesson.position} · ${lesson.title}`),
     lesson.pieces.filter(piece => piece !== asked && piece[0] !== 'onward').map(([kind, text]) =>
       h('div', {class: CHECKS[kind] ? `row ${CHECKS[kind][1]}` : kind}, CHECKS[kind]?.[0], prose(text))),
-    legend('The lesson goes on in the terminal.'),
+    caption('The lesson goes on in the terminal.'),
   ];
 }
 
@@ -22,6 +22,7 @@ class Polls {
   /** By poll: the letter that this browser chose, and why an answer was not taken. */
   #chosen = JSON.parse(stored('localStorage', 'answer') ?? '{}');
   #problems = {};
+  #asked;
   #voter = stored('localStorage', 'voter') ?? stored('localStorage', 'voter', crypto.getRandomValues(new Uint32Array(4)).join('-'));
 
   constructor(source) {
@@ -32,13 +33,19 @@ class Polls {
   draw() {
     const polls = [...this.#source.newest.view.lesson?.polls ?? []].reverse();
     render($('polls'), polls.map(poll => h('div', {}, h('h2', {}, prose(poll.question)), this.#choices(poll), h('p', {role: 'status', class: 'legend'}, this.#state(poll)))));
+    // A phone may be scrolled down to the lesson's text when the next question opens.
+    const open = polls.find(poll => !poll.counts)?.id;
+    if (open && open !== this.#asked) $('polls').firstChild.scrollIntoView({block: 'nearest'});
+    this.#asked = open;
   }
 
   #choices(poll) {
     const chosen = this.#chosen[poll.id];
+    const all = Object.values(poll.counts ?? {}).reduce((sum, n) => sum + n, 0);
+    const share = (value = 0) => h('span', {class: 'share'}, h('progress', {value, max: all || 1, 'aria-hidden': 'true'}), h('b', {}, ` ${value} of ${all}`));
     return Object.entries(poll.choices).map(([letter, text]) => h('button',
       {'aria-pressed': String(chosen === letter), disabled: Boolean(chosen || poll.counts), onclick: () => this.#answer(poll.id, letter)},
-      h('b', {}, `${letter}) `), prose(text), poll.counts && h('b', {}, ` — ${count(poll.counts[letter] ?? 0, 'vote')}`)));
+      h('b', {}, `${letter}) `), prose(text), poll.counts && share(poll.counts[letter])));
   }
 
   #state({id, counts, answers}) {

@@ -23,8 +23,8 @@ function drawLogs(view) {
       indexes.map(index => h('tr', {}, h('td', {}, index),
         nodes.map(node => h('td', {}, drawEntry(node, index), drawStruck(termAt(view.struck?.[node.id], index)))),
         h('td', {class: 'legend'}, changesAt(view, nodes, index)))))),
-    legend('newest entry first', 't2: written in term 2', 'filled: the node knows that it is committed', 'dashed: it does not know that',
-      '✖ struck out: a newer leader had another entry', 'applied: the node has made the changes up to this entry'),
+    legend(['t2', 'written in term 2'], ['filled', 'the node knows that it is committed'], ['dashed', 'it does not know that'],
+      ['✖', 'struck out: a newer leader had another entry'], ['applied', 'the node has made the changes up to this entry'], 'The newest entry is first.'),
   ];
 }
 
@@ -36,7 +36,7 @@ function drawEntry(node, index) {
   return h('span', {class: `entry ${TERM_TONES[term % 3]} ${committed ? 'committed' : ''}`, role: 'img', 'aria-label': label}, h('b', {}, `t${term}`));
 }
 
-const drawStruck = term => term !== undefined && h('del', {class: 'bad'}, ` ✖t${term}`);
+const drawStruck = term => term !== undefined && h('span', {class: 'bad struck'}, '✖', h('del', {}, `t${term}`));
 
 function changesAt(view, nodes, index) {
   const terms = [...new Set([...nodes, ...Object.values(view.struck ?? {})].map(log => termAt(log, index)))].filter(term => term !== undefined);

@@ -8,14 +8,15 @@ function drawMetrics(view) {
   const minute = all.map(([millis, values]) => ({age: Math.round((end - millis) / 1000), values})).filter(({age}) => age < 60);
   return [
     scrolling('Metrics', h('div', {class: 'charts'}, view.metrics.names.map(([name, unit], i) => drawChart(name, unit, minute.map(({age, values}) => [age, values[i]]))))),
-    legend(`one bar a second, up to ${seconds(+end + 1000, 0)} at the right`, 'each chart has its own scale', 'p50, p99: half of all, and 99 of 100, took no longer'),
+    legend(['bar', `one second, up to ${seconds(+end + 1000, 0)} at the right`], ['p50, p99', 'half of all, and 99 of 100, took no longer'], 'Each chart has its own scale.'),
   ];
 }
 
 function drawChart(name, unit, points) {
   const top = Math.max(...points.map(([, value]) => value));
-  const text = value => unit === 'bytes/s' ? `${bytes(value)}/s` : `${value} ${unit}`.trim();
+  // A second without a call has no time.
+  const text = value => unit === 'ms' && !value ? 'none' : unit === 'bytes/s' ? `${bytes(value)}/s` : `${value} ${unit}`.trim();
   const bars = points.filter(([, value]) => value > 0).map(([age, value]) => `M${59.5 - age} 100v${-Math.max(2, 100 * value / top)}`);
-  return h('div', {}, h('strong', {}, name), legend(`last ${text(points.at(-1)[1])}`, `highest ${text(top)}`),
+  return h('div', {}, h('strong', {}, name), caption(`last: ${text(points.at(-1)[1])} · highest: ${text(top)}`),
     h('svg', {viewBox: '0 0 60 100', preserveAspectRatio: 'none', 'aria-hidden': 'true'}, h('path', {class: 'accent', 'stroke-width': 0.8, d: bars.join('')})));
 }

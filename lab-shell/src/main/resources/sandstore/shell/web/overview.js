@@ -6,7 +6,10 @@ const BOX = {width: 132, height: 82};
 const FLIGHT_MILLIS = 300;
 const NODE_TONES = {dead: 'bad', quarantined: 'bad', paused: 'warn', starting: 'warn', candidate: 'warn'};
 const MESSAGE_TONES = {H: 'dim', P: 'warn', V: 'warn', T: 'warn', A: 'accent', C: 'good', S: 'good'};
-const LETTERS = 'P pre-vote, V vote, A log entries, C chunk, S snapshot, R read check, T take over, M other';
+const LETTERS = {P: 'pre-vote', V: 'vote', A: 'log entries', C: 'chunk', S: 'snapshot', R: 'read check', T: 'take over', M: 'other'};
+const HELD_LISTED = 4;
+/** Calls of opposite directions are this far beside their link, so that they do not cover each other. */
+const LANE = 11;
 
 /** Places the nodes on an ellipse. Clients are in its middle. */
 function ringLayout(view) {
@@ -32,6 +35,7 @@ function between(a, b, part) {
 }
 
 const translate = ({x, y}) => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
+const degrees = (a, b) => (Math.atan2(b.y - a.y, b.x - a.x) * 180 / Math.PI).toFixed(1);
 const lineOf = (a, b, style) => h('line', {x1: a.x, y1: a.y, x2: b.x, y2: b.y, class: style});
 
 function drawOverview(view, actions) {
@@ -43,15 +47,16 @@ function drawOverview(view, actions) {
       h('svg', {viewBox, role: 'group', 'aria-label': 'Nodes'},
         h('g', {}, nodes.map((a, i) => nodes.slice(0, i).map(b => lineOf(at(a.id), at(b.id), 'faint')))),
         h('text', {class: 'dim halo', y: 4}, 'clients'),
-        h('g', {}, links.map(link => drawLink(link, links, at))),
+        h('g', {}, faultyLinks(view).map(link => drawLink(link, at))),
         h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions)))),
       h('svg', {id: 'dots', viewBox, 'aria-hidden': 'true'})),
     drawVotes(view.cluster),
-    held.length > 0 && h('p', {class: 'warn'}, `The lab holds ${held.join('; ')}`),
-    legend('term: the number of the election', 'log: its last entry', 'commit: entries up to here are final',
-      'bar: time without a heartbeat; after the tick, the node may start an election',
-      `● request, ○ reply, ✖ lost, all drawn slower than they are: a small one is a heartbeat, ${LETTERS}`),
-    actions && legend('Click a node to kill, pause or start it. Drag from one node to another to cut or heal their link.'),
+    held.length > 0 && h('p', {class: 'warn'}, `The lab holds ${held.slice(0, HELD_LISTED).join('; ')}`, held.length > HELD_LISTED && '; and more: the command "held" lists all'),
+    legend(['term', 'the number of the election'], ['log', 'its last entry'], ['commit', 'entries up to here are final'],
+      ['bar', 'time without a heartbeat; after the tick, the node may start an election'],
+      links.length > 0 && ['dashed link', 'a fault; with an arrow, only in that direction'],
+      ['●', 'request'], ['○', 'reply'], ['✖', 'lost'], ['•', 'heartbeat'], ...Object.entries(LETTERS), 'Messages are drawn slower than they are.'),
+    actions && caption('Click a node to kill, pause or start it. Drag between two nodes to cut or heal their link.'),
   ];
 }
 
@@ -68,23 +73,35 @@ function drawNode(node, place, actions) {
     facts.map((fact, i) => h('text', {class: 'fact', y: 14 * i - 5, textLength: fact.length > 19 && BOX.width - 8, lengthAdjust: 'spacingAndGlyphs'}, fact)));
 }
 
-function drawLink({from, to, fault}, links, at) {
-  const both = links.some(other => other.from === to && other.to === from && other.fault === fault);
-  if (both && from > to) return false;
-  const label = `link from ${from} to ${to}${both ? ' and back' : ''}: ${fault}`;
-  return h('g', {class: fault === 'cut' ? 'link bad' : 'link warn', 'stroke-width': 2.5, role: 'img', 'aria-label': label},
-    lineOf(at(from), at(to), 'dashed'),
-    h('text', {class: 'halo', ...between(at(from), at(to), both ? 0.5 : 0.3)}, both ? fault : `${fault} to ${to}`));
+/** The same fault in both directions is one link. */
+function faultyLinks({cluster: {links}}) {
+  return links
+    .map(link => ({
+      ...link, tone: link.fault === 'cut' ? 'bad' : 'warn',
+      both: links.some(other => other.from === link.to && other.to === link.from && other.fault === link.fault),
+    }))
+    .filter(({from, to, both}) => !both || from < to);
 }
+
+function drawLink({from, to, fault, both, tone}, at) {
+  const [a, b] = [at(from), at(to)];
+  return h('g', {class: `link ${tone}`, 'stroke-width': 2.5, role: 'img'},
+    h('title', {}, `link from ${from} to ${to}${both ? ' and back' : ''}: ${fault}`),
+    lineOf(a, b, 'dashed'),
+    !both && h('path', {class: 'solid', d: 'M3 0l-10 -5v10z', transform: `${translate(between(a, b, 1))} rotate(${degrees(a, b)})`}));
+}
+
+const drawFault = ({from, to, fault, both, tone}, at) =>
+  h('text', {class: `halo fault ${tone}`, dy: 4, ...between(at(from), at(to), both ? 0.5 : 0.6)}, fault);
 
 function drawVotes({election, majority, voters}) {
   if (!election || !voters.length) return false;
   return h('p', {id: 'votes'},
     h('strong', {}, `Election of term ${election.term}: ${election.outcome}. `), `It takes ${majority} of ${voters.length} votes. `,
-    Object.entries(election.votes).map(([candidate, votes]) => `${candidate} has ${votes.length}${votes.length ? ': ' : ''}${votes.join(', ')}. `));
+    Object.entries(election.votes).map(([candidate, votes]) => `${candidate} has ${votes.length}${votes.length ? ` (${votes.join(', ')})` : ''}. `));
 }
 
-/** Draws what moves: timers and messages. It has its own layer, so the rest is not painted again. */
+/** Draws what moves, and the words that it must not cover. It has its own layer, so the rest is not painted again. */
 function drawMotion(player, actions) {
   const {view} = player.moment;
   const {at} = ringLayout(view);
@@ -92,6 +109,7 @@ function drawMotion(player, actions) {
   render($('dots'),
     h('g', {}, nodesOf(view).map(node => node.timeout > 0 && drawTimer(node, at(node.id), player.time - view.heard?.[node.id]))),
     h('g', {}, calls.map(call => drawDot(call, isStill(player.mode) ? stillProgress(call, player) : progress(call, player), at))),
+    h('g', {}, faultyLinks(view).map(link => drawFault(link, at))),
     actions?.drag && lineOf(at(actions.drag.from), actions.drag.to, 'bad dashed'));
 }
 
@@ -130,7 +148,12 @@ function drawDot(call, way, at) {
   const small = call.letter === 'H';
   const lost = /lost|failed/.test(call.fate) && way >= reach(call);
   const word = call.fate.endsWith('held') ? 'held' : reply && /yes|no/.test(call.fate) ? call.fate : small ? '' : call.letter;
-  return h('g', {class: lost ? 'bad' : MESSAGE_TONES[call.letter], transform: translate(between(at(call.from), at(call.to), reply ? 2 - way : way))},
-    h('circle', {r: lost ? 0 : word ? 7 + 3 * word.length : 3.5, class: reply ? 'hollow' : 'solid'}),
+  const [a, b] = [at(call.from), at(call.to)];
+  const {x, y} = between(a, b, reply ? 2 - way : way);
+  const aside = word ? LANE / (Math.hypot(b.x - a.x, b.y - a.y) || 1) : 0;
+  const r = lost ? 0 : word ? 7 + 2.5 * word.length : 3.5;
+  return h('g', {class: lost ? 'bad' : MESSAGE_TONES[call.letter], transform: translate({x: x - aside * (b.y - a.y), y: y + aside * (b.x - a.x)})},
+    h('path', {class: 'solid', d: word && !lost ? `M${r + 6} 0l-9 -6v12z` : '', transform: `rotate(${reply ? degrees(b, a) : degrees(a, b)})`}),
+    h('circle', {r, class: reply ? 'hollow' : 'solid'}),
     h('text', {y: 4.5, class: !reply && !lost && 'inverse'}, lost ? '✖' : word));
 }

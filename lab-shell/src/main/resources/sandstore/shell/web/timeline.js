@@ -16,6 +16,8 @@ function connectTimeControls(source, player) {
   $('live').hidden = !source.isLive;
   $('speed').onchange = () => player.setSpeed(+$('speed').value);
   $('slider').oninput = () => player.seek(Math.min(source.end, Math.round(1000 * $('slider').value)));
+  // Hundreds of marks are one stop of the Tab key.
+  $('marks').onkeydown = ({key, target}) => ({ArrowLeft: target.previousSibling, ArrowRight: target.nextSibling})[key]?.focus();
   addEventListener('keydown', event => {
     const action = clicks[{',': 'back', ' ': 'play', '.': 'forward', l: 'live', w: 'walk'}[event.key]];
     if (!action || !isShortcut(event) || (event.key === ' ' && event.target.closest('button, [role=button]'))) return;
@@ -38,11 +40,12 @@ function drawTime(source, player) {
   render($('play'), mode === 'paused' ? 'Play' : 'Pause');
   render($('clock'), mode === 'live' ? seconds(time, 0) : `${seconds(time, mode === 'playing' && player.speed >= 1 ? 1 : 3)} of ${seconds(end, 0)}`);
   render($('says'), captions(source, player).filter(Boolean).join('\n'));
-  render($('marks'), source.marks.filter(mark => mark.t >= begin).sort((a, b) => a.t - b.t).map(mark => {
+  render($('marks'), source.marks.filter(mark => mark.t >= begin).sort((a, b) => a.t - b.t).map((mark, i, all) => {
     const [sign, tone] = MARKS[mark.kind];
     const title = `${seconds(mark.t)}: ${mark.text}`;
     const left = `${(100 * (mark.t - begin) / Math.max(1, end - begin)).toFixed(1)}%`;
-    return h('button', {class: `${mark.kind} ${tone}`, left, title, 'aria-label': title, onclick: () => player.seek(mark.t)}, sign);
+    const tabindex = i === all.length - 1 ? 0 : -1;
+    return h('button', {class: `${mark.kind} ${tone}`, left, title, tabindex, 'aria-label': title, onclick: () => player.seek(mark.t)}, sign);
   }));
 }
 

@@ -37,6 +37,10 @@ final class Browser implements AutoCloseable {
         "--disable-gpu",
         "--disable-dev-shm-usage",
         "--no-proxy-server",
+        "--no-first-run",
+        "--disable-background-networking",
+        "--disable-component-update",
+        "--disable-sync",
         "--window-size=1280,900",
         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.*");
     driver =
@@ -81,6 +85,22 @@ final class Browser implements AutoCloseable {
         .map(Object::toString)
         .filter(line -> line.contains("SEVERE"))
         .toList();
+  }
+
+  void resize(int width, int height) {
+    driver.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  /** Waits until the whole element is in the window. */
+  void awaitInSight(String selector) {
+    String box = "document.querySelector('" + selector + "').getBoundingClientRect()";
+    eventually(
+        () ->
+            assertThat(value("(box => box.top >= 0 && box.bottom <= innerHeight)(" + box + ")"))
+                .as(selector + " is in sight")
+                .isEqualTo("true"));
   }
 
   void setOffline(boolean offline) {

@@ -61,7 +61,7 @@ final class BrowserTest {
     eventually(() -> assertThat(browser.value("$('line').value")).isEqualTo("chunks "));
     browser.find("#line").clear();
     browser.find("#line").sendKeys("ls /; put /etc/passwd /p", Keys.ENTER);
-    browser.awaitText("#output", MARKUP, "no local file outside");
+    browser.awaitText("#output", MARKUP, "refused: ", "no local file outside");
     browser.click("Chunks");
     browser.awaitText("#picture", MARKUP, "●●●");
     assertThat(browser.value("document.images.length")).isEqualTo("0");
@@ -74,7 +74,7 @@ final class BrowserTest {
     browser.click("kill node1");
     browser.awaitText("#node1", "dead");
     eventually(() -> assertThat(browser.text("#status")).containsPattern("node[23] leads"));
-    browser.awaitText("#votes", "won by", "has 2");
+    browser.awaitText("#votes", "won by", "2 of 3 votes");
     web.ok("note '</script> the new leader'");
     new Actions(browser.driver)
         .dragAndDrop(browser.find("#node1"), browser.find("#node2"))
@@ -89,9 +89,9 @@ final class BrowserTest {
     long paused = assertSameAsTerminal(browser, web);
     browser.click("Back");
     eventually(() -> assertThat(assertSameAsTerminal(browser, web)).isLessThan(paused));
-    browser.click("Last election");
-    browser.awaitText("#says", "Step ");
-    browser.click("Pause");
+    // Both clicks at once: the page goes on by itself after two seconds.
+    browser.value("$('walk').click(), $('play').click()");
+    browser.awaitText("#says", "Step 1 of");
     int steps = Integer.parseInt(browser.value("player.walk.length"));
     StringBuilder story = new StringBuilder();
     for (int i = 0; i < steps; i++) {
@@ -141,12 +141,15 @@ final class BrowserTest {
     browser.awaitText("#node1", "dead");
     browser.awaitText("#events", MARKUP, "secret");
     assertSameAsTerminal(browser, web);
-    Map.of("Logs", "CommitFile", "Messages", "RequestVote", "Metrics", "operations done")
+    assertFitsSmallWindows(browser);
+    Map.of("Logs", "CommitFile", "Messages", "node1dead", "Metrics", "operations done")
         .forEach(
             (view, text) -> {
               browser.click(view);
               browser.awaitText("#picture", text);
             });
+    browser.click("Messages");
+    browser.awaitText("#picture", "RequestVote");
     browser.click("Play");
     browser.awaitText("#status", "cut");
     assertThat(
@@ -156,6 +159,19 @@ final class BrowserTest {
     assertThat(ReplayFileTest.data(folder.resolve("bare.html")))
         .contains("onerror")
         .doesNotContain("secret", folder.toString(), WebLab.key(web.acting), "127.0.0.1");
+  }
+
+  /** The sizes of a phone, and of the frame in a blog. */
+  private static void assertFitsSmallWindows(Browser browser) {
+    for (int width : List.of(390, 700)) {
+      browser.resize(width, 720);
+      browser.value("scrollTo(0, 0)");
+      browser.awaitInSight("#play");
+    }
+    browser.resize(1280, 900);
+    browser.find("#marks [tabindex='0']").sendKeys(Keys.ARROW_LEFT);
+    assertThat(browser.value("document.activeElement.matches('#marks [tabindex=\"-1\"]')"))
+        .isEqualTo("true");
   }
 
   @Test
@@ -174,6 +190,10 @@ concepts: [node]
 sources: [GFS 2.3]
 ---
 # A poll
+
+## A text
+
+Read this first.
 
 ## One question
 
@@ -203,8 +223,14 @@ mkdir /x
     try (Browser browser = new Browser();
         WebLab web = new WebLab(folder)) {
       web.ok("lesson start poll.md --present");
+      browser.resize(390, 400);
       browser.open(web.links("serve web --bind 127.0.0.1 --port 0").get(0));
+      browser.awaitText("#lesson", "Read this first.");
+      browser.value("scrollTo(0, 10000)");
+      web.ok("next");
       browser.awaitText("#polls", "<there>", "0 answers");
+      browser.awaitInSight("#polls h2");
+      browser.awaitText("#lesson h2", "poll 2/2 · One question");
       assertThat(browser.driver.getCurrentUrl()).startsWith("https:");
       assertThat(browser.find("#console").isDisplayed()).isFalse();
       browser.click("b)");
@@ -219,10 +245,38 @@ mkdir /x
       assertThat(browser.value("JSON.stringify(source.newest)"))
           .doesNotContain("counts", "status shows");
       assertThat(web.ok("answer")).contains("1 of 2");
-      browser.awaitText("#polls", "One. — 1 vote", "Two. — 1 vote", "closed");
+      browser.awaitText("#polls", "One. 1 of 2", "Two. 1 of 2", "closed");
       browser.awaitText("#lesson", "open:made");
       web.ok("mkdir /x");
       browser.awaitText("#lesson", "done:made");
+    }
+  }
+
+  @Test
+  @Tag("faces")
+  void theViewsShowRareStates() {
+    try (Browser browser = new Browser();
+        WebLab web = new WebLab(folder)) {
+      browser.open(web.looking);
+      web.ok("up raft --pace slow; transfer node1; cut node2 -> node3");
+      browser.awaitText(".link", "from node2 to node3: cut");
+      browser.find(".link path");
+      browser.awaitText("#dots .fault", "cut");
+      browser.click("Metrics");
+      browser.awaitText("#picture", "operation time p50last: none");
+      web.ok("hold AppendEntries; mkdir /a &");
+      browser.click("Messages");
+      browser.awaitText("#picture", "to node2: held");
+      assertThat(
+              browser.value(
+"""
+orderCalls({
+  messages: {1: {from: 'a', to: 'b', letter: 'V', received: 2, ended: 5}},
+  labels: {3: ['c', 'for a'], 4: ['b', 'for a']},
+})[0].replies"""))
+          .as("the reply leaves with the vote")
+          .isEqualTo("4");
+      assertThat(browser.errors()).isEmpty();
     }
   }
 
