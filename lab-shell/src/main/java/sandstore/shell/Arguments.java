@@ -82,7 +82,7 @@ final class Arguments {
   @Option(
       names = "--export",
       paramLabel = "FILE",
-      description = "replay: write .png, .svg, .txt or .cast, and end.")
+      description = "replay: write .png, .svg, .txt, .cast or .html, and end.")
   @Nullable String export;
 
   @Option(

@@ -268,7 +268,7 @@ public final class Main {
     ReplayCommand replay =
         new ReplayCommand(workingFolder.resolve(arguments.attachedFile), view, arguments.at);
     if (arguments.export != null) {
-      replay.export(workingFolder.resolve(arguments.export), arguments.size, arguments.theme);
+      replay.export(out, workingFolder.resolve(arguments.export), arguments.size, arguments.theme);
     } else if (arguments.why != null) {
       replay.why(out, arguments.why);
     } else if (arguments.plain) {

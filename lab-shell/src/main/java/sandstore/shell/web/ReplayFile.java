@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.command.shared.LocalFiles;
+import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.syntax.UsageException;
@@ -31,7 +32,22 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
    * @param to seconds
    * @param earlierGone whether the timeline no longer has the wanted beginning
    */
-  public record Written(double from, double to, long bytes, boolean earlierGone) {}
+  public record Written(double from, double to, long bytes, boolean earlierGone) {
+    /**
+     * Says what is in the file.
+     *
+     * @param contents whether the contents of short files are in it
+     */
+    public List<String> describe(Path file, boolean contents) {
+      return List.of(
+          "wrote %s (%s): second %s to %s".formatted(file, Quantities.bytes(bytes), from, to),
+          "It has the events, your notes, and the names of files in the store.",
+          contents
+              ? "It has the contents of files up to 24 bytes; export --no-contents leaves them out."
+              : "It has no contents of files.",
+          "It has no key, local path, user name or host name.");
+    }
+  }
 
   /** Whether the name asks for a replay. */
   public static boolean isNameOf(Path file) {

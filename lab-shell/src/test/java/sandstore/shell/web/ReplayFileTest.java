@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.TextFormat;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.Event;
+import sandstore.shell.view.command.ReplayCommand;
 
 /** What a replay holds, and what it must not hold. */
 final class ReplayFileTest {
@@ -77,6 +80,16 @@ final class ReplayFileTest {
             "/a is no folder; (removed) is silent",
             "(removed 1) on (removed 2) keeps (removed 3) in (removed 4)\"")
         .doesNotContain("tax", "return", "10.1", "laptop");
+  }
+
+  @Test
+  void aRecordingBecomesAReplayThatIsDescribed() throws IOException {
+    var printed = new ByteArrayOutputStream();
+    Path file = folder.resolve("old.html");
+    new ReplayCommand(Path.of("src/test/resources/released/run.rec"), "", "")
+        .export(new PrintStream(printed, true, StandardCharsets.UTF_8), file, "", "");
+    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("wrote", "contents of files");
+    assertThat(data(file)).contains("node1");
   }
 
   @Test

@@ -12,7 +12,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
@@ -116,12 +115,6 @@ public final class ExportCommand implements LabCommand {
             written.bytes(),
             "contents",
             !noContents),
-        "wrote %s (%s): second %s to %s"
-            .formatted(path, Quantities.bytes(written.bytes()), written.from(), written.to()),
-        "It has the events, your notes, and the names of files in the store.",
-        noContents
-            ? "It has no contents of files."
-            : "It has the contents of files up to 24 bytes; --no-contents leaves them out.",
-        "It has no key, local path, user name or host name.");
+        written.describe(path, !noContents));
   }
 }

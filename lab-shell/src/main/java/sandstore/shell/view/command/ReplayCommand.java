@@ -79,10 +79,14 @@ public final class ReplayCommand {
     explanation.chain().forEach(b -> out.println(String.format("%8s", b.id()) + "  " + b.says()));
   }
 
-  /** Writes a picture, a film or a web page. */
-  public void export(Path to, String size, String theme) throws IOException {
+  /** Writes a picture, a film or a web page. For a page, it prints what is in it. */
+  public void export(PrintStream out, Path to, String size, String theme) throws IOException {
     if (ReplayFile.isNameOf(to)) {
-      new ReplayFile(recording, 0, Long.MAX_VALUE, new EventRedactor(List.of(), true)).write(to);
+      var redactor = new EventRedactor(List.of(Path.of("").toAbsolutePath()), true);
+      new ReplayFile(recording, 0, Long.MAX_VALUE, redactor)
+          .write(to)
+          .describe(to, true)
+          .forEach(out::println);
       return;
     }
     new Export(recording, FrameSize.of(size), ViewSettings.options(view, theme)).write(to, place());
