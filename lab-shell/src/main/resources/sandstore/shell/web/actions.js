@@ -29,6 +29,8 @@ class Actions {
     $('line').onkeydown = event => this.#press(event);
     addEventListener('pointerup', event => this.#endDrag(event));
     addEventListener('pointercancel', () => this.drag = undefined);
+    // Or a finger scrolls the page: browsers ignore touch-action inside an SVG.
+    $('picture').addEventListener('touchmove', event => this.drag && event.preventDefault(), {passive: false});
     addEventListener('pointermove', event => this.drag && (this.drag.to = this.#point(event)));
   }
 

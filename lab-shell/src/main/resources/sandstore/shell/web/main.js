@@ -52,11 +52,11 @@ function draw() {
   if ((fresh || moves) && $('dots')) drawMotion(player, actions);
   const loaded = time - view.load?.leftOutAt < 5000;
   if (changed('events', view.events, loaded)) render($('events'), drawEvents(view, loaded));
+  if (polls && changed('polls', source.newest.view.lesson)) polls.draw();
   if (polls && changed('lesson', view.lesson)) {
     render($('lesson'), drawLesson(view.lesson));
     $('lesson').scrollTop = $('lesson').scrollHeight;
   }
-  if (polls && changed('polls', source.newest.view.lesson)) polls.draw();
   if (changed('time', mode, player.speed, player.problem, source.marks, Math.round(source.end / 1000), mode !== 'live' && time + moment.n)) drawTime(source, player);
   render($('problem'), source.problem);
   if (changed('event', moment.e)) document.body.dataset.event = moment.e;
@@ -72,7 +72,7 @@ function drawStatus(view) {
     h('span', {}, `${topology}, ${count(nodes.length, 'node')}`),
     h('strong', {class: leaders.length !== 1 && 'bad'}, leaders.join(', ') || `no leader, term ${term}`),
     h('span', {class: (faults || unsafe) && 'warn'}, [faults && `▲ ${faults}`, unsafe].filter(Boolean).join(', ') || 'no faults'),
-    h('span', {}, invariants),
+    h('span', {}, invariants && `invariants: ${invariants}`),
   ];
 }
 

@@ -34,7 +34,7 @@ function drawMessages(view) {
       h('g', {}, lanes.map(lane => lineOf({x: x(lane), y: 0}, {x: x(lane), y: height}, 'faint'))),
       h('g', {}, calls.map(call => drawCall(call, at))),
       h('g', {}, labels.map(([order, [node, words]]) => h('text', {class: 'halo', 'font-weight': 'bold', dy: 4, ...at(node, +order)}, words))))),
-    legend(['⟶', 'request'], ['⇢', 'reply'], ['t2', 'term 2'], ['5..6', 'log entries'], ['AppendEntries', 'the leader sends its log'],
+    legend(['⟶', 'request'], ['⇢', 'reply'], ['t2', 'term 2'], ['5..6', 'log entries'], [view.cluster.topology === 'raft' ? 'AppendEntries' : 'Replicate', 'the leader sends its log'],
       ['PreVote', 'would you vote for me?'], ['Propose', 'a client asks for a change'], ['Report', 'a node lists its chunks'],
       ['◇', 'starts an election'], ['★', 'leads'], ['for node2', 'its vote'], ['╳', 'struck out these entries'], ['✖', 'the node ended'],
       'Time goes down, not to scale. Heartbeats are left out.'),

@@ -53,7 +53,7 @@ function drawOverview(view, actions) {
     drawVotes(view.cluster),
     held.length > 0 && h('p', {class: 'warn'}, `The lab holds ${held.slice(0, HELD_LISTED).join('; ')}`, held.length > HELD_LISTED && '; and more: the command "held" lists all'),
     legend(['term', 'the number of the election'], ['log', 'its last entry'], ['commit', 'entries up to here are final'],
-      ['bar', 'time without a heartbeat; after the tick, the node may start an election'],
+      view.cluster.topology === 'raft' && ['bar', 'time without a heartbeat; after the tick, the node may start an election'],
       links.length > 0 && ['dashed link', 'a fault; with an arrow, only in that direction'],
       ['●', 'request'], ['○', 'reply'], ['✖', 'lost'], ['•', 'heartbeat'], ...Object.entries(LETTERS), 'Messages are drawn slower than they are.'),
     actions && caption('Click a node to kill, pause or start it. Drag between two nodes to cut or heal their link.'),

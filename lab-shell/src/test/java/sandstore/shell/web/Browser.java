@@ -14,6 +14,9 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.PointerInput;
+import org.openqa.selenium.interactions.PointerInput.Origin;
+import org.openqa.selenium.interactions.Sequence;
 import org.openqa.selenium.logging.LogType;
 
 /** The installed Chromium, without a window. It can resolve no host name. */
@@ -91,6 +94,19 @@ final class Browser implements AutoCloseable {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  /** Drags a finger from one element to another. */
+  void swipe(String from, String to) {
+    PointerInput finger = new PointerInput(PointerInput.Kind.TOUCH, "finger");
+    Duration time = Duration.ofMillis(100);
+    driver.perform(
+        List.of(
+            new Sequence(finger, 0)
+                .addAction(finger.createPointerMove(time, Origin.fromElement(find(from)), 0, 0))
+                .addAction(finger.createPointerDown(0))
+                .addAction(finger.createPointerMove(time, Origin.fromElement(find(to)), 0, 0))
+                .addAction(finger.createPointerUp(0))));
   }
 
   /** Waits until the whole element is in the window. */

@@ -249,6 +249,8 @@ mkdir /x
       browser.awaitText("#lesson", "open:made");
       web.ok("mkdir /x");
       browser.awaitText("#lesson", "done:made");
+      browser.resize(1000, 640);
+      eventually(() -> assertThat(browser.find("#lesson").getSize().height).isGreaterThan(140));
     }
   }
 
@@ -257,11 +259,15 @@ mkdir /x
   void theViewsShowRareStates() {
     try (Browser browser = new Browser();
         WebLab web = new WebLab(folder)) {
-      browser.open(web.looking);
+      browser.open(web.acting);
       web.ok("up raft --pace slow; transfer node1; cut node2 -> node3");
       browser.awaitText(".link", "from node2 to node3: cut");
       browser.find(".link path");
       browser.awaitText("#dots .fault", "cut");
+      browser.swipe("#node2", "#node3");
+      browser.awaitText("#output", "heal node2 <-> node3", "healed");
+      web.ok("invariants");
+      browser.awaitText("#status", "invariants: I1");
       browser.click("Metrics");
       browser.awaitText("#picture", "operation time p50last: none");
       web.ok("hold AppendEntries; mkdir /a &");
