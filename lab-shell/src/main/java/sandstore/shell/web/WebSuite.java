@@ -38,7 +38,11 @@ public final class WebSuite implements BenchmarkSuite {
   private static final Duration UNTIL_DEFERRED = Duration.ofSeconds(7);
 
   private static final Duration UNTIL_STEADY = Duration.ofSeconds(2);
-  private static final String PUTS = "bench puts --size 8MiB --threads 2 --warm-up 1s --seconds 4s";
+  private static final String PUTS =
+      "bench puts --size 8MiB --threads 2 --warm-up 300ms --seconds 2s";
+
+  /** The rate of puts varies more than the page costs, so it needs many short rounds. */
+  private static final int PUT_ROUNDS = 5;
 
   @Override
   public String name() {
@@ -75,8 +79,9 @@ public final class WebSuite implements BenchmarkSuite {
           TestBed.Action<Double> rate = () -> putRate(lab);
           watched(lab, CLASS, rate); // warms up
           double before = rate.run();
-          for (int i = 1; i <= bed.times(); i++) {
-            bed.progress().accept("puts, " + i + " of " + bed.times());
+          int rounds = PUT_ROUNDS * bed.times();
+          for (int i = 1; i <= rounds; i++) {
+            bed.progress().accept("puts, " + i + " of " + rounds);
             double with = watched(lab, CLASS, rate);
             double after = rate.run();
             puts.add(2 * with / (before + after));
