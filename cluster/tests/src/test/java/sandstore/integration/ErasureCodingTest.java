@@ -82,7 +82,10 @@ final class ErasureCodingTest {
     String leader = lab.leader();
     List<String> others =
         lab.cluster().nodes().stream().map(NodeId::name).filter(n -> !n.equals(leader)).toList();
-    lab.ok("kill " + others.get(0));
+    lab.ok("kill " + others.get(0) + "; metrics");
+    assertThat(lab.result("metrics").text())
+        .filteredOn(line -> line.contains("does not answer"))
+        .hasSize(1);
     lab.ok("put " + Files.write(lab.path("file"), bytes) + " /c/g; mv --replace /c/g /f");
     assertThat(lab.result("put").fields().get("survivesNodes")).isEqualTo(1);
     lab.ok("start " + others.get(0));

@@ -1,6 +1,7 @@
 package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,24 +64,36 @@ public final class MetricsCommand implements LabCommand {
     for (NodeId node : nodes) {
       List<Map<String, Object>> metrics =
           fields(before.getOrDefault(node, none), after.getOrDefault(node, none));
-      fields.add(Map.of("node", node.name(), "metrics", metrics));
+      fields.add(
+          Map.of("node", node.name(), "metrics", metrics, "answered", after.containsKey(node)));
       text.add(Style.NODE.of(node));
       metrics.forEach(metric -> text.add(line(metric)));
+      if (!after.containsKey(node)) {
+        text.add(Style.WARN.of("  does not answer"));
+      }
     }
     context.result("metrics", Map.of("nodes", fields), text);
   }
 
+  /** Leaves out a node that does not answer. It fails only if none answers. */
   private static Map<NodeId, MetricsResponse> metrics(Cluster cluster, List<NodeId> nodes) {
     Map<NodeId, MetricsResponse> metrics = new TreeMap<>();
-    MetricsRequest request = MetricsRequest.getDefaultInstance();
-    nodes.forEach(node -> metrics.put(node, cluster.calls().admin(node).metrics(request)));
+    for (NodeId node : nodes) {
+      try {
+        metrics.put(node, cluster.calls().admin(node).metrics(MetricsRequest.getDefaultInstance()));
+      } catch (StatusRuntimeException e) {
+        if (metrics.isEmpty() && node.equals(nodes.get(nodes.size() - 1))) {
+          throw e;
+        }
+      }
+    }
     return metrics;
   }
 
   private static List<Map<String, Object>> fields(MetricsResponse before, MetricsResponse after) {
     Map<Metric, Double> earlier = new HashMap<>();
     before.getMetricsList().forEach(m -> earlier.put(key(m), m.getValue()));
-    double seconds = (after.getNanos() - before.getNanos()) / 1e9;
+    double seconds = earlier.isEmpty() ? 0 : (after.getNanos() - before.getNanos()) / 1e9;
     List<Map<String, Object>> all = new ArrayList<>();
     for (Metric metric : after.getMetricsList()) {
       Map<String, Object> fields = new LinkedHashMap<>();
