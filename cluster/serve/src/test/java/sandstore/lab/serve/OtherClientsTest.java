@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,15 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Installed S3 clients store a tree and read it back, with the settings that the lab prints. The
@@ -54,18 +54,37 @@ final class OtherClientsTest {
     storeAndRead(client, fault, 12, 17);
   }
 
-  static Stream<Arguments> allPairs() {
-    return Stream.of("rclone", "s3cmd", "restic", "aws", "boto3")
-        .flatMap(
-            client -> FAULTS.keySet().stream().sorted().map(fault -> Arguments.of(client, fault)));
-  }
-
+  /** The long form has a method for each client, so that {@code -Dtest} can select one. */
+  @Retention(RetentionPolicy.RUNTIME)
   @Tag("faces")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   @ParameterizedTest
-  @MethodSource("allPairs")
-  void aLargeTreeComesBack(String client, String fault) throws Exception {
-    storeAndRead(client, fault, 2000, 200);
+  @ValueSource(strings = {"none", "kill", "partition", "full"})
+  private @interface WithEachFault {}
+
+  @WithEachFault
+  void aLargeTreeComesBackWithRclone(String fault) throws Exception {
+    storeAndRead("rclone", fault, 2000, 200);
+  }
+
+  @WithEachFault
+  void aLargeTreeComesBackWithS3cmd(String fault) throws Exception {
+    storeAndRead("s3cmd", fault, 2000, 200);
+  }
+
+  @WithEachFault
+  void aLargeTreeComesBackWithRestic(String fault) throws Exception {
+    storeAndRead("restic", fault, 2000, 200);
+  }
+
+  @WithEachFault
+  void aLargeTreeComesBackWithAws(String fault) throws Exception {
+    storeAndRead("aws", fault, 2000, 200);
+  }
+
+  @WithEachFault
+  void aLargeTreeComesBackWithBoto3(String fault) throws Exception {
+    storeAndRead("boto3", fault, 2000, 200);
   }
 
   private void storeAndRead(String client, String fault, int files, int megabytes)
