@@ -40,9 +40,10 @@ public final class Payload extends BulkInput {
 
   /**
    * @param checksummed whether a checksum header is about the body
-   * @param wanted the checksum to compute even if the client sends none
+   * @param otherwise the checksum to compute if the client sends none
    */
-  public Payload(SignedRequest request, boolean checksummed, Optional<ChecksumAlgorithm> wanted) {
+  public Payload(
+      SignedRequest request, boolean checksummed, Optional<ChecksumAlgorithm> otherwise) {
     this.request = request;
     Exchange exchange = request.exchange;
     in = decoded(request, trailers);
@@ -60,15 +61,15 @@ public final class Payload extends BulkInput {
     S3Error.INVALID_REQUEST.unless(
         inHeader.isEmpty() || inTrailer.isEmpty(),
         "Send a checksum in a header or in a trailer, not both.");
-    algorithm = inHeader.or(() -> inTrailer).or(() -> wanted);
-    S3Error.INVALID_REQUEST.unless(
-        wanted.isEmpty() || wanted.equals(algorithm),
-        "The upload began with another checksum algorithm.");
-    S3Error.INVALID_REQUEST.unless(
-        algorithm.isPresent()
-            || !checksummed
-            || exchange.header("x-amz-sdk-checksum-algorithm").isEmpty(),
-        "The request names a checksum algorithm, and has no checksum.");
+    var sent = inHeader.or(() -> inTrailer);
+    var named = ChecksumAlgorithm.named(exchange.header("x-amz-sdk-checksum-algorithm"));
+    if (checksummed && named.isPresent()) {
+      S3Error.INVALID_REQUEST.unless(
+          sent.isPresent(), "The request names a checksum algorithm, and has no checksum.");
+      S3Error.BAD_DIGEST.unless(
+          sent.equals(named), "The request names one checksum algorithm, and uses another.");
+    }
+    algorithm = sent.or(() -> otherwise);
     checksum = algorithm.map(ChecksumAlgorithm::begin);
   }
 
@@ -87,6 +88,11 @@ public final class Payload extends BulkInput {
         yield request.body;
       }
     };
+  }
+
+  /** The checksum that {@link #verify} returns. */
+  public Optional<ChecksumAlgorithm> algorithm() {
+    return algorithm;
   }
 
   /** The announced bytes; negative if unknown. */

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
@@ -21,19 +21,29 @@ public enum ChecksumAlgorithm {
   CRC64NVME,
   SHA1,
   SHA256,
+  SHA512,
   MD5;
 
+  /** For an object whose client names none. */
+  public static final ChecksumAlgorithm DEFAULT = CRC64NVME;
+
   private static final String PREFIX = "x-amz-checksum-";
+  private static final Map<String, ChecksumAlgorithm> BY_NAME =
+      new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  static {
+    for (ChecksumAlgorithm algorithm : values()) {
+      BY_NAME.put(algorithm.name(), algorithm);
+      BY_NAME.put(algorithm.header(), algorithm);
+    }
+  }
 
   /** Finds an algorithm by its name or its header, in any case; empty for "". */
   public static Optional<ChecksumAlgorithm> named(String name) {
-    var found =
-        Stream.of(values())
-            .filter(a -> a.name().equalsIgnoreCase(name) || a.header().equalsIgnoreCase(name))
-            .findFirst();
+    var found = Optional.ofNullable(BY_NAME.get(name));
     S3Error.INVALID_REQUEST.unless(
         name.isEmpty() || found.isPresent(),
-        "The checksums are CRC32, CRC32C, CRC64NVME, SHA1, SHA256 and MD5.");
+        "The checksums are CRC32, CRC32C, CRC64NVME, SHA1, SHA256, SHA512 and MD5.");
     return found;
   }
 
@@ -65,7 +75,7 @@ public enum ChecksumAlgorithm {
         case CRC32 -> new CrcDigest(new CRC32(), Integer.BYTES);
         case CRC32C -> new CrcDigest(new CRC32C(), Integer.BYTES);
         case CRC64NVME -> new CrcDigest(new Crc64Nvme(), Long.BYTES);
-        case SHA1, SHA256, MD5 -> MessageDigest.getInstance(name().replace("SHA", "SHA-"));
+        case SHA1, SHA256, SHA512, MD5 -> MessageDigest.getInstance(name().replace("SHA", "SHA-"));
       };
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("this Java has no " + this, e);

@@ -1,18 +1,23 @@
 package sandstore.gateway.protocol;
 
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.zip.Checksum;
 
 /**
- * The CRC-64 of the NVM Command Set Specification. The JDK has none. It takes eight bytes in each
- * step.
+ * The CRC-64 of the NVM Command Set Specification. The JDK has none. It takes 16 bytes in each
+ * step, because each object without another checksum gets this one.
  */
 final class Crc64Nvme implements Checksum {
   private static final long POLYNOMIAL = Long.reverse(0xAD93_D235_94C9_3659L);
 
+  private static final int STEP = 2 * Long.BYTES;
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
   /** At {@code 256 * n + b}: the remainder of the byte b followed by n zero bytes. */
-  private static final long[] TABLE = new long[256 * Long.BYTES];
+  private static final long[] TABLE = new long[256 * STEP];
 
   static {
     for (int i = 0; i < TABLE.length; i++) {
@@ -33,18 +38,30 @@ final class Crc64Nvme implements Checksum {
 
   @Override
   public void update(byte[] bytes, int offset, int length) {
-    ByteBuffer in = ByteBuffer.wrap(bytes, offset, length).order(ByteOrder.LITTLE_ENDIAN);
-    while (in.remaining() >= Long.BYTES) {
-      long word = state ^ in.getLong();
-      long next = 0;
-      for (int zeros = Long.BYTES - 1; zeros >= 0; zeros--, word >>>= Byte.SIZE) {
-        next ^= TABLE[256 * zeros + ((int) word & 0xff)];
-      }
-      state = next;
+    int at = offset;
+    int end = offset + length;
+    long crc = state;
+    for (; at <= end - STEP; at += STEP) {
+      crc =
+          remainder((long) WORDS.get(bytes, at + Long.BYTES), 0)
+              ^ remainder(crc ^ (long) WORDS.get(bytes, at), Long.BYTES);
     }
-    while (in.hasRemaining()) {
-      update(in.get());
+    state = crc;
+    for (; at < end; at++) {
+      update(bytes[at]);
     }
+  }
+
+  /** The remainder of a word that is followed by this many zero bytes. */
+  private static long remainder(long word, int zeros) {
+    return half((int) word, zeros + Integer.BYTES) ^ half((int) (word >>> Integer.SIZE), zeros);
+  }
+
+  private static long half(int bits, int zeros) {
+    return TABLE[256 * (zeros + 3) + (bits & 0xff)]
+        ^ TABLE[256 * (zeros + 2) + (bits >>> 8 & 0xff)]
+        ^ TABLE[256 * (zeros + 1) + (bits >>> 16 & 0xff)]
+        ^ TABLE[256 * zeros + (bits >>> 24)];
   }
 
   @Override

@@ -4,8 +4,10 @@ import com.google.common.base.Strings;
 import com.google.common.io.BaseEncoding;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import sandstore.gateway.protocol.ChecksumAlgorithm;
 import sandstore.gateway.protocol.S3Error;
 import sandstore.gateway.protocol.XmlWriter;
+import sandstore.proto.Attribute;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
@@ -72,7 +74,7 @@ final class KeyListings {
         ListObjectsRequest.newBuilder()
             .setBucket(target.folder())
             .setAfter(after)
-            .addAttributes(ObjectMetadata.ETAG);
+            .addAllAttributes(ObjectMetadata.LISTED);
     query
         .setPrefix(target.parameter("prefix"))
         .setDelimiter(target.parameter("delimiter"))
@@ -98,6 +100,16 @@ final class KeyListings {
         : null;
   }
 
+  private static void addChecksumKind(XmlWriter xml, FileInfo info) {
+    for (Attribute attribute : info.getAttributesList()) {
+      if (attribute.getName().equals(ObjectMetadata.CHECKSUM_TYPE)) {
+        xml.add("ChecksumType", attribute.getValue());
+      } else if (ObjectMetadata.isChecksum(attribute.getName())) {
+        xml.add("ChecksumAlgorithm", ChecksumAlgorithm.named(attribute.getName()).orElseThrow());
+      }
+    }
+  }
+
   private static S3Response entries(
       S3Target target, ListObjectsResponse page, XmlWriter xml, String element, boolean owner) {
     for (ListedObject object : page.getObjectsList()) {
@@ -109,6 +121,7 @@ final class KeyListings {
         xml.add("ETag", ObjectMetadata.etag(info))
             .add("Size", info.getLength())
             .add("StorageClass", "STANDARD");
+        addChecksumKind(xml, info);
         if (element.equals("Version")) {
           xml.add("VersionId", "null").add("IsLatest", true);
         }

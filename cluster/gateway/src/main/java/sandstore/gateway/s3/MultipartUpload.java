@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import sandstore.client.ObjectChange;
@@ -34,7 +33,7 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
   static final String KEY = "key";
   static final String DESCRIPTION = "upload";
   private static final String PART = "part-";
-  private static final String ALGORITHM = "x-amz-checksum-algorithm";
+  static final String ALGORITHM = "x-amz-checksum-algorithm";
 
   static S3Response create(S3Request request) throws IOException, InterruptedException {
     S3Target target = request.target;
@@ -67,7 +66,7 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
         switch (algorithm) {
           case CRC64NVME -> List.of(ObjectMetadata.FULL_OBJECT);
           case CRC32, CRC32C -> List.of(ObjectMetadata.COMPOSITE, ObjectMetadata.FULL_OBJECT);
-          case SHA1, SHA256, MD5 -> List.of(ObjectMetadata.COMPOSITE);
+          case SHA1, SHA256, SHA512, MD5 -> List.of(ObjectMetadata.COMPOSITE);
         };
     S3Error.INVALID_REQUEST.unless(
         type.isEmpty() || types.contains(type),
@@ -129,6 +128,10 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
     return ChecksumAlgorithm.named(attributes.getOrDefault(ALGORITHM, ""));
   }
 
+  String checksumType() {
+    return attributes.getOrDefault(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT);
+  }
+
   ObjectName part(int number) {
     return new ObjectName(folder, PART + Strings.padStart(Integer.toString(number), 5, '0'));
   }
@@ -145,12 +148,14 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
             .setPrefix(PART)
             .setAfter(part(Math.min(after, MAX_PARTS)).key())
             .setLimit(limit);
-    Stream.of(ChecksumAlgorithm.values()).forEach(a -> query.addAttributes(a.header()));
-    return request.objects.list(query.addAttributes(ObjectMetadata.ETAG).build());
+    return request.objects.list(query.addAllAttributes(ObjectMetadata.LISTED).build());
   }
 
   S3Response putPart() throws IOException, InterruptedException {
     Payload payload = ObjectWrites.payload(request, algorithm());
+    S3Error.INVALID_REQUEST.unless(
+        algorithm().isEmpty() || algorithm().equals(payload.algorithm()),
+        "The upload began with another checksum algorithm.");
     CommitFile upload =
         request.objects.upload(part(partNumber(request.target)), payload, payload.length());
     Map<String, String> sums = payload.verify(upload.getSha256().toByteArray());

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import sandstore.gateway.http.Validators;
 import sandstore.gateway.protocol.ChecksumAlgorithm;
 import sandstore.gateway.protocol.S3Error;
@@ -36,6 +37,14 @@ final class ObjectMetadata {
           "content-disposition",
           "cache-control",
           "expires");
+
+  /** The attributes that listings show: the ETag and the checksum. */
+  static final List<String> LISTED =
+      Stream.concat(
+              Stream.of(ETAG, CHECKSUM_TYPE),
+              Stream.of(ChecksumAlgorithm.values()).map(ChecksumAlgorithm::header))
+          .toList();
+
   private static final String USER = "x-amz-meta-";
   private static final int MAX_USER_BYTES = 2048;
   private static final int MAX_BYTES = 6 << 10;

@@ -66,8 +66,8 @@ final class ObjectReads {
       throw S3Error.INVALID_RANGE.because("The object has only " + info.getLength() + " bytes.");
     }
     range.ifPresent(r -> headers.put("content-range", r.header()));
-    if (range.isEmpty() && request.header("x-amz-checksum-mode").equalsIgnoreCase("ENABLED")) {
-      headers.putAll(Maps.filterKeys(attributes, ObjectMetadata::isChecksum));
+    if (request.header("x-amz-checksum-mode").equalsIgnoreCase("ENABLED")) {
+      headers.putAll(checksum(request, attributes, range));
     }
     int status = range.isPresent() ? 206 : 200;
     OutputStream out =
@@ -96,6 +96,23 @@ final class ObjectReads {
     }
   }
 
+  /** The headers with the checksum of exactly the bytes that are sent; none if it is not kept. */
+  private static Map<String, String> checksum(
+      S3Request request, Map<String, String> attributes, Optional<HttpRange> range) {
+    int part = request.target.number("partNumber", 0);
+    PartChecksums parts = PartChecksums.of(attributes).orElse(null);
+    if (part > 0 && parts != null) {
+      return Map.of(
+          parts.algorithm.header(),
+          parts.ofPart(part),
+          ObjectMetadata.CHECKSUM_TYPE,
+          ObjectMetadata.COMPOSITE);
+    }
+    return range.map(r -> r.length() == r.total()).orElse(true)
+        ? Maps.filterKeys(attributes, ObjectMetadata::isChecksum)
+        : Map.of();
+  }
+
   private static Optional<HttpRange> part(
       S3Request request, FileInfo info, Map<String, String> headers) {
     S3Error.INVALID_REQUEST.unless(
@@ -114,7 +131,8 @@ final class ObjectReads {
   }
 
   /** Adds one page of parts. They are numbered from 1 on, as in a read of one part. */
-  private static void addParts(S3Request request, List<Long> sizes, XmlWriter xml) {
+  private static void addParts(
+      S3Request request, List<Long> sizes, Optional<PartChecksums> checksums, XmlWriter xml) {
     int marker = request.numberInHeader("x-amz-part-number-marker", 0);
     int max = Math.min(1000, request.numberInHeader("x-amz-max-parts", 1000));
     long end = Math.min(sizes.size(), (long) marker + max);
@@ -123,7 +141,10 @@ final class ObjectReads {
         .add("MaxParts", max)
         .add("IsTruncated", end < sizes.size());
     for (int i = marker; i < end; i++) {
-      xml.begin("Part").add("PartNumber", i + 1).add("Size", sizes.get(i)).end();
+      int number = i + 1;
+      xml.begin("Part").add("PartNumber", number).add("Size", sizes.get(i));
+      checksums.ifPresent(all -> xml.add(all.algorithm.element(), all.ofPart(number)));
+      xml.end();
     }
   }
 
@@ -148,7 +169,7 @@ final class ObjectReads {
             xml.begin(name).add("PartsCount", etag.substring(etag.indexOf('-') + 1));
             String runs = attributes.getOrDefault(ObjectMetadata.PARTS, "");
             if (!runs.isEmpty()) {
-              addParts(request, PartSizes.decode(runs), xml);
+              addParts(request, PartSizes.decode(runs), PartChecksums.of(attributes), xml);
             }
             xml.end();
           }

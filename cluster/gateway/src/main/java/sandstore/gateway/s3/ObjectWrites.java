@@ -25,22 +25,21 @@ final class ObjectWrites {
         !request.target.query().containsKey("partNumber"), "A part needs an uploadId.");
     Map<String, String> attributes = ObjectMetadata.requested(request);
     attributes.putAll(ObjectTags.requested(request));
-    Payload payload = payload(request, Optional.empty());
+    Payload payload = payload(request, Optional.of(ChecksumAlgorithm.DEFAULT));
     Long ifEtag = checkTarget(request, payload.length());
     CommitFile upload = request.objects.upload(request.target.object(), payload, payload.length());
     Map<String, String> sums = payload.verify(upload.getSha256().toByteArray());
-    ChecksumAlgorithm.in(sums)
-        .ifPresent(a -> sums.put(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT));
+    sums.put(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT);
     attributes.putAll(sums);
     return request.commit(ObjectChange.put(upload, attributes, ifEtag), S3Response.of(200, sums));
   }
 
   /** The body of an object or a part. */
-  static Payload payload(S3Request request, Optional<ChecksumAlgorithm> wanted) {
+  static Payload payload(S3Request request, Optional<ChecksumAlgorithm> otherwise) {
     S3Error.MISSING_CONTENT_LENGTH.unless(
         request.headers.containsKey("content-length") || request.exchange.length() < 0,
         "The request needs a Content-Length.");
-    Payload payload = new Payload(request.signed, true, wanted);
+    Payload payload = new Payload(request.signed, true, otherwise);
     S3Error.ENTITY_TOO_LARGE.unless(
         payload.length() <= MAX_PUT_BYTES,
         "One request has at most 5 GiB. Use a multipart upload.");
@@ -96,9 +95,9 @@ final class ObjectWrites {
           "CopyObjectResult");
     }
     attributes.keySet().removeIf(a -> !ObjectMetadata.isHeader(a) && !ObjectTags.isTag(a));
-    algorithm.ifPresent(
-        a -> attributes.put(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT));
-    CommitFile upload = source.upload(request, source.range(""), name, algorithm, attributes);
+    attributes.put(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT);
+    var checksum = Optional.of(algorithm.orElse(ChecksumAlgorithm.DEFAULT));
+    CommitFile upload = source.upload(request, source.range(""), name, checksum, attributes);
     return CopySource.commit(
         request, ObjectChange.put(upload, attributes, ifEtag), "CopyObjectResult");
   }

@@ -1,6 +1,7 @@
 package sandstore.gateway.s3;
 
 import com.google.common.primitives.Ints;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.ClosedByInterruptException;
@@ -145,33 +146,23 @@ final class UploadCompletion {
   private CommitFile copy(MultipartUpload upload, long length, Map<String, String> attributes)
       throws InterruptedException {
     var sent = ChecksumAlgorithm.in(request.headers);
-    ChecksumAlgorithm algorithm = upload.algorithm().or(() -> sent).orElse(null);
-    InputStream joined = new JoinedParts(upload);
-    if (algorithm == null) {
-      return request.objects.upload(request.target.object(), joined, length);
-    }
-    String type =
-        upload.attributes().getOrDefault(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT);
+    var algorithm = upload.algorithm().or(() -> sent).orElse(ChecksumAlgorithm.DEFAULT);
+    String type = upload.checksumType();
     S3Error.BAD_DIGEST.unless(
         sent.orElse(algorithm) == algorithm
             && List.of("", type).contains(request.header(ObjectMetadata.CHECKSUM_TYPE)),
         "The upload began with another kind of checksum.");
     boolean composite = type.equals(ObjectMetadata.COMPOSITE);
     MessageDigest digest = algorithm.begin();
-    CommitFile copy =
-        request.objects.upload(
-            request.target.object(),
-            composite ? joined : new DigestInputStream(joined, digest),
-            length);
+    InputStream joined = new JoinedParts(upload);
     if (composite) {
-      parts
-          .values()
-          .forEach(
-              part ->
-                  digest.update(
-                      Base64.getDecoder()
-                          .decode(ObjectMetadata.of(part).getOrDefault(algorithm.header(), ""))));
+      byte[] checksums = checksumsOfParts(algorithm);
+      digest.update(checksums);
+      PartChecksums.keep(checksums, attributes);
+    } else {
+      joined = new DigestInputStream(joined, digest);
     }
+    CommitFile copy = request.objects.upload(request.target.object(), joined, length);
     String bare = ChecksumAlgorithm.base64(digest);
     String value = composite ? bare + "-" + parts.size() : bare;
     S3Error.BAD_DIGEST.unless(
@@ -180,6 +171,24 @@ final class UploadCompletion {
     attributes.put(algorithm.header(), value);
     attributes.put(ObjectMetadata.CHECKSUM_TYPE, type);
     return copy;
+  }
+
+  /** The checksums of all parts, one after the other. */
+  private byte[] checksumsOfParts(ChecksumAlgorithm algorithm) {
+    ByteArrayOutputStream checksums = new ByteArrayOutputStream();
+    listed.forEach(
+        (number, part) -> {
+          String checksum = part.textOf(algorithm.element()); // findParts has compared it
+          S3Error.INVALID_REQUEST.unless(
+              !checksum.isEmpty(),
+              "The upload began with "
+                  + algorithm
+                  + ". List that checksum for part "
+                  + number
+                  + ".");
+          checksums.writeBytes(Base64.getDecoder().decode(checksum));
+        });
+    return checksums.toByteArray();
   }
 
   private static S3Response finish(S3Request request, FileInfo object) throws InterruptedException {

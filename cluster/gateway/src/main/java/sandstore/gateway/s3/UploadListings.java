@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import sandstore.gateway.protocol.XmlWriter;
@@ -20,7 +21,7 @@ final class UploadListings {
       Comparator.comparing(Row::key, BY_BYTES).thenComparing(Row::id);
 
   /** An upload; or a group of keys, with an empty id. */
-  private record Row(String key, String id, long millis) {}
+  private record Row(String key, String id, long millis, Map<String, String> attributes) {}
 
   private UploadListings() {}
 
@@ -31,11 +32,9 @@ final class UploadListings {
     ListObjectsResponse page = upload.parts(last, target.limit("max-parts"));
     XmlWriter xml =
         XmlWriter.of("ListPartsResult").add("Bucket", target.bucket()).add("Key", target.key());
-    describe(xml, target.parameter("uploadId"))
+    describe(xml, target.parameter("uploadId"), upload.attributes())
         .add("PartNumberMarker", last)
         .add("MaxParts", target.limit("max-parts"));
-    xml.add("ChecksumAlgorithm", upload.algorithm().orElse(null))
-        .add("ChecksumType", upload.attributes().get(ObjectMetadata.CHECKSUM_TYPE));
     for (ListedObject part : page.getObjectsList()) {
       FileInfo info = part.getInfo();
       last = MultipartUpload.number(part.getKey());
@@ -50,8 +49,10 @@ final class UploadListings {
         xml.add("NextPartNumberMarker", last).add("IsTruncated", KeyListings.next(page) != null));
   }
 
-  private static XmlWriter describe(XmlWriter xml, String id) {
+  private static XmlWriter describe(XmlWriter xml, String id, Map<String, String> attributes) {
     return xml.add("UploadId", id)
+        .add("ChecksumAlgorithm", attributes.get(MultipartUpload.ALGORITHM))
+        .add("ChecksumType", attributes.get(ObjectMetadata.CHECKSUM_TYPE))
         .addAccount("Initiator")
         .addAccount("Owner")
         .add("StorageClass", "STANDARD");
@@ -60,7 +61,8 @@ final class UploadListings {
   static S3Response uploads(S3Request request) throws InterruptedException {
     S3Target target = request.target;
     int limit = target.limit("max-uploads");
-    Row marker = new Row(target.parameter("key-marker"), target.parameter("upload-id-marker"), 0);
+    Row marker =
+        new Row(target.parameter("key-marker"), target.parameter("upload-id-marker"), 0, Map.of());
     List<Row> rows =
         rows(request).tailSet(marker, false).stream()
             .filter(row -> !marker.id.isEmpty() || !row.key.equals(marker.key))
@@ -77,7 +79,7 @@ final class UploadListings {
       if (row.id.isEmpty()) {
         xml.begin("CommonPrefixes").add("Prefix", target.listed(row.key)).end();
       } else {
-        describe(xml.begin("Upload").add("Key", target.listed(row.key)), row.id)
+        describe(xml.begin("Upload").add("Key", target.listed(row.key)), row.id, row.attributes)
             .addTime("Initiated", row.millis)
             .end();
       }
@@ -96,16 +98,17 @@ final class UploadListings {
     for (FileInfo folder :
         UploadFolders.children(
             request.store, UploadFolders.of(request.target.bucket()), S3Request.CALL)) {
-      String key =
+      Map<String, String> attributes =
           MultipartUpload.describe(request, folder.getPath())
-              .map(info -> ObjectMetadata.of(info).get(MultipartUpload.KEY))
-              .orElse(null);
+              .map(ObjectMetadata::of)
+              .orElse(Map.of());
+      String key = attributes.get(MultipartUpload.KEY);
       if (key != null && key.startsWith(prefix)) {
         int cut = delimiter.isEmpty() ? -1 : key.indexOf(delimiter, prefix.length());
         rows.add(
             cut < 0
-                ? new Row(key, UploadFolders.id(folder), folder.getModifiedMillis())
-                : new Row(key.substring(0, cut + delimiter.length()), "", 0));
+                ? new Row(key, UploadFolders.id(folder), folder.getModifiedMillis(), attributes)
+                : new Row(key.substring(0, cut + delimiter.length()), "", 0, Map.of()));
       }
     }
     return rows;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,5 +19,18 @@ final class ChecksumAlgorithmTest {
                 .formatHex(
                     algorithm.begin().digest("123456789".getBytes(StandardCharsets.US_ASCII))))
         .isEqualTo(value);
+  }
+
+  @Test
+  void crc64OfManyBytesEqualsThatOfSingleBytes() {
+    byte[] bytes = new byte[100];
+    new Random(1).nextBytes(bytes);
+    Crc64Nvme single = new Crc64Nvme();
+    for (int length = 1; length < bytes.length; length++) {
+      single.update(bytes[length]);
+      Crc64Nvme many = new Crc64Nvme();
+      many.update(bytes, 1, length);
+      assertThat(many.getValue()).isEqualTo(single.getValue());
+    }
   }
 }
