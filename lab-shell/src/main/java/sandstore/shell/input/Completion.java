@@ -14,6 +14,7 @@ import org.jline.reader.ParsedLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.event.EventTimeline;
 import sandstore.lab.view.ClusterView;
 
 /**
@@ -24,19 +25,31 @@ import sandstore.lab.view.ClusterView;
  * @param view for names of nodes and zones
  * @param remote folders in the store
  * @param local folders on this machine
+ * @param events for the ids of requests
  */
 public record Completion(
     Supplier<List<String>> commands,
     Function<String, Optional<CommandSpec>> specs,
     Supplier<ClusterView> view,
     FolderListing remote,
-    FolderListing local)
+    FolderListing local,
+    Supplier<Optional<EventTimeline>> events)
     implements Completer {
   private static final List<String> NAMES_IN_CONDITIONS =
       List.of(
           "leader", "term", "nodes", "files", "chunks", "underReplicated", "leaders", "topology");
   private static final List<String> SIZES = List.of("64KiB", "1MiB", "8MiB", "64MiB", "1GiB");
   private static final List<String> DURATIONS = List.of("500ms", "1s", "5s", "30s", "1m");
+
+  /** Completes no ids of requests. */
+  public Completion(
+      Supplier<List<String>> commands,
+      Function<String, Optional<CommandSpec>> specs,
+      Supplier<ClusterView> view,
+      FolderListing remote,
+      FolderListing local) {
+    this(commands, specs, view, remote, local, Optional::empty);
+  }
 
   @Override
   public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
@@ -104,6 +117,9 @@ public record Completion(
 
   /** Values for the parameter's kind, and those that the command itself lists. */
   private List<CompletionOffer> values(ArgSpec parameter, TypedWords words) {
+    if (words.before().equals(List.of("why", "request"))) {
+      return events.get().map(S3Completion::requests).orElse(List.of());
+    }
     List<CompletionOffer> offers = new ArrayList<>(ofKind(parameter, words));
     Iterable<String> candidates = parameter.completionCandidates();
     if (candidates != null) {
@@ -124,6 +140,7 @@ public record Completion(
       case PACE -> plain(List.copyOf(ClusterSpec.PACES));
       case REMOTE -> PathCompletion.under(remote, words.current(), "/");
       case LOCAL -> PathCompletion.under(local, words.current(), "");
+      case OBJECT -> S3Completion.objects(remote, words.current());
       case COMMAND -> commandNames();
       case CONDITION -> plain(NAMES_IN_CONDITIONS);
       case SIZE -> plain(SIZES);

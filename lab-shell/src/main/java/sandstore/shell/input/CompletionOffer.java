@@ -13,7 +13,7 @@ import sandstore.lab.syntax.CommandLineParser;
 public record CompletionOffer(String value, String shown, String about, boolean whole) {
   /** The line with this offer in place of its last word. */
   public String applyTo(String line) {
-    String word = value.matches("[\\w/.,<>=|-]+") ? value : CommandLineParser.quoted(value);
+    String word = value.matches("[\\w/.,:<>=|-]+") ? value : CommandLineParser.quoted(value);
     return line.substring(0, TypedWords.before(line, line.length()).start())
         + word
         + (whole ? " " : "");

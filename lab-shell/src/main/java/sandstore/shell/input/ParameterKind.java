@@ -16,6 +16,8 @@ enum ParameterKind {
   PACE,
   REMOTE,
   LOCAL,
+  OBJECT,
+
   COMMAND,
   CONDITION,
   SIZE,

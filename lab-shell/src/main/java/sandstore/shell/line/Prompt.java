@@ -76,7 +76,12 @@ public final class Prompt {
     Supplier<List<String>> commands = this::commands;
     Completion completion =
         new Completion(
-            commands, lab::spec, lab::view, new RemoteFolder(lab), new LocalFolder(workingFolder));
+            commands,
+            lab::spec,
+            lab::view,
+            new RemoteFolder(lab),
+            new LocalFolder(workingFolder),
+            lab::timeline);
     reader.setParser(GuardedEditor.parser(new LineParser(), failures));
     reader.setCompleter(GuardedEditor.completer(completion, failures));
     if (abilities.colours()) {

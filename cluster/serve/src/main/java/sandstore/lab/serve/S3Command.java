@@ -42,7 +42,7 @@ public final class S3Command implements LabCommand {
       description = "put, get, ls, rm or mb")
   private String action = "";
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "ADDRESS", description = "s3://BUCKET/KEY")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "OBJECT", description = "s3://BUCKET/KEY")
   private String address = "s3://";
 
   @Parameters(
