@@ -28,7 +28,9 @@ public record HttpRange(long offset, long length, long total) {
     long last = number(range.group(2));
     if (range.group(1).isEmpty()) {
       long length = Math.min(last, total);
-      return Optional.of(new HttpRange(total - length, length, total));
+      return total == 0 && last > 0
+          ? Optional.empty() // the end of empty content exists, but no Content-Range can name it
+          : Optional.of(new HttpRange(total - length, length, total));
     }
     long first = number(range.group(1));
     return last < first

@@ -7,6 +7,7 @@ public enum S3Error {
   AUTHORIZATION_QUERY_PARAMETERS_ERROR("AuthorizationQueryParametersError", 400),
   BAD_DIGEST("BadDigest", 400),
   BUCKET_ALREADY_EXISTS("BucketAlreadyExists", 409),
+  BUCKET_ALREADY_OWNED_BY_YOU("BucketAlreadyOwnedByYou", 409),
   BUCKET_NOT_EMPTY("BucketNotEmpty", 409),
   ENTITY_TOO_LARGE("EntityTooLarge", 400),
   ENTITY_TOO_SMALL("EntityTooSmall", 400),

@@ -22,6 +22,9 @@ final class Buckets {
   private static final Pattern NAME =
       Pattern.compile(
           "(?!.*(\\.\\.|\\.-|-\\.))(?!([0-9]+\\.){3}[0-9]+$)[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
+  private static final Pattern RESERVED =
+      Pattern.compile(
+          "(xn--|sthree-|amzn-s3-demo-).*|.*(-s3alias|--ol-s3|\\.mrap|--x-s3|--table-s3)");
   private static final int MAX_PAGE = 10_000;
 
   private Buckets() {}
@@ -36,6 +39,9 @@ final class Buckets {
             .addAccount("Owner")
             .add("Prefix", target.query().get("prefix"))
             .begin("Buckets");
+    if (!List.of("", SignatureV4.REGION).contains(target.parameter("bucket-region"))) {
+      return S3Response.of(xml);
+    }
     String after = target.parameter("continuation-token");
     ListResponse page;
     do {
@@ -50,6 +56,7 @@ final class Buckets {
           }
           xml.begin("Bucket")
               .add("Name", name)
+              .add("BucketRegion", SignatureV4.REGION)
               .addTime("CreationDate", entry.getModifiedMillis())
               .end();
         }
@@ -59,17 +66,14 @@ final class Buckets {
     return S3Response.of(xml);
   }
 
-  /** As in S3's region us-east-1, the owner may create an existing bucket again. */
+  /** As in S3, the owner may create an existing bucket again only in the region us-east-1. */
   static S3Response create(S3Request request) throws IOException, InterruptedException {
     String folder = request.target.folder();
-    byte[] body = new Payload(request.signed, true, Optional.empty()).document();
-    if (body.length > 0
-        && !XmlElement.parse(body, "CreateBucketConfiguration").children().stream()
-            .allMatch(c -> c.name().equals("LocationConstraint"))) {
-      throw MissingFeatures.missing("settings of buckets");
-    }
+    String region = requestedRegion(request);
     try {
       request.requireBucket();
+      S3Error.BUCKET_ALREADY_OWNED_BY_YOU.unless(
+          region.isEmpty() || region.equals(SignatureV4.REGION), "You have this bucket already.");
     } catch (DefiniteFailure e) {
       if (e.code() != Failure.Code.NOT_A_FOLDER) {
         throw e;
@@ -79,10 +83,25 @@ final class Buckets {
     return S3Response.of(200, Map.of("location", UriText.encodePath(folder)));
   }
 
+  private static String requestedRegion(S3Request request) throws IOException {
+    byte[] body = new Payload(request.signed, true, Optional.empty()).document();
+    if (body.length == 0) {
+      return "";
+    }
+    XmlElement settings = XmlElement.parse(body, "CreateBucketConfiguration");
+    if (!settings.children().equals(settings.all("LocationConstraint"))) {
+      throw MissingFeatures.missing("settings of buckets");
+    }
+    return settings.textOf("LocationConstraint");
+  }
+
   private static void make(S3Request request) throws InterruptedException {
     S3Error.INVALID_BUCKET_NAME.unless(
         NAME.matcher(request.target.bucket()).matches(),
         "A bucket name has 3 to 63 small letters, digits, dots and hyphens.");
+    S3Error.INVALID_BUCKET_NAME.unless(
+        !RESERVED.matcher(request.target.bucket()).matches(),
+        "S3 reserves names that begin or end like this one.");
     try {
       request.store.makeFolder(request.target.folder(), true, S3Request.CALL);
     } catch (DefiniteFailure e) {

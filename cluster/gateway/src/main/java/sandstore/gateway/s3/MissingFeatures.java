@@ -36,7 +36,7 @@ final class MissingFeatures {
 
   private static final Pattern REFUSED_HEADER =
       Pattern.compile(
-          "x-amz-(.*server-side-encryption|grant-|object-lock-|website-|write-offset|if-match-).*");
+          "x-amz-((copy-source-)?server-side-encryption|grant-|object-lock-|website-|write-offset|if-match-)");
 
   /** Headers that are accepted only with a value that is true of every object. */
   private static final Map<String, List<String>> ONLY =
@@ -50,19 +50,22 @@ final class MissingFeatures {
           "x-amz-object-ownership",
           List.of("BucketOwnerEnforced"));
 
+  private static final List<String> OWNERS = List.of("", "sandstore");
+
   private MissingFeatures() {}
 
   static void refuseOptions(S3Request request) {
     request.headers.forEach(
         (name, value) -> {
-          if (REFUSED_HEADER.matcher(name).matches()
+          if ((name.startsWith("x-amz-") && REFUSED_HEADER.matcher(name).lookingAt())
               || (ONLY.containsKey(name)
                   && ONLY.get(name).stream().noneMatch(value::equalsIgnoreCase))) {
             throw missing("this use of " + name);
           }
         });
     S3Error.ACCESS_DENIED.unless(
-        List.of("", "sandstore").contains(request.header("x-amz-expected-bucket-owner")),
+        OWNERS.contains(request.header("x-amz-expected-bucket-owner"))
+            && OWNERS.contains(request.header("x-amz-source-expected-bucket-owner")),
         "The owner of all buckets is sandstore.");
     refuseVersion(request.target.parameter("versionId"));
   }

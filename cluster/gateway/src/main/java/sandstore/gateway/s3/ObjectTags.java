@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import sandstore.client.ObjectChange;
 import sandstore.client.ObjectName;
 import sandstore.gateway.http.UriText;
@@ -18,6 +19,8 @@ import sandstore.wire.DefiniteFailure;
 /** The tags of an object, as attributes named {@code tag:KEY}. */
 final class ObjectTags {
   private static final String PREFIX = "tag:";
+
+  private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{Z}\\p{N}_.:/=+@-]*");
 
   private ObjectTags() {}
 
@@ -42,6 +45,9 @@ final class ObjectTags {
     S3Error.INVALID_TAG.unless(
         !key.isEmpty() && key.length() <= 128 && value.length() <= 256,
         "The key of a tag has 1 to 128 characters, and its value at most 256.");
+    S3Error.INVALID_TAG.unless(
+        TEXT.matcher(key + value).matches(),
+        "A tag has only letters, digits, spaces and + - = . _ : / @");
     S3Error.INVALID_TAG.unless(
         tags.put(PREFIX + key, value) == null && tags.size() <= 10,
         "An object has at most 10 tags, with different keys.");

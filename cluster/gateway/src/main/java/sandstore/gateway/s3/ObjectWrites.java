@@ -88,7 +88,9 @@ final class ObjectWrites {
         ChecksumAlgorithm.named(request.header("x-amz-checksum-algorithm")).or(() -> before);
     Long ifEtag = checkTarget(request, info.getLength());
     if (source.name().equals(name) && algorithm.equals(before)) {
-      S3Error.INVALID_REQUEST.unless(newMetadata, "A copy onto itself must replace the metadata.");
+      S3Error.INVALID_REQUEST.unless(
+          newMetadata || !request.header("x-amz-storage-class").isEmpty(),
+          "A copy onto itself must replace the metadata.");
       return CopySource.commit(
           request,
           ObjectChange.setAttributes(name, source.version(), attributes, true),

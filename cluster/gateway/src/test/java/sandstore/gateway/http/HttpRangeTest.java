@@ -3,6 +3,7 @@ package sandstore.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,5 +26,11 @@ final class HttpRangeTest {
   void aRangeIsClippedOrIgnored(String range, String answer) {
     assertThat(HttpRange.parse("bytes=" + range, 10).map(HttpRange::header))
         .isEqualTo(Optional.ofNullable(answer).map("bytes "::concat));
+  }
+
+  @Test
+  void theEndOfEmptyContentIsTheWholeContent() {
+    assertThat(HttpRange.parse("bytes=-3", 0)).isEmpty();
+    assertThat(HttpRange.parse("bytes=0-", 0).map(HttpRange::header)).contains("bytes */0");
   }
 }

@@ -57,6 +57,9 @@ final class BadRequestsTest {
     "origin,http://other.example,AccessDenied",
     "if-match,x,NoSuchKey",
     "x-amz-tagging,aws:a=b,InvalidTag",
+    "x-amz-tagging,a=%3F,InvalidTag",
+    "x-amz-source-expected-bucket-owner,other,AccessDenied",
+    "x-amz-copy-source-server-side-encryption-customer-key,x,NotImplemented",
     "x-amz-checksum-sha256,x,InvalidRequest"
   })
   void aHeaderDoesNotFit(String name, String value, String code) throws IOException {

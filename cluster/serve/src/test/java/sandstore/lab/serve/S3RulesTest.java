@@ -102,6 +102,45 @@ final class S3RulesTest {
   }
 
   @Test
+  void bucketsHaveOneRegionAndNoReservedName() throws IOException {
+    String elsewhere =
+        XmlWriter.of("CreateBucketConfiguration").add("LocationConstraint", "eu-west-1").finish();
+    assertThat(lab.s3("PUT", "/twice", elsewhere).status()).isEqualTo(200);
+    assertThat(lab.s3("PUT", "/twice", "").status()).isEqualTo(200);
+    assertThat(text(lab.s3("PUT", "/twice", elsewhere), "Code"))
+        .isEqualTo("BucketAlreadyOwnedByYou");
+    assertThat(lab.s3("GET", "/?bucket-region=us-east-1", "").body())
+        .contains("twice</Name><BucketRegion>us-east-1<");
+    assertThat(lab.s3("GET", "/?bucket-region=eu-west-1", "").body()).doesNotContain("twice");
+    assertThat(text(lab.s3("PUT", "/xn--abc", ""), "Code")).isEqualTo("InvalidBucketName");
+    assertThat(text(lab.s3("PUT", "/abc-s3alias", ""), "Code")).isEqualTo("InvalidBucketName");
+  }
+
+  @Test
+  void userMetadataMayHaveTheNameOfAMissingFeature() throws IOException {
+    assertThat(lab.s3("PUT", "/abc/m", "", "x-amz-meta-server-side-encryption", "no").status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void aCopyOntoItselfMayNameTheStorageClass() throws IOException {
+    lab.s3("PUT", "/abc/self", "");
+    assertThat(lab.s3("PUT", "/abc/self", "", "x-amz-copy-source", "abc/self").status())
+        .isEqualTo(400);
+    assertThat(
+            lab.s3(
+                    "PUT",
+                    "/abc/self",
+                    "",
+                    "x-amz-copy-source",
+                    "abc/self",
+                    "x-amz-storage-class",
+                    "STANDARD")
+                .status())
+        .isEqualTo(200);
+  }
+
+  @Test
   void theChecksumMustBeTheNamedOne() throws IOException {
     String named = "x-amz-sdk-checksum-algorithm";
     assertThat(text(lab.s3("PUT", "/abc/k", "hello", named, "SHA512"), "Code"))
