@@ -62,6 +62,7 @@ public final class Exchange {
   private final Map<String, String> responseHeaders = new ConcurrentHashMap<>();
   private final InputStream body = new GuardedInput();
   private volatile @Nullable OutputStream response;
+  private volatile int status;
   private Runnable onSilence = () -> {};
   private boolean bodyEnded;
   private boolean broken;
@@ -160,6 +161,11 @@ public final class Exchange {
     trusted = true;
   }
 
+  /** The status of the response; 0 before it has begun. */
+  public int status() {
+    return status;
+  }
+
   public boolean hasBegun() {
     return response != null;
   }
@@ -170,6 +176,7 @@ public final class Exchange {
    * @param length the bytes of the body; -1 if unknown
    */
   public synchronized OutputStream begin(int status, long length) throws IOException {
+    this.status = status;
     boolean head = method().equals("HEAD");
     if (head && length >= 0 && status != 304) {
       set("content-length", Long.toString(length));

@@ -8,13 +8,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.gateway.auth.AccessKey;
 import sandstore.gateway.auth.Payload;
 import sandstore.gateway.auth.SignedRequest;
 import sandstore.gateway.http.Exchange;
+import sandstore.gateway.http.RequestIds;
 import sandstore.gateway.protocol.S3Error;
 import sandstore.gateway.protocol.S3Exception;
 import sandstore.gateway.protocol.XmlWriter;
@@ -27,7 +27,6 @@ import sandstore.wire.transport.ShortText;
 /** Answers the requests of S3 clients, and reports each one. Thread-safe. */
 public final class S3Handler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(S3Handler.class);
-  private static final AtomicLong IDS = new AtomicLong();
 
   /** Further requests wait, so that the buffers of transfers are limited. */
   private static final int MAX_RUNNING = 64;
@@ -73,7 +72,7 @@ public final class S3Handler implements AutoCloseable {
    */
   public void handle(Exchange exchange, String subdomain) throws IOException {
     long began = System.nanoTime();
-    String id = "r" + IDS.incrementAndGet();
+    String id = RequestIds.next();
     var event = RequestServed.newBuilder().setId(id).setOperation("Request");
     exchange.set("x-amz-request-id", id);
     exchange.onSilence(

@@ -81,11 +81,11 @@ final class RunningServer implements LabServer {
     this.binding = binding;
     settings = new ServerSettings(lab.home());
     tls = binding.tls();
-    api = new RestApi(lab);
     RequestMetrics counts = new RequestMetrics();
     metrics = new MetricsPage(lab, counts);
     listener = listen(binding.port() == null ? settings.port() : binding.port());
     requests = new RequestReporter(lab, counts);
+    api = new RestApi(lab, requests::served);
     s3 = new S3Handler(requests, ServerSettings.PAIRS.stream().map(settings::pair).toList());
     names.complete(
         new HostNames(tls.isPresent() ? "https" : "http", binding.names(), listener.port()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,25 @@ final class RestApiTest {
     lab.api("api", "PUT", "/files/s.json", schedule);
 
     assertThat(run("api", "get /s.json; nemesis replay s.json").body()).contains("is not allowed");
+  }
+
+  @Test
+  void aRequestForAFileIsAnEvent() throws IOException {
+    String stored = idOf(lab.api("api", "PUT", "/files/event?secret=1", "hello"));
+    String missing = idOf(lab.api("api", "GET", "/files/missing", ""));
+    Awaitility.await()
+        .untilAsserted(
+            () ->
+                assertThat(lab.ok("why request " + stored + "; why request " + missing))
+                    .contains(
+                        "PutFile /event, got 201",
+                        "1 chunk, with node1",
+                        "GetFile /missing, got 404")
+                    .doesNotContain("secret"));
+  }
+
+  private static String idOf(ServedLab.Answer answer) {
+    return answer.head().replaceAll("(?s).*x-request-id: (\\S+).*", "$1");
   }
 
   @Test

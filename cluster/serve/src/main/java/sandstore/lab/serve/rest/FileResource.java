@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import sandstore.client.Call;
 import sandstore.client.ObjectChange;
+import sandstore.client.ObjectClient;
 import sandstore.client.Range;
 import sandstore.client.StoreClient;
 import sandstore.gateway.http.Exchange;
@@ -25,22 +26,30 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
 import sandstore.proto.Manifest;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.StoreException;
+import sandstore.wire.UnknownOutcome;
 
 /**
  * A file or folder of the store at {@code /files/PATH}. The ETag is the store's etag. It uses the
  * client of the S3 server.
  */
-record FileResource(S3Access access, StoreClient store, Exchange exchange, String path) {
+record FileResource(
+    S3Access access, StoreClient store, ObjectClient objects, Exchange exchange, String path) {
   private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(20), false);
 
   static FileResource of(Lab lab, Exchange exchange, String path) {
     String bare = CharMatcher.is('/').trimTrailingFrom(path);
     S3Access access = lab.lifecycle().requireCluster().s3();
-    return new FileResource(access, access.client(), exchange, bare.isEmpty() ? "/" : bare);
+    StoreClient store = access.client();
+    return new FileResource(
+        access, store, store.objects(CALL.timeout()), exchange, bare.isEmpty() ? "/" : bare);
   }
 
-  static int status(Failure.Code code) {
-    return switch (code) {
+  static int status(StoreException e) {
+    if (e instanceof UnknownOutcome) {
+      return 503;
+    }
+    return switch (e.code()) {
       case NOT_FOUND -> 404;
       case BAD_PATH, BAD_REQUEST -> 400;
       case NOT_A_FOLDER, IS_A_FOLDER, NOT_EMPTY, ALREADY_EXISTS -> 409;
@@ -102,9 +111,7 @@ record FileResource(S3Access access, StoreClient store, Exchange exchange, Strin
           exchange.beginLater(
               range.isPresent() ? 206 : 200, headers, range.map(HttpRange::length).orElse(length));
       if (exchange.method().equals("GET")) {
-        store
-            .objects(CALL.timeout())
-            .read(version, range.map(HttpRange::inStore).orElse(Range.WHOLE), out);
+        objects.read(version, range.map(HttpRange::inStore).orElse(Range.WHOLE), out);
       }
       out.flush();
     }
@@ -144,10 +151,8 @@ record FileResource(S3Access access, StoreClient store, Exchange exchange, Strin
       info = store.makeFolder(path, true, CALL);
     } else {
       info =
-          store
-              .objects(CALL.timeout())
-              .putFile(
-                  exchange.body(), exchange.length(), path, isConditional() ? checkedEtag() : null);
+          objects.putFile(
+              exchange.body(), exchange.length(), path, isConditional() ? checkedEtag() : null);
       exchange.set("etag", validators(info).etag());
     }
     RestApi.send(
@@ -185,7 +190,7 @@ record FileResource(S3Access access, StoreClient store, Exchange exchange, Strin
     if (isConditional()) {
       ObjectChange change = ObjectChange.removeFile(path, checkedEtag());
       access.allowObjects(); // the first release would ignore the condition
-      store.objects(CALL.timeout()).send(change);
+      objects.send(change);
     } else {
       store.remove(path, false, CALL);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.ObjLongConsumer;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
 import sandstore.lab.Lab;
@@ -13,6 +14,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
+import sandstore.proto.RequestServed;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
@@ -23,11 +25,16 @@ public final class RestApi {
 
   private final Semaphore streams = new Semaphore(MAX_STREAMS);
   private final Lab lab;
+  private final ObjLongConsumer<RequestServed> reporter;
 
   static final String JSON = "application/json";
 
-  public RestApi(Lab lab) {
+  /**
+   * @param reporter gets each request for a file, and its nanoseconds
+   */
+  public RestApi(Lab lab, ObjLongConsumer<RequestServed> reporter) {
     this.lab = lab;
+    this.reporter = reporter;
   }
 
   public static boolean serves(String path) {
@@ -62,7 +69,7 @@ public final class RestApi {
               unknown ? 3 : 1,
               e.failure().getMessage(),
               unknown ? "it may have happened" : "it did not happen");
-      send(exchange, unknown ? 503 : FileResource.status(e.code()), result.result());
+      send(exchange, FileResource.status(e), result.result());
     } finally {
       streams.release(permits);
     }
@@ -74,7 +81,8 @@ public final class RestApi {
       if (readOnly && !exchange.onlyReads()) {
         refuse(exchange, 403, "this key is read-only");
       } else {
-        FileResource.of(lab, exchange, path.substring("/files".length())).handle();
+        FileResource file = FileResource.of(lab, exchange, path.substring("/files".length()));
+        new FileRequest(file, reporter).handle();
       }
       return;
     }
