@@ -22,7 +22,7 @@ record CopySource(ObjectName name, Manifest version) {
   static final String HEADER = "x-amz-copy-source";
 
   /** A smaller copy keeps its own status for an error. */
-  private static final long LARGE_BYTES = 8 << 20;
+  private static final long LARGE_BYTES = CopyLimit.SMALL_BYTES;
 
   private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{1,18})-([0-9]{1,18})");
 
@@ -71,7 +71,7 @@ record CopySource(ObjectName name, Manifest version) {
         new DigestInputStream(
             request.objects.stream(version, range), ChecksumAlgorithm.MD5.begin());
     var bytes = algorithm.map(a -> new DigestInputStream(md5, a.begin())).orElse(md5);
-    CommitFile upload = request.objects.upload(to, bytes, range.length());
+    CommitFile upload = request.copy(to, bytes, range.length());
     attributes.put(
         ObjectMetadata.ETAG, '"' + HexFormat.of().formatHex(md5.getMessageDigest().digest()) + '"');
     algorithm.ifPresent(

@@ -38,6 +38,7 @@ public final class S3Handler implements AutoCloseable {
   private final S3Backend backend;
   private final List<AccessKey> keys;
   private final Semaphore running = new Semaphore(MAX_RUNNING, true);
+  private final CopyLimit copies = new CopyLimit();
   private final RetryCache retries = new RetryCache();
   private final S3Routes routes = new S3Routes(retries);
   private final ScheduledExecutorService timer =
@@ -134,7 +135,7 @@ public final class S3Handler implements AutoCloseable {
     exchange.trustSender();
     S3Error.ACCESS_DENIED.unless(
         exchange.onlyReads() || !signed.key().readOnly(), "This key may only read.");
-    S3Request request = new S3Request(exchange, target, signed, backend.client(), sender);
+    S3Request request = new S3Request(exchange, target, signed, backend.client(), sender, copies);
     MissingFeatures.refuseOptions(request);
     if (!exchange.onlyReads()) {
       backend.beforeWrite(target.bucket());

@@ -1,6 +1,7 @@
 package sandstore.gateway.s3;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.client.ObjectChange;
 import sandstore.client.ObjectClient;
+import sandstore.client.ObjectName;
 import sandstore.client.StoreClient;
 import sandstore.gateway.auth.Payload;
 import sandstore.gateway.auth.SignedRequest;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.XmlElement;
+import sandstore.proto.CommitFile;
 import sandstore.proto.ListObjectsRequest;
 
 /** An authenticated request, and what its operation needs. */
@@ -36,6 +39,7 @@ final class S3Request {
   final StoreClient store;
   final ObjectClient objects;
   final ResponseSender sender;
+  private final CopyLimit copies;
 
   /** The headers, and the parameters of a presigned address that stand for headers. */
   final SortedMap<String, String> headers = new TreeMap<>();
@@ -54,13 +58,15 @@ final class S3Request {
       S3Target target,
       SignedRequest signed,
       StoreClient store,
-      ResponseSender sender) {
+      ResponseSender sender,
+      CopyLimit copies) {
     this.exchange = exchange;
     this.target = target;
     this.signed = signed;
     this.store = store;
     this.objects = store.objects(TIMEOUT);
     this.sender = sender;
+    this.copies = copies;
     target
         .query()
         .forEach(
@@ -98,6 +104,11 @@ final class S3Request {
           request.objects.send(change);
           return response;
         });
+  }
+
+  /** Uploads bytes that come from the store. It may wait for other copies. */
+  CommitFile copy(ObjectName to, InputStream from, long length) throws InterruptedException {
+    return copies.run(length, () -> objects.upload(to, from, length));
   }
 
   void requireBucket() throws InterruptedException {

@@ -162,7 +162,7 @@ final class UploadCompletion {
     } else {
       joined = new DigestInputStream(joined, digest);
     }
-    CommitFile copy = request.objects.upload(request.target.object(), joined, length);
+    CommitFile copy = request.copy(request.target.object(), joined, length);
     String bare = ChecksumAlgorithm.base64(digest);
     String value = composite ? bare + "-" + parts.size() : bare;
     S3Error.BAD_DIGEST.unless(
