@@ -23,6 +23,7 @@ import sandstore.lab.figures.TestBed;
 @AutoService(BenchmarkSuite.class)
 public final class ServerCostSuite implements BenchmarkSuite {
   private static final long BYTES = 512L << 20;
+  private static final int COPIES = 4;
 
   @Override
   public String name() {
@@ -50,6 +51,8 @@ public final class ServerCostSuite implements BenchmarkSuite {
           SignedClient client = SignedClient.of(server);
           bed.progress().accept("storing 512 MiB");
           MeasuredFigure heap = heapDuringPut(client, before);
+          bed.progress().accept("copying it " + COPIES + " times at once");
+          MeasuredFigure copies = heapDuringCopies(client, before);
           bed.progress().accept("storing 100,000 empty objects");
           ObjectClient objects = cluster.s3().client().objects(Duration.ofMinutes(1));
           MeasuredStore.time(
@@ -63,6 +66,7 @@ public final class ServerCostSuite implements BenchmarkSuite {
               });
           return List.of(
               heap,
+              copies,
               millis(
                   "first 1,000 keys of 100,000",
                   21,
@@ -87,6 +91,24 @@ public final class ServerCostSuite implements BenchmarkSuite {
         });
     SignedClient.receive(put, OutputStream.nullOutputStream(), done -> {});
     return new MeasuredFigure("live heap of the server during a put", grown, "MiB", 48);
+  }
+
+  /** A long copy sends its status after a second, and its result at the end. */
+  private static MeasuredFigure heapDuringCopies(SignedClient client, double before)
+      throws IOException {
+    List<HttpURLConnection> copies = new ArrayList<>();
+    List<Double> grown = new ArrayList<>();
+    for (int i = 0; i < COPIES; i++) {
+      var copy = client.open("PUT", "/bench/copy" + i, Map.of("x-amz-copy-source", "bench/large"));
+      var unused = copy.getResponseCode();
+      copies.add(copy);
+    }
+    grown.add(liveHeapMiB() - before);
+    for (HttpURLConnection copy : copies) {
+      SignedClient.receive(copy, OutputStream.nullOutputStream(), done -> {});
+    }
+    return new MeasuredFigure(
+        "live heap during " + COPIES + " copies", grown, "MiB", 32 + 16 * COPIES);
   }
 
   private static double liveHeapMiB() {
