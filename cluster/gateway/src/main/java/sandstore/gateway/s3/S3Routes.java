@@ -31,6 +31,15 @@ final class S3Routes {
         "GET bucket?versioning",
         "GetBucketVersioning",
         r -> Buckets.empty(r, "VersioningConfiguration"));
+    add("GET bucket?logging", "GetBucketLogging", r -> Buckets.empty(r, "BucketLoggingStatus"));
+    add(
+        "GET bucket?notification",
+        "GetBucketNotificationConfiguration",
+        r -> Buckets.empty(r, "NotificationConfiguration"));
+    add(
+        "GET bucket?accelerate",
+        "GetBucketAccelerateConfiguration",
+        r -> Buckets.empty(r, "AccelerateConfiguration"));
     add("GET bucket?acl", "GetBucketAcl", MissingFeatures::acl);
     add("GET bucket", "ListObjects", KeyListings::objects);
     add("GET bucket?versions", "ListObjectVersions", KeyListings::versions);
@@ -73,17 +82,7 @@ final class S3Routes {
             && (exchange.headers().containsKey(CopySource.HEADER)
                 || target.query().keySet().stream().anyMatch(CopySource.HEADER::equalsIgnoreCase));
     String scope = target.bucket().isEmpty() ? "/" : target.key().isEmpty() ? "bucket" : "key";
-    // A read ignores unknown parameters with a value, as browsers and other servers' clients add
-    // them.
-    String subresource =
-        target.query().keySet().stream()
-            .filter(name -> !ARGUMENT.matcher(name).matches())
-            .filter(
-                name ->
-                    !exchange.onlyReads()
-                        || name.equals("uploadId")
-                        || target.parameter(name).isEmpty())
-            .collect(Collectors.joining("&"));
+    String subresource = target.query().isEmpty() ? "" : subresource(exchange, target);
     Route route =
         routes.get(
             (copy ? "COPY" : method)
@@ -93,5 +92,20 @@ final class S3Routes {
     return route != null && !method.equals("COPY")
         ? route
         : new Route("Request", request -> MissingFeatures.refuse(request, subresource));
+  }
+
+  /**
+   * A read ignores unknown parameters with a value, as browsers and other servers' clients add
+   * them.
+   */
+  private static String subresource(Exchange exchange, S3Target target) {
+    return target.query().keySet().stream()
+        .filter(name -> !ARGUMENT.matcher(name).matches())
+        .filter(
+            name ->
+                !exchange.onlyReads()
+                    || name.equals("uploadId")
+                    || target.parameter(name).isEmpty())
+        .collect(Collectors.joining("&"));
   }
 }

@@ -117,6 +117,14 @@ final class S3RulesTest {
   }
 
   @Test
+  void aSettingThatIsOffIsAnEmptyDocument() throws IOException {
+    for (String setting : new String[] {"logging", "notification", "accelerate"}) {
+      assertThat(lab.s3("GET", "/abc?" + setting, "").status()).isEqualTo(200);
+      assertThat(lab.s3("PUT", "/abc?" + setting, "").status()).isEqualTo(501);
+    }
+  }
+
+  @Test
   void userMetadataMayHaveTheNameOfAMissingFeature() throws IOException {
     assertThat(lab.s3("PUT", "/abc/m", "", "x-amz-meta-server-side-encryption", "no").status())
         .isEqualTo(200);
