@@ -62,7 +62,7 @@ record Credential(
         presigned
             ? S3Error.AUTHORIZATION_QUERY_PARAMETERS_ERROR
             : S3Error.AUTHORIZATION_HEADER_MALFORMED;
-    String time = SignatureV4.TIME.format(at);
+    String time = SigningTime.format(at);
     Matcher credential = FORM.matcher(fields.getOrDefault("X-Amz-Credential", ""));
     malformed.unless(
         credential.matches() && time.startsWith(credential.group(3)),
@@ -94,7 +94,7 @@ record Credential(
 
   private static Instant time(String text) {
     try {
-      return SignatureV4.TIME.parse(text, Instant::from);
+      return SigningTime.parse(text);
     } catch (DateTimeParseException e) {
       return Validators.parseDate(text)
           .orElseThrow(

@@ -12,11 +12,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import sandstore.gateway.http.UriText;
@@ -27,9 +24,10 @@ public final class SignatureV4 {
   public static final String UNSIGNED = "UNSIGNED-PAYLOAD";
   public static final String REGION = "us-east-1";
   static final String ALGORITHM = "AWS4-HMAC-SHA256";
+  private static final ThreadLocal<MessageDigest> SHA256 =
+      ThreadLocal.withInitial(ChecksumAlgorithm.SHA256::begin);
+  private static final CharMatcher BLANK = CharMatcher.anyOf(" \t");
   static final String EMPTY_HASH = hash("");
-  static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** A signing key stays the same for a day. */
   private static final LoadingCache<List<String>, HashFunction> KEYS =
@@ -64,7 +62,7 @@ public final class SignatureV4 {
    */
   public static Map<String, String> signedHeaders(
       AccessKey key, String method, URI address, Map<String, String> given, Instant now) {
-    String time = TIME.format(now);
+    String time = SigningTime.format(now);
     String scope = time.substring(0, 8) + "/" + REGION + "/s3/aws4_request";
     Map<String, String> headers = new TreeMap<>(given);
     headers.put("host", address.getRawAuthority());
@@ -113,7 +111,7 @@ public final class SignatureV4 {
       lines
           .append(name)
           .append(':')
-          .append(CharMatcher.anyOf(" \t").trimAndCollapseFrom(headers.getOrDefault(name, ""), ' '))
+          .append(BLANK.trimAndCollapseFrom(headers.getOrDefault(name, ""), ' '))
           .append('\n');
     }
     return sign(
@@ -143,7 +141,7 @@ public final class SignatureV4 {
 
   /** SHA-256 in hexadecimal. */
   public static String hash(byte[] bytes) {
-    return HexFormat.of().formatHex(ChecksumAlgorithm.SHA256.begin().digest(bytes));
+    return HexFormat.of().formatHex(SHA256.get().digest(bytes));
   }
 
   private static byte[] bytes(String text) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.S3Error;
@@ -78,19 +77,16 @@ public final class SignedRequest {
   /** Some clients sign the target as they send it, and not its canonical form. */
   private boolean signs(String hash) {
     String query = canonicalTarget.substring(canonicalTarget.indexOf('\n'));
-    return Stream.of(
-            canonicalTarget,
-            exchange.rawPath() + query,
-            exchange.rawPath() + "\n" + exchange.rawQuery())
-        .map(
-            target ->
-                signer.ofRequest(
-                    exchange.method(),
-                    target,
-                    credential.signedHeaders(),
-                    exchange.headers(),
-                    hash))
-        .anyMatch(expected -> SignatureV4.same(expected, credential.signature()));
+    return signs(canonicalTarget, hash)
+        || signs(exchange.rawPath() + query, hash)
+        || signs(exchange.rawPath() + "\n" + exchange.rawQuery(), hash);
+  }
+
+  private boolean signs(String target, String hash) {
+    return SignatureV4.same(
+        signer.ofRequest(
+            exchange.method(), target, credential.signedHeaders(), exchange.headers(), hash),
+        credential.signature());
   }
 
   /**

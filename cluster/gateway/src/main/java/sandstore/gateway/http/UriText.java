@@ -1,5 +1,6 @@
 package sandstore.gateway.http;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.base.Preconditions;
 import com.google.common.base.Splitter;
 import com.google.common.base.Utf8;
@@ -31,6 +32,9 @@ public final class UriText {
    * @throws IllegalArgumentException if an escape or the UTF-8 is invalid
    */
   public static String decode(String raw) {
+    if (raw.indexOf('%') < 0 && CharMatcher.ascii().matchesAllOf(raw)) {
+      return raw;
+    }
     byte[] bytes =
         URLDecoder.decode(raw.replace("+", "%2B"), StandardCharsets.ISO_8859_1)
             .getBytes(StandardCharsets.ISO_8859_1);

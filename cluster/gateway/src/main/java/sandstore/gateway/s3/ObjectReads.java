@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import sandstore.wire.DefiniteFailure;
 /** Reads objects. The headers and all bytes of an answer are from one version. */
 final class ObjectReads {
   private static final int TRIES = 5;
+  private static final int SMALL_BYTES = 64 << 10;
 
   private ObjectReads() {}
 
@@ -32,7 +34,7 @@ final class ObjectReads {
         return send(request, request.objects.open(request.target.object()));
       } catch (DefiniteFailure e) {
         if (e.code() == Failure.Code.BAD_REQUEST && e.getCause() instanceof IOException) {
-          throw new S3Exception(499, "ClientClosedRequest", "The client stopped reading.");
+          throw clientClosed();
         }
         if (e.code() != Failure.Code.VERSION_GONE
             || request.exchange.hasBegun()
@@ -74,10 +76,32 @@ final class ObjectReads {
         request.exchange.beginLater(
             status, headers, range.map(HttpRange::length).orElse(info.getLength()));
     if (request.exchange.method().equals("GET")) {
-      request.objects.read(version, range.map(HttpRange::inStore).orElse(Range.WHOLE), out);
+      write(request, version, range.map(HttpRange::inStore).orElse(Range.WHOLE), out);
     }
     out.flush();
     return S3Response.of(status, Map.of());
+  }
+
+  /** A small object has nothing to fetch ahead, so this thread fetches it. */
+  private static void write(S3Request request, Manifest version, Range range, OutputStream out)
+      throws InterruptedException {
+    if (version.getInfo().getLength() > SMALL_BYTES) {
+      request.objects.read(version, range, out);
+      return;
+    }
+    try {
+      byte[] bytes = new byte[(int) version.getInfo().getLength()];
+      out.write(
+          bytes, 0, request.objects.stream(version, range).readNBytes(bytes, 0, bytes.length));
+    } catch (ClosedByInterruptException e) {
+      throw new InterruptedException();
+    } catch (IOException e) {
+      throw clientClosed();
+    }
+  }
+
+  private static S3Exception clientClosed() {
+    return new S3Exception(499, "ClientClosedRequest", "The client stopped reading.");
   }
 
   private static void addMetadata(
