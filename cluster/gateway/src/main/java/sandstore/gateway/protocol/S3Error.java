@@ -35,6 +35,7 @@ public enum S3Error {
   NO_SUCH_BUCKET("NoSuchBucket", 404),
   NO_SUCH_KEY("NoSuchKey", 404),
   NO_SUCH_UPLOAD("NoSuchUpload", 404),
+  NO_SUCH_VERSION("NoSuchVersion", 404),
   NOT_IMPLEMENTED("NotImplemented", 501),
   OPERATION_ABORTED("OperationAborted", 409),
   PRECONDITION_FAILED("PreconditionFailed", 412),

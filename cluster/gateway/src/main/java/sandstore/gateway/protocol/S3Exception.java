@@ -26,7 +26,7 @@ public final class S3Exception extends RuntimeException {
       case NOT_A_FOLDER -> S3Error.NO_SUCH_BUCKET.because("There is no such bucket.");
       case NOT_EMPTY ->
           S3Error.BUCKET_NOT_EMPTY.because(
-              "The bucket still has files. The lab's ls also shows those without a key.");
+              "The bucket still has files or older versions. The lab's ls also shows those without a key.");
       case ETAG_MISMATCH -> conditionFailed();
       case BAD_PATH -> S3Error.KEY_TOO_LONG_ERROR.because(failed);
       case NO_SPACE -> S3Error.INSUFFICIENT_STORAGE.because(failed);

@@ -17,8 +17,12 @@ import sandstore.proto.CommitFile;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 
-/** The version that a copy reads. */
-record CopySource(ObjectName name, Manifest version) {
+/**
+ * The version that a copy reads.
+ *
+ * @param current whether the request names no other version than the current one
+ */
+record CopySource(ObjectName name, Manifest version, boolean current) {
   static final String HEADER = "x-amz-copy-source";
 
   /** A smaller copy keeps its own status for an error. */
@@ -31,13 +35,16 @@ record CopySource(ObjectName name, Manifest version) {
     String[] parts = request.header(HEADER).split("\\?", 2);
     S3Target source = S3Target.parse("", parts[0], parts.length > 1 ? parts[1] : "");
     S3Error.INVALID_ARGUMENT.unless(!source.key().isEmpty(), "The source must be BUCKET/KEY.");
-    MissingFeatures.refuseVersion(source.parameter("versionId"));
-    Manifest version = request.objects.open(source.object());
+    String id = source.parameter("versionId");
+    Manifest version = ObjectVersions.open(request, source.object(), id);
+    ObjectVersions.header(version.getInfo())
+        .values()
+        .forEach(v -> request.exchange.set(HEADER + "-version-id", v));
     int status =
         ObjectMetadata.validators(version.getInfo())
             .status(name -> request.header(HEADER + "-" + name));
     S3Error.PRECONDITION_FAILED.unless(status == 200, "The condition on the source is false.");
-    return new CopySource(source.object(), version);
+    return new CopySource(source.object(), version, id.isEmpty() || id.equals(ObjectVersions.NULL));
   }
 
   /** The bytes that a header names; all for "". */
@@ -89,7 +96,9 @@ record CopySource(ObjectName name, Manifest version) {
               XmlWriter.of(root)
                   .addTime("LastModified", info.getModifiedMillis())
                   .add("ETag", ObjectMetadata.etag(info));
-          return S3Response.of(ObjectMetadata.addChecksum(xml, ObjectMetadata.of(info)));
+          return S3Response.of(
+              ObjectMetadata.addChecksum(xml, ObjectMetadata.of(info)),
+              ObjectVersions.header(info));
         });
   }
 }

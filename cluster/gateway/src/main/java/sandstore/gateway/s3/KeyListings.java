@@ -13,7 +13,7 @@ import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.ListedObject;
 
-/** The three forms of a listing. Each is one call of the store. */
+/** The two forms of a listing of keys. Each is one call of the store. */
 final class KeyListings {
   private static final BaseEncoding TOKEN = BaseEncoding.base64Url().omitPadding();
 
@@ -31,7 +31,7 @@ final class KeyListings {
       if (!target.parameter("delimiter").isEmpty()) {
         xml.add("NextMarker", target.listed(next(page)));
       }
-      return entries(target, page, xml, "Contents", true);
+      return entries(target, page, xml, true);
     }
     String token = target.parameter("continuation-token");
     String text =
@@ -48,23 +48,7 @@ final class KeyListings {
     xml.add(
         "NextContinuationToken",
         next == null ? null : TOKEN.encode((MARK + next).getBytes(StandardCharsets.UTF_8)));
-    return entries(
-        target, page, xml, "Contents", Boolean.parseBoolean(target.parameter("fetch-owner")));
-  }
-
-  /** Each object has one version. */
-  static S3Response versions(S3Request request) throws InterruptedException {
-    S3Target target = request.target;
-    String marker = target.parameter("key-marker");
-    XmlWriter xml =
-        XmlWriter.of("ListVersionsResult")
-            .add("KeyMarker", target.listed(marker))
-            .add("VersionIdMarker", target.parameter("version-id-marker"));
-    ListObjectsResponse page = page(request, marker, xml);
-    if (next(page) != null) {
-      xml.add("NextKeyMarker", target.listed(next(page))).add("NextVersionIdMarker", "null");
-    }
-    return entries(target, page, xml, "Version", true);
+    return entries(target, page, xml, Boolean.parseBoolean(target.parameter("fetch-owner")));
   }
 
   private static ListObjectsResponse page(S3Request request, String after, XmlWriter xml)
@@ -100,7 +84,10 @@ final class KeyListings {
         : null;
   }
 
-  private static void addChecksumKind(XmlWriter xml, FileInfo info) {
+  /** Adds what each listing says about an object. */
+  static void describe(XmlWriter xml, FileInfo info) {
+    xml.addTime("LastModified", info.getModifiedMillis()).add("ETag", ObjectMetadata.etag(info));
+    xml.add("Size", info.getLength()).add("StorageClass", "STANDARD");
     for (Attribute attribute : info.getAttributesList()) {
       if (attribute.getName().equals(ObjectMetadata.CHECKSUM_TYPE)) {
         xml.add("ChecksumType", attribute.getValue());
@@ -111,20 +98,11 @@ final class KeyListings {
   }
 
   private static S3Response entries(
-      S3Target target, ListObjectsResponse page, XmlWriter xml, String element, boolean owner) {
+      S3Target target, ListObjectsResponse page, XmlWriter xml, boolean owner) {
     for (ListedObject object : page.getObjectsList()) {
       if (object.hasInfo()) {
-        FileInfo info = object.getInfo();
-        xml.begin(element)
-            .add("Key", target.listed(object.getKey()))
-            .addTime("LastModified", info.getModifiedMillis());
-        xml.add("ETag", ObjectMetadata.etag(info))
-            .add("Size", info.getLength())
-            .add("StorageClass", "STANDARD");
-        addChecksumKind(xml, info);
-        if (element.equals("Version")) {
-          xml.add("VersionId", "null").add("IsLatest", true);
-        }
+        describe(
+            xml.begin("Contents").add("Key", target.listed(object.getKey())), object.getInfo());
         (owner ? xml.addAccount("Owner") : xml).end();
       }
     }

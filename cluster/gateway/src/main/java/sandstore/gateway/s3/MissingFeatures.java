@@ -67,14 +67,12 @@ final class MissingFeatures {
         OWNERS.contains(request.header("x-amz-expected-bucket-owner"))
             && OWNERS.contains(request.header("x-amz-source-expected-bucket-owner")),
         "The owner of all buckets is sandstore.");
-    refuseVersion(request.target.parameter("versionId"));
-  }
-
-  /** Without versioning, the only version of an object has the id "null". */
-  static void refuseVersion(String id) {
-    if (!id.isEmpty() && !id.equals("null")) {
-      throw missing("versions");
-    }
+    S3Error.INVALID_ARGUMENT.unless(
+        List.of("", ObjectVersions.NULL).contains(request.target.parameter("versionId"))
+            || (!request.target.key().isEmpty()
+                && (!List.of("PUT", "POST").contains(request.exchange.method())
+                    || request.target.query().containsKey("tagging"))),
+        "This request takes no version id.");
   }
 
   static S3Response refuse(S3Request request, String subresource) throws InterruptedException {
@@ -102,7 +100,7 @@ final class MissingFeatures {
     if (request.target.key().isEmpty()) {
       request.requireBucket();
     } else {
-      request.objects.stat(request.target.object());
+      ObjectVersions.open(request);
     }
     XmlWriter xml =
         XmlWriter.of("AccessControlPolicy")

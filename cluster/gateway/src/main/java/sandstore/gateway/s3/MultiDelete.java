@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.gateway.protocol.S3Error;
 import sandstore.gateway.protocol.S3Exception;
@@ -45,11 +46,14 @@ final class MultiDelete {
       XmlElement object = rest.element();
       String key = object.textOf("Key");
       try {
-        delete(request, object);
+        Map<String, String> headers = delete(request, object).headers();
         if (!quiet) {
+          boolean marker = headers.containsKey(ObjectVersions.MARKER);
           xml.begin("Deleted")
               .add("Key", key)
               .add("VersionId", Strings.emptyToNull(object.textOf("VersionId")))
+              .add("DeleteMarker", marker ? true : null)
+              .add("DeleteMarkerVersionId", marker ? headers.get(ObjectVersions.ID) : null)
               .end();
         }
       } catch (S3Exception error) {
@@ -63,16 +67,18 @@ final class MultiDelete {
     return S3Response.of(xml);
   }
 
-  private void delete(S3Request request, XmlElement object) throws InterruptedException {
+  private S3Response delete(S3Request request, XmlElement object) throws InterruptedException {
     if (!(object.textOf("Size") + object.textOf("LastModifiedTime")).isEmpty()) {
       throw MissingFeatures.missing("conditions on size and time");
     }
-    MissingFeatures.refuseVersion(object.textOf("VersionId"));
+
     try {
       if (current == null) {
-        current = ObjectDeletion.of(request, object.textOf("Key"), object.textOf("ETag"));
+        current =
+            ObjectDeletion.of(
+                request, object.textOf("Key"), object.textOf("VersionId"), object.textOf("ETag"));
       }
-      current.send(request);
+      return current.send(request);
     } catch (DefiniteFailure e) {
       S3Exception error = S3Exception.of(e);
       throw error.status() < 500

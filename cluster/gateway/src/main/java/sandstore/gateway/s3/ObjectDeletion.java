@@ -1,6 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
 package sandstore.gateway.s3;
 
 import java.io.IOException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import sandstore.client.ObjectChange;
 import sandstore.client.ObjectName;
 import sandstore.gateway.protocol.S3Exception;
@@ -8,36 +11,82 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
 
-/** The deletion of one object. Without a condition, a key that does not exist counts as deleted. */
-record ObjectDeletion(ObjectChange change, boolean conditional) {
+/**
+ * The deletion of one object or version. Without a condition, one that does not exist counts as
+ * deleted.
+ *
+ * @param change null if there is nothing to delete
+ * @param headers of the answer, if a version was named
+ */
+record ObjectDeletion(
+    @Nullable ObjectChange change, boolean conditional, Map<String, String> headers) {
   static S3Response one(S3Request request) throws IOException, InterruptedException {
-    return request.commit(of(request, request.target.key(), request.header("if-match"))::send);
+    S3Target target = request.target;
+    return request.commit(
+        of(request, target.key(), target.parameter("versionId"), request.header("if-match"))::send);
   }
 
   /**
+   * @param id of a version or a delete marker; empty for the object
    * @param match the ETag that the object must have; empty for any
    */
-  static ObjectDeletion of(S3Request request, String key, String match)
+  static ObjectDeletion of(S3Request request, String key, String id, String match)
       throws InterruptedException {
     ObjectName name = request.target.object(key);
+    if (!id.isEmpty()
+        && (!id.equals(ObjectVersions.NULL) || ObjectVersions.areKept(request, name.bucket()))) {
+      return ofVersion(request, name, id, match);
+    }
     if (match.isEmpty() || match.equals("*")) {
-      return new ObjectDeletion(ObjectChange.remove(name, null), !match.isEmpty());
+      return new ObjectDeletion(ObjectChange.remove(name, null), !match.isEmpty(), Map.of());
     }
     FileInfo current = request.objects.stat(name);
-    if (!ObjectMetadata.validators(current).matches(match)) {
+    requireMatch(current, match);
+    return new ObjectDeletion(ObjectChange.remove(name, current.getEtag()), true, Map.of());
+  }
+
+  private static void requireMatch(FileInfo version, String match) {
+    if (!ObjectMetadata.validators(version).matches(match)) {
       throw S3Exception.conditionFailed();
     }
-    return new ObjectDeletion(ObjectChange.remove(name, current.getEtag()), true);
+  }
+
+  private static ObjectDeletion ofVersion(
+      S3Request request, ObjectName name, String id, String match) throws InterruptedException {
+    Map<String, String> headers = Map.of(ObjectVersions.ID, id);
+    if (id.equals(ObjectVersions.NULL)) {
+      return new ObjectDeletion(null, false, headers);
+    }
+    long number = ObjectVersions.parse(id);
+    try {
+      requireMatch(request.objects.open(name, number).getInfo(), match.isEmpty() ? "*" : match);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_FOUND || !match.isEmpty()) {
+        throw e;
+      }
+      if (!ObjectVersions.isMarker(e)) {
+        return new ObjectDeletion(null, false, headers);
+      }
+      headers = Map.of(ObjectVersions.ID, id, ObjectVersions.MARKER, "true");
+    }
+    return new ObjectDeletion(ObjectChange.removeVersion(name, number), false, headers);
   }
 
   S3Response send(S3Request request) throws InterruptedException {
     try {
-      request.objects.send(change);
+      FileInfo marker =
+          change == null ? FileInfo.getDefaultInstance() : request.objects.send(change);
+      if (marker.getVersioned()) {
+        return S3Response.of(
+            204,
+            Map.of(
+                ObjectVersions.ID, Long.toString(marker.getEtag()), ObjectVersions.MARKER, "true"));
+      }
     } catch (DefiniteFailure e) {
       if (conditional || e.code() != Failure.Code.NOT_FOUND) {
         throw e;
       }
     }
-    return S3Response.NO_CONTENT;
+    return S3Response.of(204, headers);
   }
 }

@@ -31,7 +31,7 @@ final class ObjectReads {
   static S3Response get(S3Request request) throws IOException, InterruptedException {
     for (int tries = 1; ; tries++) {
       try {
-        return send(request, request.objects.open(request.target.object()));
+        return send(request, ObjectVersions.open(request));
       } catch (DefiniteFailure e) {
         if (e.code() == Failure.Code.BAD_REQUEST && e.getCause() instanceof IOException) {
           throw clientClosed();
@@ -52,6 +52,7 @@ final class ObjectReads {
     int condition = validators.status(request::header);
     S3Error.PRECONDITION_FAILED.unless(condition != 412, "The condition is false.");
     Map<String, String> headers = validators.headers();
+    headers.putAll(ObjectVersions.header(info));
     if (condition == 304) {
       headers.putAll(
           Maps.filterKeys(ObjectMetadata.of(info), Set.of("cache-control", "expires")::contains));
@@ -173,7 +174,7 @@ final class ObjectReads {
   }
 
   static S3Response attributes(S3Request request) throws InterruptedException {
-    FileInfo info = request.objects.stat(request.target.object());
+    FileInfo info = ObjectVersions.open(request).getInfo();
     Map<String, String> attributes = ObjectMetadata.of(info);
     String etag = ObjectMetadata.etag(info).replace("\"", "");
     XmlWriter xml = XmlWriter.of("GetObjectAttributesResponse");
@@ -203,6 +204,8 @@ final class ObjectReads {
                 "The attributes are ETag, ObjectSize, StorageClass, Checksum and ObjectParts.");
       }
     }
-    return S3Response.of(xml, ObjectMetadata.validators(info).headers());
+    Map<String, String> headers = ObjectMetadata.validators(info).headers();
+    headers.putAll(ObjectVersions.header(info));
+    return S3Response.of(xml, headers);
   }
 }

@@ -55,8 +55,7 @@ final class ObjectTags {
 
   static S3Response get(S3Request request) throws InterruptedException {
     XmlWriter xml = XmlWriter.of("Tagging").begin("TagSet");
-    Maps.filterKeys(
-            ObjectMetadata.of(request.objects.stat(request.target.object())), ObjectTags::isTag)
+    Maps.filterKeys(ObjectMetadata.of(ObjectVersions.open(request).getInfo()), ObjectTags::isTag)
         .forEach(
             (name, value) ->
                 xml.begin("Tag")
@@ -82,13 +81,17 @@ final class ObjectTags {
       S3Request request, Map<String, String> tags, S3Response response)
       throws IOException, InterruptedException {
     ObjectName name = request.target.object();
-    Manifest version = request.objects.open(name);
+    Manifest version = ObjectVersions.open(request);
     Map<String, String> attributes = ObjectMetadata.of(version.getInfo());
     attributes.keySet().removeIf(ObjectTags::isTag);
     attributes.putAll(tags);
     try {
       return request.commit(ObjectChange.setAttributes(name, version, attributes, false), response);
     } catch (DefiniteFailure e) {
+      if (e.code() == Failure.Code.ETAG_MISMATCH
+          && !request.target.parameter("versionId").isEmpty()) {
+        throw MissingFeatures.missing("new tags for an older version");
+      }
       S3Error.OPERATION_ABORTED.unless(
           e.code() != Failure.Code.ETAG_MISMATCH,
           "The object changed meanwhile. The tags were not stored.");

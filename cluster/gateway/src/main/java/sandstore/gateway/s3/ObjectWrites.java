@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.ObjectChange;
 import sandstore.client.ObjectName;
@@ -31,7 +32,13 @@ final class ObjectWrites {
     Map<String, String> sums = payload.verify(upload.getSha256().toByteArray());
     sums.put(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT);
     attributes.putAll(sums);
-    return request.commit(ObjectChange.put(upload, attributes, ifEtag), S3Response.of(200, sums));
+    ObjectChange change = ObjectChange.put(upload, attributes, ifEtag);
+    return request.commit(
+        r -> {
+          Map<String, String> headers = new TreeMap<>(sums);
+          headers.putAll(ObjectVersions.header(r.objects.send(change)));
+          return S3Response.of(200, headers);
+        });
   }
 
   /** The body of an object or a part. */
@@ -87,7 +94,7 @@ final class ObjectWrites {
     var algorithm =
         ChecksumAlgorithm.named(request.header("x-amz-checksum-algorithm")).or(() -> before);
     Long ifEtag = checkTarget(request, info.getLength());
-    if (source.name().equals(name) && algorithm.equals(before)) {
+    if (source.name().equals(name) && source.current() && algorithm.equals(before)) {
       S3Error.INVALID_REQUEST.unless(
           newMetadata || !request.header("x-amz-storage-class").isEmpty(),
           "A copy onto itself must replace the metadata.");

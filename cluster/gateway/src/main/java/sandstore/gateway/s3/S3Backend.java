@@ -15,6 +15,9 @@ public interface S3Backend {
   /** Makes the cluster accept changes of objects in this bucket. */
   void beforeWrite(String bucket) throws InterruptedException;
 
+  /** Makes the cluster accept policies and older versions. */
+  void allowVersions() throws InterruptedException;
+
   /** Called once for each request. */
   void served(RequestServed request, long nanos);
 }

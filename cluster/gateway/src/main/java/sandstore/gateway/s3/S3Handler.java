@@ -140,6 +140,9 @@ public final class S3Handler implements AutoCloseable {
     if (!exchange.onlyReads()) {
       backend.beforeWrite(target.bucket());
     }
+    if (route.name().equals(S3Routes.ENABLE_VERSIONS)) {
+      backend.allowVersions();
+    }
     S3Error.SLOW_DOWN.unless(
         running.getQueueLength() < 2 * MAX_RUNNING
             && running.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS),

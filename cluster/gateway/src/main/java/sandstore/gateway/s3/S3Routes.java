@@ -17,6 +17,8 @@ final class S3Routes {
           "(?i)x-.*|response-.*|max-.*|.*marker|prefix|delimiter|encoding-type|list-type|fetch-owner"
               + "|continuation-token|start-after|bucket-region|partNumber|versionId");
 
+  static final String ENABLE_VERSIONS = "PutBucketVersioning";
+
   record Route(String name, S3Request.Action action) {}
 
   private final Map<String, Route> routes = new HashMap<>();
@@ -27,10 +29,8 @@ final class S3Routes {
     add("HEAD bucket", "HeadBucket", Buckets::head);
     add("DELETE bucket", "DeleteBucket", Buckets::delete);
     add("GET bucket?location", "GetBucketLocation", r -> Buckets.empty(r, "LocationConstraint"));
-    add(
-        "GET bucket?versioning",
-        "GetBucketVersioning",
-        r -> Buckets.empty(r, "VersioningConfiguration"));
+    add("GET bucket?versioning", "GetBucketVersioning", ObjectVersions::status);
+    add("PUT bucket?versioning", ENABLE_VERSIONS, ObjectVersions::configure);
     add("GET bucket?logging", "GetBucketLogging", r -> Buckets.empty(r, "BucketLoggingStatus"));
     add(
         "GET bucket?notification",
@@ -42,7 +42,7 @@ final class S3Routes {
         r -> Buckets.empty(r, "AccelerateConfiguration"));
     add("GET bucket?acl", "GetBucketAcl", MissingFeatures::acl);
     add("GET bucket", "ListObjects", KeyListings::objects);
-    add("GET bucket?versions", "ListObjectVersions", KeyListings::versions);
+    add("GET bucket?versions", "ListObjectVersions", VersionListings::list);
     add("GET bucket?uploads", "ListMultipartUploads", UploadListings::uploads);
     add("POST bucket?delete", "DeleteObjects", MultiDelete::run);
     add("PUT key", "PutObject", ObjectWrites::put);

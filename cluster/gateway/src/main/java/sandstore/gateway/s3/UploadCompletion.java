@@ -200,7 +200,8 @@ final class UploadCompletion {
     xml.add("Bucket", target.bucket())
         .add("Key", target.key())
         .add("ETag", ObjectMetadata.etag(object));
-    return S3Response.of(ObjectMetadata.addChecksum(xml, ObjectMetadata.of(object)));
+    return S3Response.of(
+        ObjectMetadata.addChecksum(xml, ObjectMetadata.of(object)), ObjectVersions.header(object));
   }
 
   /** The bytes of the listed parts. It opens each part when the one before has ended. */

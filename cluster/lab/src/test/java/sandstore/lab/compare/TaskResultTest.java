@@ -55,6 +55,9 @@ final class TaskResultTest {
     }
 
     @Override
+public void killTwoNodes() {}
+
+@Override
     public Map<String, Long> pids() {
       return Map.of("me", ProcessHandle.current().pid());
     }

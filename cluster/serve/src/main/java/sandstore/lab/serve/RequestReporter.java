@@ -57,6 +57,11 @@ final class RequestReporter implements S3Backend, AutoCloseable {
     access().allowObjects();
   }
 
+  @Override
+  public void allowVersions() throws InterruptedException {
+    access().allowVersions();
+  }
+
   private S3Access access() {
     return lab.cluster()
         .orElseThrow(() -> new DefiniteFailure(Failure.Code.UNREACHABLE, "no cluster is up"))

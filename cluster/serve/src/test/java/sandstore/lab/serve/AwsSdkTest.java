@@ -12,11 +12,13 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -348,6 +350,97 @@ final class AwsSdkTest {
         .noneMatch(e -> e.toString().contains("X-Amz"));
   }
 
+  private String putVersion(String key, String text) {
+    return s3.putObject(r -> r.bucket(bucket).key(key), RequestBody.fromString(text)).versionId();
+  }
+
+  private void enableVersions() {
+    s3.putBucketVersioning(r -> r.bucket(bucket).versioningConfiguration(v -> v.status("Enabled")));
+  }
+
+  @Test
+  void aDeleteMarkerHidesAnObjectUntilItIsDeleted() {
+    assertThat(putVersion("plain", "")).isNull();
+    enableVersions();
+    assertThat(s3.getBucketVersioning(r -> r.bucket(bucket)).statusAsString()).isEqualTo("Enabled");
+    String one = putVersion("a/k", "one");
+    String two = putVersion("a/k", "two");
+    s3.putObjectTagging(
+        r -> r.bucket(bucket).key("a/k").tagging(t -> t.tagSet(tag -> tag.key("x").value("y"))));
+    assertThat(s3.headObject(r -> r.bucket(bucket).key("a/k")).versionId()).isEqualTo(two);
+
+    var marker = s3.deleteObject(r -> r.bucket(bucket).key("a/k"));
+    assertThat(marker.deleteMarker()).isTrue();
+    assertThat(
+            error(() -> get("a/k"))
+                .awsErrorDetails()
+                .sdkHttpResponse()
+                .firstMatchingHeader("x-amz-delete-marker"))
+        .hasValue("true");
+    assertThat(s3.getObjectAsBytes(r -> r.bucket(bucket).key("a/k").versionId(one)).asUtf8String())
+        .isEqualTo("one");
+    fails(
+        "MethodNotAllowed",
+        () -> s3.getObject(r -> r.bucket(bucket).key("a/k").versionId(marker.versionId())));
+    fails("NoSuchVersion", () -> s3.getObject(r -> r.bucket(bucket).key("a/k").versionId("1")));
+
+    s3.deleteObject(r -> r.bucket(bucket).key("a/k").versionId(marker.versionId()));
+    assertThat(get("a/k")).isEqualTo("two");
+    s3.deleteObject(r -> r.bucket(bucket).key("a/k").versionId(two));
+    assertThat(get("a/k")).isEqualTo("one");
+    putVersion("a/k", "three");
+    s3.copyObject(
+        r ->
+            r.sourceBucket(bucket)
+                .sourceKey("a/k")
+                .sourceVersionId(one)
+                .destinationBucket(bucket)
+                .destinationKey("a/k"));
+    assertThat(get("a/k")).isEqualTo("one");
+  }
+
+  @Test
+  void versionsAreListedInPagesAndABucketCanBeEmptied() {
+    enableVersions();
+    List<String> expected = new ArrayList<>();
+    for (String key : List.of("%x", "../up", "a", "a-b", "a/", "a/b", "z")) {
+      String first = putVersion(key, "1");
+      expected.addAll(List.of(key + " " + putVersion(key, "2"), key + " " + first));
+    }
+    for (String key : List.of("../up", "a", "a/b")) {
+      int at =
+          IntStream.range(0, expected.size())
+              .filter(i -> expected.get(i).startsWith(key + " "))
+              .findFirst()
+              .orElseThrow();
+      expected.add(at, key + " " + s3.deleteObject(r -> r.bucket(bucket).key(key)).versionId());
+    }
+    List<String> listed = new ArrayList<>();
+    for (var page : s3.listObjectVersionsPaginator(r -> r.bucket(bucket).maxKeys(1))) {
+      page.deleteMarkers().forEach(m -> listed.add(m.key() + " " + m.versionId()));
+      page.versions().forEach(v -> listed.add(v.key() + " " + v.versionId()));
+    }
+    assertThat(listed).isEqualTo(expected);
+    var grouped = s3.listObjectVersions(r -> r.bucket(bucket).delimiter("/"));
+    assertThat(grouped.commonPrefixes()).extracting(p -> p.prefix()).containsExactly("../", "a/");
+    assertThat(grouped.deleteMarkers())
+        .singleElement()
+        .matches(m -> m.key().equals("a") && m.isLatest());
+
+    fails("BucketNotEmpty", () -> s3.deleteBucket(r -> r.bucket(bucket)));
+    for (String version : Lists.reverse(expected)) {
+      String[] parts = version.split(" ", 2);
+      assertThat(
+              s3.deleteObjects(
+                      r ->
+                          r.bucket(bucket)
+                              .delete(d -> d.objects(o -> o.key(parts[0]).versionId(parts[1]))))
+                  .errors())
+          .isEmpty();
+    }
+    s3.deleteBucket(r -> r.bucket(bucket));
+  }
+
   @Test
   void missingFeaturesAreRefused() {
     fails("NoSuchBucketPolicy", () -> s3.getBucketPolicy(r -> r.bucket(bucket)));
@@ -356,7 +449,7 @@ final class AwsSdkTest {
         "NotImplemented",
         () ->
             s3.putBucketVersioning(
-                r -> r.bucket(bucket).versioningConfiguration(v -> v.status("Enabled"))));
+                r -> r.bucket(bucket).versioningConfiguration(v -> v.status("Suspended"))));
     fails(
         "NotImplemented",
         () -> s3.putObject(r -> r.bucket(bucket).key("k").acl("public-read"), RequestBody.empty()));
