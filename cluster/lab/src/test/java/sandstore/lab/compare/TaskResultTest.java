@@ -55,9 +55,9 @@ final class TaskResultTest {
     }
 
     @Override
-public void killTwoNodes() {}
+    public void killTwoNodes() {}
 
-@Override
+    @Override
     public Map<String, Long> pids() {
       return Map.of("me", ProcessHandle.current().pid());
     }
