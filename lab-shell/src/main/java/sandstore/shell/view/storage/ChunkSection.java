@@ -47,7 +47,7 @@ public final class ChunkSection implements PageSection {
     Map<String, Object> rows = new LinkedHashMap<>();
     for (ChunksView.Row row : Iterables.limit(ChunksView.rows(ids.keySet(), view), ROWS)) {
       Map<String, String> copies = new TreeMap<>();
-      if (!row.upload().seenWritten) {
+      if (row.isPartial()) {
         view.nodes().keySet().forEach(node -> copies.put(node.name(), "?"));
       }
       row.chunk()

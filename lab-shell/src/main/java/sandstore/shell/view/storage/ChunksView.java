@@ -63,6 +63,11 @@ public final class ChunksView implements View {
           : Integer.toString(fragment);
     }
 
+    /** Whether nodes can have copies that the events do not show. */
+    boolean isPartial() {
+      return !upload.seenWritten;
+    }
+
     /** {@code 3 copies}, or {@code 4 of 3+2}. */
     String amount() {
       if (!isCoded()) {
@@ -107,6 +112,7 @@ public final class ChunksView implements View {
         new LegendEntry("x", "a copy on a node that does not run"),
         new LegendEntry("○", "deleted: in the node's trash for a while"),
         new LegendEntry("·", "no copy"),
+        new LegendEntry("?", "not known: the chunk was stored before the saved events"),
         new LegendEntry("3 copies", "complete copies on nodes that run"),
         new LegendEntry("4 of 3+2", "fragments on nodes that run; any 3 of the 5 give the chunk"),
         new LegendEntry("██░░", "the node's bytes, compared with the fullest node"));
@@ -121,7 +127,7 @@ public final class ChunksView implements View {
     int remarks =
         rows.stream()
             .filter(r -> !r.chunk().repairing)
-            .mapToInt(r -> r.remark().length())
+            .mapToInt(r -> r.remark().length() + (r.isPartial() ? "at least ".length() : 0))
             .max()
             .orElse(0);
     int label = Math.max(18, Math.min(44, inside.width() - nodes * NODE - 10 - remarks));
@@ -234,7 +240,8 @@ public final class ChunksView implements View {
 
   private static void row(Canvas canvas, int y, Row row, ClusterView view, int label) {
     String chunks = row.first() == row.last() ? "" + row.first() : row.first() + ".." + row.last();
-    Ink ink = row.upload().removed ? Ink.DIM : row.margin() < 1 ? Ink.WARN : Ink.PLAIN;
+    boolean unsafe = row.margin() < 1 && !row.isPartial();
+    Ink ink = row.upload().removed ? Ink.DIM : unsafe ? Ink.WARN : Ink.PLAIN;
     canvas.fitted(0, y, file(row.upload()), label - chunks.length() - 2, ink);
     canvas.textTo(label - 1, y, chunks, Ink.DIM);
     int i = 0;
@@ -242,7 +249,7 @@ public final class ChunksView implements View {
       Copy copy = row.chunk().copies.get(node.name());
       int x = label + i++ * NODE + 1;
       if (copy == null) {
-        canvas.put(x, y, '·', Ink.FRAME);
+        canvas.put(x, y, row.isPartial() ? '?' : '·', Ink.FRAME);
       } else if (copy == Copy.STORED && !runs(view, node.name())) {
         canvas.put(x, y, 'x', Ink.BAD);
       } else {
@@ -250,13 +257,14 @@ public final class ChunksView implements View {
       }
     }
     int x = label + view.nodes().size() * NODE;
-    String says = (row.amount() + " " + row.remark()).strip();
-    canvas.fitted(x, y, says, canvas.width() - x, row.margin() < 1 ? Ink.WARN : Ink.DIM);
+    String amount = (row.isPartial() ? "at least " : "") + row.amount();
+    String says = (amount + " " + row.remark()).strip();
+    canvas.fitted(x, y, says, canvas.width() - x, unsafe ? Ink.WARN : Ink.DIM);
   }
 
   static String file(Upload upload) {
     return upload.path.isEmpty()
-        ? "(in no file)"
+        ? (upload.seenWritten ? "(in no file)" : "(file not known)")
         : upload.path + (upload.removed ? " (an old version)" : "");
   }
 
@@ -285,7 +293,9 @@ public final class ChunksView implements View {
               ? ""
               : ", " + row.remark().replace("repair queued", "repair is queued");
       lines.add(
-          "%s, %s: %s on running nodes%s.".formatted(file(row.upload()), chunks, copies, repair));
+          "%s, %s: %s%s on running nodes%s."
+              .formatted(
+                  file(row.upload()), chunks, row.isPartial() ? "at least " : "", copies, repair));
     }
     return lines;
   }
