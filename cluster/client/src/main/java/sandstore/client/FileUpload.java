@@ -149,7 +149,7 @@ record FileUpload(
         && Crc32c.of(whole) != chunk.getCrc32C()
         && client.verifyChecksums().get()) {
       throw new DefiniteFailure(
-          Failure.Code.CHUNK_CORRUPT, "chunk " + (index + 1) + " is not what the manifest lists");
+          Failure.Code.CHUNK_CORRUPT, "chunk " + index + " is not what the manifest lists");
     }
     return new ByteArrayInputStream(whole);
   }

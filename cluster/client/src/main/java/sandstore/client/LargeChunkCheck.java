@@ -40,7 +40,7 @@ final class LargeChunkCheck {
         && client.verifyChecksums().get()) {
       throw new DefiniteFailure(
           Failure.Code.CHUNK_CORRUPT,
-          "chunk " + (piece.index() + 1) + " is not what the manifest lists; discard the copy");
+          "chunk " + piece.index() + " is not what the manifest lists; discard the copy");
     }
   }
 }

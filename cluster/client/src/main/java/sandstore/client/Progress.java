@@ -8,7 +8,7 @@ public interface Progress {
   /**
    * @param bytes the bytes transferred so far; a retry can lower it
    * @param total the bytes to transfer; -1 if unknown
-   * @param detail for example {@code chunk 3 of 38 on node1,node2,node4}
+   * @param detail for example {@code chunk 3 of 0..37 on node1,node2,node4}
    */
   void moved(long bytes, long total, String detail);
 

@@ -33,8 +33,8 @@ final class TransferMeter {
    */
   void moved(long more, int index, List<NodeId> nodes) {
     long sum = bytes.addAndGet(more);
-    String of = chunks > 0 ? " of " + chunks : "";
+    String of = chunks > 1 ? " of 0.." + (chunks - 1) : "";
     String where = String.join(",", nodes.stream().map(NodeId::name).toList());
-    progress.moved(sum, total, "chunk " + (index + 1) + of + " " + preposition + " " + where);
+    progress.moved(sum, total, "chunk " + index + of + " " + preposition + " " + where);
   }
 }

@@ -98,7 +98,7 @@ class TransferTest {
         bytes.length,
         (moved, total, detail) -> seen.add(moved + "/" + total + " " + detail));
     assertThat(seen).anyMatch(s -> s.startsWith(bytes.length + "/" + bytes.length + " chunk "));
-    assertThat(seen).anyMatch(s -> s.endsWith("chunk 2 of 3 on node2,node3,node4"));
+    assertThat(seen).anyMatch(s -> s.endsWith("chunk 1 of 0..2 on node2,node3,node4"));
   }
 
   @Test
