@@ -165,7 +165,8 @@ public final class PageRoutes implements WebPage {
             lab::spec,
             lab::view,
             new RemoteFolder(lab),
-            (path, begin) -> new FolderListing.Names(List.of(), false));
+            (path, begin) -> new FolderListing.Names(List.of(), false),
+            lab::timeline);
     var offers =
         completion.offers(line).stream()
             .limit(MAX_OFFERS)
