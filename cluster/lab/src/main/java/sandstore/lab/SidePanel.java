@@ -24,6 +24,15 @@ public record SidePanel(
     return position.isEmpty();
   }
 
+  /** The plain text at the end of the panel. It is empty while there is something to do. */
+  public List<Piece> closing() {
+    int first = pieces.size();
+    while (first > 0 && pieces.get(first - 1).kind() == Kind.PROSE) {
+      first--;
+    }
+    return pieces.subList(first, pieces.size());
+  }
+
   /** Selects the style of a piece. Attached terminals receive these names. */
   public enum Kind {
     /** Plain text. */

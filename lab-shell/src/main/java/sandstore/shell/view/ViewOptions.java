@@ -14,7 +14,7 @@ import sandstore.shell.view.draw.Theme;
  * @param down rows from the cursor to the newest row
  * @param filter shows only events with this word; empty = all
  * @param flags those that are on
- * @param paneUp rows that a lesson's text is scrolled up from its end
+ * @param paneUp rows that a lesson's text is scrolled up from where it was shown
  * @param as shows what this node believes; empty = what the lab knows
  */
 public record ViewOptions(
@@ -111,8 +111,7 @@ public record ViewOptions(
     return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, paneUp, node, theme);
   }
 
-  public ViewOptions paneUp(int rows) {
-    int up = Math.max(0, rows);
+  public ViewOptions paneUp(int up) {
     return new ViewOptions(view, mode, frozenAt, across, down, filter, flags, up, as, theme);
   }
 }

@@ -84,9 +84,10 @@ public final class Walkthrough {
 
   private static boolean isConsequence(Event event) {
     return switch (event.getKindCase()) {
-      case VOTE_CAST,
-          LEADER_ELECTED,
-          LEADER_STEPPED,
+      // A node reports these two before its new role, and the new role is a step.
+      case VOTE_CAST -> !event.getVoteCast().getCandidate().equals(event.getNode());
+      case LEADER_ELECTED -> !event.getLeaderElected().getLeader().equals(event.getNode());
+      case LEADER_STEPPED,
           PEER_DEAD,
           ENTRIES_TRUNCATED,
           REPLICA_CORRUPT,

@@ -142,7 +142,14 @@ record LessonText(IntSupplier columns, Audience audience) {
 
   /** The line that starts the lesson's cluster. */
   List<String> started(LessonSetup setup) {
-    return setup.up().map(line -> typed(new TypedLine(line, false, 0))).orElse(List.of());
+    List<String> lines = new ArrayList<>();
+    setup.up().ifPresent(line -> lines.addAll(typed(new TypedLine(line, false, 0))));
+    if (!lines.isEmpty() && setup.pace().equals("slow")) {
+      lines.add(
+          Style.DIM.of(
+              "  --pace slow: the nodes wait three times as long, so you can follow them"));
+    }
+    return lines;
   }
 
   /**

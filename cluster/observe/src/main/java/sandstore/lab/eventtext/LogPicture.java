@@ -53,6 +53,9 @@ public final class LogPicture {
       }
       lines.add(line.append(remarks.get(row)).toString().stripTrailing());
     }
+    if (first > 0) {
+      lines.add(".. older entries, for which the screen is too narrow");
+    }
     if (lines.stream().anyMatch(l -> l.contains("(t"))) {
       lines.add("(t..) not known to be committed there");
     }

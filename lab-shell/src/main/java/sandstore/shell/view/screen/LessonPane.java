@@ -32,7 +32,8 @@ final class LessonPane {
   /**
    * Draws the lesson; on a single row only its checks.
    *
-   * @param up rows that the user has scrolled up from the end
+   * @param up rows that the user has scrolled up from the end. The closing text of a lesson is
+   *     shown from its beginning, and a negative number scrolls down from there
    */
   static void draw(Canvas canvas, SidePanel panel, int up) {
     if (canvas.height() == 1) {
@@ -42,12 +43,14 @@ final class LessonPane {
     String title = panel.position() + " · " + panel.title();
     boolean fits = title.length() + 6 <= canvas.width();
     Canvas inside = canvas.panel(fits ? title : panel.position());
-    List<Row> rows = rows(panel, inside.width());
+    List<Row> rows = rows(panel.pieces(), inside.width());
     if (!fits) {
       rows.add(0, new Row("", Ink.PLAIN, Canvas.fit(panel.title(), inside.width()), Ink.TITLE));
     }
     int height = inside.height();
-    int last = Math.max(Math.min(rows.size(), height), rows.size() - Math.max(0, up));
+    int closing = rows(panel.closing(), inside.width()).size();
+    int end = rows.size() - Math.max(0, closing - height);
+    int last = Math.max(Math.min(rows.size(), height), Math.min(rows.size(), end - up));
     int first = Math.max(0, last - height);
     for (int y = 0; y < last - first; y++) {
       row(inside, y, rows.get(first + y));
@@ -78,10 +81,10 @@ final class LessonPane {
     line.text(end, 0, key, graded ? Ink.WARN : Ink.DIM);
   }
 
-  private static List<Row> rows(SidePanel panel, int width) {
+  private static List<Row> rows(List<SidePanel.Piece> pieces, int width) {
     List<Row> rows = new ArrayList<>();
     Kind before = null;
-    for (SidePanel.Piece piece : panel.pieces()) {
+    for (SidePanel.Piece piece : pieces) {
       if (before != null && needsBlankLine(before, piece.kind())) {
         rows.add(Row.EMPTY);
       }

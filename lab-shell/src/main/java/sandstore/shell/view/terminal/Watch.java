@@ -277,6 +277,9 @@ public final class Watch {
     }
     ViewOptions before = options;
     options = KeyActions.press(options, key, moment());
+    if (options.paneUp() < 0 && panel.closing().isEmpty()) {
+      options = options.paneUp(0); // the end is shown already
+    }
     if (options.mode() == Mode.COMMANDING && before.mode() != Mode.COMMANDING) {
       if (commands.isEmpty()) {
         options = options.with(Mode.LOOKING); // a recording runs no commands
