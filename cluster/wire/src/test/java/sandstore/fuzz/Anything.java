@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -128,7 +129,13 @@ public final class Anything {
   }
 
   private Message.Builder filled(Message.Builder builder, int depth) {
-    for (FieldDescriptor field : builder.getDescriptorForType().getFields()) {
+    // In a oneof, the last field would replace the others. So one of them is chosen.
+    List<FieldDescriptor> fields = new ArrayList<>(builder.getDescriptorForType().getFields());
+    for (var oneof : builder.getDescriptorForType().getRealOneofs()) {
+      fields.removeAll(oneof.getFields());
+      fields.add(oneof.getField(below(oneof.getFieldCount())));
+    }
+    for (FieldDescriptor field : fields) {
       boolean nested = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
       if (below(3) == 0 || (nested && depth == DEEPEST)) {
         continue;

@@ -2,6 +2,8 @@ package sandstore.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import sandstore.fuzz.Anything;
 import sandstore.fuzz.Tally;
 import sandstore.proto.Manifest;
+import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
 import sandstore.proto.PackedChunks;
 import sandstore.wire.DefiniteFailure;
@@ -46,22 +49,32 @@ final class FuzzedOperationsTest {
 
   /** An operation that was committed has to be applied, whatever is in it, or every node stops. */
   @Test
-  void anOperationIsAppliedOrFails() {
+  void anOperationIsAppliedOrFails() throws IOException {
     Namespace namespace =
         Chunks.file(List.of(List.of(NodeId.of(1), NodeId.of(2)), List.of(NodeId.of(3))));
     Tally tally = new Tally("operations", Set.of(DefiniteFailure.class));
+    Operation open =
+        Operation.newBuilder().setOpenSession(OpenSession.getDefaultInstance()).build();
+    long session = 1;
     for (long seed = 0; seed < OPERATIONS; seed++) {
+      if (seed % 50 == 49) { // a random operation can end the session, or use up its numbers
+        session = namespace.lastIndex() + 1;
+        namespace = namespace.apply(open, session).next();
+      }
       Anything anything = new Anything(seed);
       Operation.Builder operation =
           ((Operation) anything.message(Operation.getDefaultInstance())).toBuilder();
+      if (anything.below(2) == 0) {
+        makePlausible(operation, anything);
+      }
       if (anything.below(4) > 0) {
-        operation.setSession(1).setSequence(seed + 2).setAcknowledgedBelow(seed + 1);
+        operation.setSession(session).setSequence(seed + 2).setAcknowledgedBelow(seed + 1);
         operation.setAtMillis(anything.below(1000)); // else the session is soon over
       } else {
         operation.setAtMillis(Math.min(operation.getAtMillis(), 1000));
       }
       Namespace before = namespace;
-      Operation made = operation.build();
+      Operation made = Operation.parseFrom(operation.build().toByteArray()); // as from the log
       Namespace[] after = {namespace};
       tally.tried(
           seed,
@@ -77,7 +90,30 @@ final class FuzzedOperationsTest {
       assertThat(namespace.stateHash()).as("seed %d", seed).isEqualTo(namespace.recomputeHash());
     }
     assertThat(tally.total()).isEqualTo(OPERATIONS);
-    assertThat(tally.refused()).as("some take effect").isBetween(OPERATIONS / 2, OPERATIONS - 10);
+    assertThat(tally.refused()).as("some take effect").isBetween(OPERATIONS / 2, OPERATIONS - 50);
+  }
+
+  /** Clears most fields and names valid paths. Otherwise almost no operation passes all checks. */
+  private static void makePlausible(Operation.Builder operation, Anything anything) {
+    operation
+        .getAllFields()
+        .forEach(
+            (kind, value) -> {
+              if (value instanceof Message message) {
+                Message.Builder plain = message.toBuilder();
+                for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+                  if (Set.of("path", "from", "to").contains(field.getName())
+                      && !field.isRepeated()
+                      && field.getType() == FieldDescriptor.Type.STRING) {
+                    plain.setField(
+                        field, "/" + anything.below(4) + (anything.below(2) == 0 ? "" : "/a"));
+                  } else if (anything.below(4) > 0) {
+                    plain.clearField(field);
+                  }
+                }
+                operation.setField(kind, plain.build());
+              }
+            });
   }
 
   @Test
