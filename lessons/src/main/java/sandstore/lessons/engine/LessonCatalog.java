@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
 import sandstore.lessons.script.Lesson;
@@ -97,7 +98,12 @@ public record LessonCatalog(List<Lesson> all) {
       return read(word, file);
     }
     Optional<Lesson> found = all.stream().filter(l -> l.id().equals(word)).findFirst();
-    String known = "lessons are " + String.join(", ", all.stream().map(Lesson::id).toList());
+    List<String> ids = all.stream().map(Lesson::id).toList();
+    List<String> near = SpellingSuggestion.to(word, ids);
+    String known =
+        near.isEmpty()
+            ? "lessons are " + String.join(", ", ids)
+            : "did you mean " + String.join(", ", near) + "?";
     return found.orElseThrow(
         () -> new UsageException("there is no lesson " + Style.sanitize(word), known));
   }
