@@ -63,7 +63,7 @@ final class PolicyTest {
       lab.ok("rm -r --versions /d; why garbage");
       assertThat(String.valueOf(lab.result("why").fields().get("answer")))
           .contains("1 chunk became garbage", "4 chunks did not");
-      assertThat(lab.run("restore /d").status()).isEqualTo(1);
+      assertThat(lab.run("restore /d").status()).isEqualTo(2);
       assertThat(cat(lab, "/b")).isEqualTo(TEXT);
       lab.ok("rm /b; wait nodes.all(n, n.chunks == 0) within 60s; check");
     }
