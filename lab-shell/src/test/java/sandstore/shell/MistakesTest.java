@@ -140,9 +140,9 @@ class MistakesTest {
               usage: up [--lasting] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
              [--placement=POLICY] [--replicas=N] [--tls=DIR] [--zones=N] [TOPOLOGY] (more: help up)
             refused: SIZE: "10XB" is not a size; sizes look like 64KiB, 8MiB, 300MB
-              usage: sample SIZE [LOCAL] (more: help sample)
+              usage: sample [--kind=KIND] SIZE [LOCAL] (more: help sample)
             refused: SIZE: 99999999999999999999 is too large; sizes look like 64KiB, 8MiB, 300MB
-              usage: sample SIZE [LOCAL] (more: help sample)
+              usage: sample [--kind=KIND] SIZE [LOCAL] (more: help sample)
             refused: --limit: '-4' is not a number from 1 to 999999
               usage: events [--all] [--follow] [--grep=WORD] [--limit=N] [--node=NODE] (more:\
              help events)
