@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
@@ -16,6 +17,7 @@ final class KillTheLeaderTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("prove")
   void aStoredFileOutlivesItsLeader() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       Path big = lab.bigFile("BIGFILE", BYTES);

@@ -26,13 +26,8 @@ final class KillsUnderLoadTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("prove") // ChaosTest kills nodes under load in every build
   void nothingIsLostAndNothingHappensTwice() throws Exception {
-    killFor(Duration.ofSeconds(20));
-  }
-
-  @Test
-  @Tag("prove")
-  void alsoForAMinute() throws Exception {
     killFor(Duration.ofMinutes(1));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
@@ -18,6 +19,7 @@ class SceneTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("prove") // the lessons play a scene in every build
   void theFiguresOfTheRaftPaperCanBeSetUp() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up basic");

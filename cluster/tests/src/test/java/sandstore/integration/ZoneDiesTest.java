@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
@@ -59,6 +60,7 @@ final class ZoneDiesTest {
 
   /** By chance one pair of 15 is the zone: 20 files, by seven standard deviations 1 to 50. */
   @Test
+  @Tag("prove")
   void someAreLostWhereChanceChooses() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --nodes 6 --zones 3 --replicas 2 --placement random");

@@ -18,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
@@ -68,14 +69,24 @@ class IncidentTest {
   private final List<Reply> replies = Collections.synchronizedList(new ArrayList<>());
 
   @Test
-  void eachIsSecretUntilItIsFoundByItsTraces() throws Exception {
+  void threeAreSecretUntilTheyAreFoundByTheirTraces() throws Exception {
+    play(Incident.CATALOG.all().stream().limit(3).toList());
+  }
+
+  @Test
+  @Tag("prove")
+  void soAreTheOthers() throws Exception {
+    play(Incident.CATALOG.all().stream().skip(3).toList());
+  }
+
+  private void play(List<Incident> incidents) throws Exception {
     try (Lab lab = new LocalLab(TestNodes.settings(folder))) {
       ok(lab, "up raft --nodes 3");
       assertThat(lab.run("incident answer clock node1 --because e1", replies::add).status())
           .as("nothing is open")
           .isEqualTo(2);
       aPartlyInjectedFaultIsRevealed(lab);
-      for (Incident incident : Incident.CATALOG.all()) {
+      for (Incident incident : incidents) {
         found(lab, incident);
         ok(lab, "heal");
         assertThat(lab.view().nodeFaults()).isEmpty();
