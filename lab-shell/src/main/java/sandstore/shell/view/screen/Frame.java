@@ -158,8 +158,8 @@ public final class Frame {
       return as + (moment.live() ? "● live " : played(moment));
     }
     long behind = moment.timeline().last() - moment.order();
-    String later = behind > 0 ? " of " + (moment.order() + behind) : "";
-    return as + "‖ frozen at event " + moment.order() + later + " ";
+    String later = behind > 0 ? "/" + (moment.order() + behind) : "";
+    return as + "frozen: event " + moment.order() + later + " ";
   }
 
   private static String played(Moment moment) {
