@@ -149,12 +149,12 @@ record ChunkUpload(
       return new DefiniteFailure(
           late ? Failure.Code.TIMEOUT : code(failed),
           "%s needs %s live nodes to write, and fewer took chunk %s%s%s; nothing was stored"
-              .formatted(redundancy.describe(0), minReplicas, index + 1, within, why));
+              .formatted(redundancy.describe(0), minReplicas, index, within, why));
     }
     return new DefiniteFailure(
         late ? Failure.Code.TIMEOUT : code(failed),
         "chunk %s was not stored on %s%s%s; nothing is visible"
-            .formatted(index + 1, nodes, within, why));
+            .formatted(index, nodes, within, why));
   }
 
   /** No space is the reason only if no node gave another. */
