@@ -118,9 +118,7 @@ class LauncherTest {
   @Test
   void rebuildsWhenASourceOfAnyModuleChanged() throws Exception {
     pretendToBeJava("17", "echo started");
-    Files.writeString(scratch.resolve("bin/mvn"), "#!/bin/sh\necho built >&2\nexit 1\n");
-    Files.setPosixFilePermissions(
-        scratch.resolve("bin/mvn"), PosixFilePermissions.fromString("rwxr-xr-x"));
+    pretendToBe("mvn", "echo built >&2; exit 1");
     Path checkout = scratch.resolve("checkout");
     List<Path> sources = copyModules(checkout);
     assertThat(sources).hasSizeGreaterThan(10);
@@ -141,6 +139,32 @@ class LauncherTest {
     Path test = Files.createDirectories(checkout.resolve("cluster/node/src/test"));
     Files.writeString(test.resolve("NewTest.java"), "");
     assertThat(launchCopy(checkout)).isEqualTo("started\n");
+  }
+
+  @Test
+  void aRebuildKeepsTheLastBuildAndEveryBuildInUse() throws Exception {
+    pretendToBeJava("17", "exit 0");
+    pretendToBe("jar", "mkdir META-INF; : >META-INF/MANIFEST.MF");
+    pretendToBe(
+        "mvn",
+        "for m in lab-shell cluster/node; do mkdir -p $m/target/launch; : >$m/target/launch/sandstore-${m##*[-/]}.jar; done");
+    Path checkout = scratch.resolve("checkout");
+    copyModules(checkout);
+    Path builds = checkout.resolve("lab-shell/target/lab/builds");
+    for (String name : List.of("unused", "used", "last")) {
+      Files.createDirectories(builds.resolve(name));
+    }
+    Files.writeString(builds.resolveSibling("current"), "last\n");
+
+    Process lab = new ProcessBuilder("sh", "-c", "read -r line", builds + "/used/lab.jar").start();
+    try {
+      launchCopy(checkout);
+    } finally {
+      lab.destroy();
+    }
+
+    String current = Files.readString(builds.resolveSibling("current")).strip();
+    assertThat(builds.toFile().list()).containsExactlyInAnyOrder("used", "last", current);
   }
 
   /**
@@ -187,10 +211,14 @@ class LauncherTest {
   }
 
   private void pretendToBeJava(String version, String script) throws IOException {
-    Path java = Files.createDirectories(scratch.resolve("bin")).resolve("java");
-    Files.writeString(java, "#!/bin/sh\n" + script + "\n");
-    Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+    pretendToBe("java", script);
     Files.writeString(scratch.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+  }
+
+  private void pretendToBe(String program, String script) throws IOException {
+    Path file = Files.createDirectories(scratch.resolve("bin")).resolve(program);
+    Files.writeString(file, "#!/bin/sh\n" + script + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
   private static Answer launch(Path javaHome) throws IOException, InterruptedException {
