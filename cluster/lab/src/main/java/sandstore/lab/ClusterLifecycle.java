@@ -72,8 +72,14 @@ public final class ClusterLifecycle {
    * @throws UsageException if none is up
    */
   public Cluster requireCluster() {
-    return cluster()
-        .orElseThrow(() -> new UsageException("no cluster is up", "start one: up raft --nodes 3"));
+    return cluster().orElseThrow(() -> new UsageException("no cluster is up", howToStart()));
+  }
+
+  /** Advice for a lab without a running cluster. It names the stored cluster, if there is one. */
+  public String howToStart() {
+    return stored()
+        .map(spec -> "start it again: " + spec.restartLine())
+        .orElse("start one: up raft --nodes 3");
   }
 
   /** The number of operations of the lab's client that ended with an unknown outcome. */

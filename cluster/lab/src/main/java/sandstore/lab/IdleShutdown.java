@@ -42,10 +42,13 @@ public final class IdleShutdown implements AutoCloseable {
       if (lab.idleTime().compareTo(limit) < 0 || lab.cluster().isEmpty() || lab.jobs().running()) {
         return;
       }
-      lab.lifecycle().down();
-      String note = "no command ran for %s: the nodes are down, the data stays (%s)";
       String resume =
-          lab.position().isEmpty() ? "up resumes" : "lesson reset starts this screen again";
+          lab.extension()
+              .active()
+              .flatMap(SessionExtension::beforeIdleShutdown)
+              .orElseGet(lab.lifecycle()::howToStart);
+      lab.lifecycle().down();
+      String note = "no command ran for %s: the nodes are down, and the data stays; %s";
       lab.broadcast(new Reply.Note(note.formatted(format(limit), resume)));
     } catch (UsageException alreadyDown) {
       // Another thread stopped the cluster first.

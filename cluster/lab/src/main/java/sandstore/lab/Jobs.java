@@ -36,6 +36,11 @@ public final class Jobs {
     return jobs.stream().filter(job -> job.number() == number).findFirst();
   }
 
+  /** Whether a job runs this command, given as typed and without its {@code &}. */
+  public boolean runs(String command) {
+    return list().stream().anyMatch(job -> job.running() && job.source().strip().equals(command));
+  }
+
   boolean running() {
     return list().stream().anyMatch(Job::running);
   }

@@ -37,6 +37,15 @@ public interface SessionExtension extends AutoCloseable {
    */
   Optional<UsageException> veto(CommandSpec command);
 
+  /**
+   * Called just before the lab stops an idle cluster.
+   *
+   * @return how the user goes on; empty if {@code up} does that
+   */
+  default Optional<String> beforeIdleShutdown() {
+    return Optional.empty();
+  }
+
   /** Called when the lab ends or removes the extension. */
   @Override
   void close();

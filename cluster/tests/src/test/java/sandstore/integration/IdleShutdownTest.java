@@ -21,7 +21,7 @@ final class IdleShutdownTest {
   void theyGoDownAndTheDataStays() throws Exception {
     List<Reply> heard = new CopyOnWriteArrayList<>();
     try (TestLab lab = new TestLab(folder)) {
-      lab.ok("up basic; put --text kept /kept");
+      lab.ok("up basic --pace fast --chunk-size 64KiB; put --text kept /kept");
       try (AutoCloseable hearing = lab.lab().addReplyListener(heard::add);
           IdleShutdown guard = new IdleShutdown(lab.lab(), Duration.ofMillis(500))) {
         await().until(() -> lab.lab().cluster().isEmpty());
@@ -32,9 +32,11 @@ final class IdleShutdownTest {
                         .anySatisfy(
                             r ->
                                 assertThat(((Reply.Note) r).text())
-                                    .contains("500 ms: the nodes are down")));
+                                    .contains("500 ms: the nodes are down")
+                                    .endsWith(
+                                        "start it again: up --pace fast --chunk-size 64KiB")));
       }
-      lab.ok("up basic; get /kept COPY");
+      lab.ok("up --pace fast --chunk-size 64KiB; get /kept COPY");
       assertThat(Files.readString(lab.path("COPY"))).isEqualTo("kept");
     }
   }

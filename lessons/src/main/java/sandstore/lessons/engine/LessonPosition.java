@@ -23,6 +23,8 @@ final class LessonPosition {
 
   private volatile boolean over;
 
+  private volatile boolean stopped;
+
   LessonPosition(Lesson lesson, int screen) {
     this.lesson = lesson;
     this.screen = screen < lesson.screens().size() ? screen : 0;
@@ -80,7 +82,18 @@ final class LessonPosition {
     line = 0;
     screen = which;
     over = false;
+    stopped = false;
     back = 0;
+  }
+
+  /** Marks that the lab stopped the idle cluster in the middle of this screen. */
+  void stop() {
+    stopped = true;
+  }
+
+  /** Whether the screen must begin again: its faults and jobs ended with the cluster. */
+  boolean stopped() {
+    return stopped;
   }
 
   void nextPart() {

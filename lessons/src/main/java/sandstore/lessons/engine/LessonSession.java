@@ -426,11 +426,20 @@ public final class LessonSession implements SessionExtension {
   @Override
   public Optional<UsageException> veto(CommandSpec command) {
 
-    String why = "answer first, or skip: this command would show the answer";
-    return openQuestion()
-        .filter(q -> FaultCommands.changes(command))
-        .map(q -> "answer " + letters(q) + "; task shows the question again")
-        .map(hint -> new UsageException(why, hint));
+    return position.stopped()
+        ? CommandVetoes.afterIdleShutdown(command)
+        : openQuestion()
+            .flatMap(question -> CommandVetoes.beforeAnswer(command, letters(question)));
+  }
+
+  @Override
+  public synchronized Optional<String> beforeIdleShutdown() {
+    if (position.over()) {
+      return Optional.empty();
+    }
+    position.stop();
+    checks.stop();
+    return Optional.of(CommandVetoes.RESET);
   }
 
   @Override

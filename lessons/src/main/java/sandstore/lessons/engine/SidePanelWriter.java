@@ -35,6 +35,10 @@ final class SidePanelWriter {
   }
 
   SidePanel write(String where) {
+    if (position.stopped()) {
+      add(Kind.ONWARD, "the lab stopped the idle cluster; `lesson reset` starts this screen again");
+      return new SidePanel(where, position.now().title(), view, "lesson reset", pieces);
+    }
     int back = position.back();
     if (back > 0) {
       int passed = Math.max(0, position.screen() - back);
@@ -139,10 +143,16 @@ final class SidePanelWriter {
       NamedCondition check = open.check();
       var offer = task.offers().stream().filter(o -> o.name().equals(check.name())).findFirst();
       if (offer.isPresent() || (lesson.format() > 1 && check.kind() == NamedCondition.Kind.CHECK)) {
-        return offer.map(NamedCondition::condition).orElse("");
+        return offer.map(NamedCondition::condition).filter(line -> !repeatsJob(line)).orElse("");
       }
     }
     return "";
+  }
+
+  /** A job needs a moment to meet its check. Meanwhile, its line would start a second job. */
+  private boolean repeatsJob(String line) {
+    return line.endsWith("&")
+        && player.lab().jobs().runs(line.substring(0, line.length() - 1).strip());
   }
 
   private void addNextStep() {

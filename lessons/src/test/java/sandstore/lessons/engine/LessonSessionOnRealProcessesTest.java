@@ -7,15 +7,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
+import sandstore.lab.IdleShutdown;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.SidePanel.Piece;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lessons.Learner;
 
 /** A learner and one node: a lesson that replaces its cluster, and leaves nothing behind. */
 class LessonSessionOnRealProcessesTest {
@@ -62,6 +65,26 @@ class LessonSessionOnRealProcessesTest {
       """;
 
   @TempDir Path home;
+
+  @Test
+  void afterAnIdleShutdownOnlyAResetGoesOn() throws IOException {
+    Files.writeString(home.resolve("restart.md"), LESSON);
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      Learner learner = new Learner(lab);
+      learner.types("lesson start restart.md");
+      try (IdleShutdown idle = new IdleShutdown(lab, Duration.ofMillis(100))) {
+        await().until(() -> lab.cluster().isEmpty());
+      }
+
+      assertThat(lab.sidePanel().suggestion()).isEqualTo("lesson reset");
+      for (String line : List.of("up", "status", "next", "put --text x /x")) {
+        assertThat(learner.types(line)).isEqualTo("the lab stopped the lesson's idle cluster");
+      }
+      assertThat(learner.types("lesson reset")).contains("Store something.");
+      assertThat(lab.sidePanel().suggestion()).isEqualTo("put --text x /x");
+      assertThat(lab.run("put --text x /x", reply -> {})).isEqualTo(CommandResult.OK);
+    }
+  }
 
   @Test
   void whatItBeginsItAlsoEndsAndTicksComeByThemselves() throws IOException {

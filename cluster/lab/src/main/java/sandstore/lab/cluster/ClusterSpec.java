@@ -179,6 +179,14 @@ public record ClusterSpec(
         && placement.equals(stored.placement);
   }
 
+  /** The command that restarts this cluster. {@code up} takes all other values from the home. */
+  public String restartLine() {
+    String size = chunkSize % 1024 == 0 ? chunkSize / 1024 + "KiB" : chunkSize + "B";
+    return "up"
+        + (pace.equals("real") ? "" : " --pace " + pace)
+        + (chunkSize == DEFAULT_CHUNK_SIZE ? "" : " --chunk-size " + size);
+  }
+
   /** In a few words: {@code raft of 5 nodes}. */
   public String describe() {
     return topology + " of " + nodes + (nodes == 1 ? " node" : " nodes");

@@ -63,7 +63,7 @@ public final class Status implements LabCommand {
     Map<String, @Nullable Object> fields = StatusDocument.of(view);
     List<String> text = new ArrayList<>();
     if (view.topology().isEmpty()) {
-      text.add("no cluster is up; start one: up raft --nodes 3");
+      text.add("no cluster is up; " + context.lab().lifecycle().howToStart());
     } else {
       RepairState repair = view.repairState();
       text.add(headline(view));
