@@ -53,11 +53,12 @@ public final class Overview implements View {
         new LegendEntry("A→ A… A╳", "a message that came, has no answer yet, was lost"),
         new LegendEntry("[A node1.3]", "a held message: deliver node1.3 lets it go"),
         new LegendEntry("· · ╳", "a link between two nodes; with ╳ it is cut"),
-        new LegendEntry("last", "the last entry in the node's log"),
-        new LegendEntry("applied", "the last entry whose change the node has made"),
+        new LegendEntry(
+            "last, applied", "the log's last entry; the last one that the node has run"),
         new LegendEntry("2<", "an older term than that of other nodes"),
         new LegendEntry("■ ✘ □", "a vote that was given, refused, not heard of"),
-        new LegendEntry("quorum 2", "a majority is 2 nodes; 3 of 3, or 3/3, reach each other"));
+        new LegendEntry("quorum 2", "a majority is 2 nodes; 3 of 3, or 3/3, reach each other"),
+        new LegendEntry("! 1 dead", "in the top line: the present faults"));
   }
 
   @Override

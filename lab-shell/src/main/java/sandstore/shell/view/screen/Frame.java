@@ -55,7 +55,7 @@ public final class Frame {
     boolean either = !lesson.isEmpty() && SplitScreen.fitsOnePaneOnly(width, height);
     if (!lesson.isEmpty()) {
       SplitScreen parts = SplitScreen.of(whole, either, options.has(Flag.SWAPPED));
-      LessonPane.draw(parts.lesson(), lesson, options.paneUp(), either);
+      LessonPane.draw(parts.lesson(), lesson, options, either);
       body = parts.picture();
     }
     if (moment.view().topology().isEmpty()) {
@@ -118,7 +118,7 @@ public final class Frame {
       if (faults.isEmpty() && unsafe.isEmpty()) {
         left.text(x + 2, 0, "no faults", Ink.BAR);
       } else if (!faults.isEmpty()) {
-        left.fitted(x + 2, 0, "! " + faults, room - x - 2, Ink.BAR_WARN);
+        left.fitted(x + 2, 0, "! " + faults, room - x - 3, Ink.BAR_WARN);
       }
     }
     bar.textTo(bar.width() - 1, 0, state, options.frozen() ? Ink.BAR_WARN : Ink.BAR_STRONG);

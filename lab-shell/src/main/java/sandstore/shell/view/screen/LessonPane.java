@@ -13,6 +13,7 @@ import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.page.MarkdownText;
 import sandstore.shell.reply.WrappedLines;
+import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
@@ -33,13 +34,15 @@ final class LessonPane {
   /**
    * Draws the lesson; on a single row only its checks.
    *
-   * @param up rows that the user has scrolled up from the end. The closing text of a lesson is
-   *     shown from its beginning, and a negative number scrolls down from there
+   * @param options say how many rows the user has scrolled up from the end. The closing text of a
+   *     lesson is shown from its beginning, and a negative number scrolls down from there
    * @param alone the lesson hides the picture
    */
-  static void draw(Canvas canvas, SidePanel panel, int up, boolean alone) {
+  static void draw(Canvas canvas, SidePanel panel, ViewOptions options, boolean alone) {
+    // An open command line gets all keys.
+    String escape = options.mode() == ViewOptions.Mode.COMMANDING ? "Esc, then " : "";
     if (canvas.height() == 1) {
-      strip(canvas, panel);
+      strip(canvas, panel, escape);
       return;
     }
     String title = panel.position() + " · " + panel.title();
@@ -52,7 +55,8 @@ final class LessonPane {
     int height = inside.height();
     int closing = rows(panel.closing(), inside.width()).size();
     int end = rows.size() - Math.max(0, closing - height);
-    int last = Math.max(Math.min(rows.size(), height), Math.min(rows.size(), end - up));
+    int last =
+        Math.max(Math.min(rows.size(), height), Math.min(rows.size(), end - options.paneUp()));
     int first = Math.max(0, last - height);
     for (int y = 0; y < last - first; y++) {
       row(inside, y, rows.get(first + y));
@@ -65,15 +69,15 @@ final class LessonPane {
       keys.add("[ and ] scroll: " + first + " above, " + (rows.size() - last) + " below");
     }
     if (keys.length() > 0) {
-      canvas.footer(keys.toString());
+      canvas.footer(escape + keys);
     }
   }
 
   /** Draws the checks in one line, if there is no room for more. */
-  private static void strip(Canvas line, SidePanel panel) {
+  private static void strip(Canvas line, SidePanel panel, String escape) {
     line.row(0, ' ', Ink.PLAIN);
     boolean graded = panel.pieces().stream().anyMatch(p -> p.kind() == Kind.GRADED);
-    String key = graded ? " z shows your result " : " z shows the lesson ";
+    String key = " " + escape + (graded ? "z shows your result " : "z shows the lesson ");
     int x = line.text(1, 0, panel.position(), Ink.GOOD) + 2;
     int end = line.width() - key.length() - 1;
     Stream<SidePanel.Piece> pieces = panel.pieces().stream().filter(p -> CHECKS.contains(p.kind()));
@@ -85,6 +89,9 @@ final class LessonPane {
     }
     if (panel.suggestion().equals("next")) {
       checks = List.of(new Row("✔", Ink.GOOD, "done; type :next to go on", Ink.GOOD));
+    }
+    if (panel.suggestion().equals("lesson reset")) {
+      checks = List.of(new Row("✘", Ink.BAD, "type :lesson reset", Ink.BAD));
     }
     for (int i = 0; i < checks.size(); i++) {
       Row row = checks.get(i);
