@@ -151,6 +151,11 @@ public final class CheckEvaluator {
     return task(task).done();
   }
 
+  /** The mistake after which the learner should start the screen again, if there was one. */
+  synchronized Optional<String> stuck(String task) {
+    return task(task).stuck();
+  }
+
   /** How many tasks are done and questions answered. */
   synchronized int completed() {
     return (int)

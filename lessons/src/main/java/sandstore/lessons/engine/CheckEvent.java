@@ -15,6 +15,9 @@ public sealed interface CheckEvent {
    */
   record Broken(ScreenPart.Task task, String check, long order) implements CheckEvent {}
 
+  /** The learner has made the mistake of this name, and should start the screen again. */
+  record Stuck(ScreenPart.Task task, String mistake) implements CheckEvent {}
+
   /** All checks of the task are met. */
   record Done(ScreenPart.Task task) implements CheckEvent {}
 

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.reply.CommandResult;
@@ -74,6 +75,29 @@ record LessonPlayer(
       texts.print(context, texts.notYet(evaluator.statuses(task.id())));
     }
     return done;
+  }
+
+  /**
+   * Shows the next hint for a task; in a dead end, the way out.
+   *
+   * @throws UsageException if no hint is left that helps
+   */
+  void hint(CommandContext context, ScreenPart.Task task) {
+    Optional<String> mistake = checks.stuck(task);
+    if (mistake.isPresent()) {
+      texts.print(context, texts.stuck(mistake.get()));
+      return;
+    }
+    List<String> steps = position.lesson().hintSteps(task.id());
+    List<Integer> useful = GivenHints.useful(task, steps, checks.evaluator().statuses(task.id()));
+    if (useful.isEmpty()) {
+      throw new UsageException(
+          "there is no hint for this", "task shows it again; skip goes on without it");
+    }
+    int step = hints.next(task.id(), useful);
+    List<String> read =
+        values.hints(position.screen(), task.id(), List.of(steps.get(step)), checks::value);
+    texts.print(context, texts.hint(read.get(0), step, steps.size()));
   }
 
   /**

@@ -228,6 +228,7 @@ public final class LessonSession implements SessionExtension {
       texts.print(context, texts.part(current, player.watchable()));
       if (current instanceof ScreenPart.Task task) {
         texts.print(context, texts.statuses(checks.evaluator().statuses(task.id())));
+        checks.stuck(task).ifPresent(mistake -> texts.print(context, texts.stuck(mistake)));
       }
     }
   }
@@ -251,14 +252,7 @@ public final class LessonSession implements SessionExtension {
   public synchronized void hint(CommandContext context) {
     refuseIfAsked("a question has no hints: choose an answer");
     ScreenPart.Task task = learnersTask();
-    List<String> steps = lesson.hintSteps(task.id());
-    if (steps.isEmpty()) {
-      throw new UsageException("there is no hint for this", "skip goes on without it");
-    }
-    int step = hints.next(task.id(), steps);
-    List<String> read =
-        values.hints(position.screen(), task.id(), steps.subList(0, step + 1), checks::value);
-    texts.print(context, texts.hint(read.get(step), step, steps.size()));
+    player.hint(context, task);
   }
 
   /** Goes on without an answer, or without doing the task. */

@@ -178,12 +178,25 @@ record LessonText(IntSupplier columns, Audience audience) {
       String why = ": that must not happen (event e%s); lesson reset starts this screen again";
       return List.of(Style.BAD.of("  ✗ " + words(broken.check())) + why.formatted(broken.order()));
     }
+    if (event instanceof CheckEvent.Stuck stuck) {
+      return stuck(stuck.mistake());
+    }
     if (event instanceof CheckEvent.Done done) {
       return done.task().byLearner()
           ? List.of(Style.GOOD.of(DONE) + Style.DIM.of("   type next to go on"))
           : List.of();
     }
     return graded((CheckEvent.Graded) event);
+  }
+
+  /** Tells the learner about a dead end. */
+  List<String> stuck(String mistake) {
+    return barred(Style.WARN, "not as planned", page(deadEnd(mistake), 2));
+  }
+
+  /** The same in Markdown. */
+  static String deadEnd(String mistake) {
+    return "In this run, " + words(mistake) + ". Type `lesson reset` to start this screen again.";
   }
 
   /** The result of a prediction, in Markdown. */
@@ -264,7 +277,8 @@ record LessonText(IntSupplier columns, Audience audience) {
   }
 
   List<String> hint(String step, int n, int of) {
-    return barred(Style.DIM, "hint " + (n + 1) + " of " + of, page(step, 2));
+    String last = n + 1 == of ? "; " + CommandVetoes.RESET : "";
+    return barred(Style.DIM, "hint " + (n + 1) + " of " + of + last, page(step, 2));
   }
 
   List<String> more(String title) {

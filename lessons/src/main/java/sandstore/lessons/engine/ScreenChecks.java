@@ -139,6 +139,11 @@ final class ScreenChecks {
     return Optional.ofNullable(listener).map(CheckListener::evaluator);
   }
 
+  /** The mistake that keeps the learner from finishing this task as planned. */
+  Optional<String> stuck(ScreenPart.Task task) {
+    return present().filter(e -> !e.done(task.id())).flatMap(e -> e.stuck(task.id()));
+  }
+
   /** Waits a moment for the ticks of a task that events have completed. */
   void awaitTicks() throws InterruptedException {
     var unused = printed.tryAcquire(200, TimeUnit.MILLISECONDS);

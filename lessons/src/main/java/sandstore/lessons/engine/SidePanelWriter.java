@@ -127,10 +127,21 @@ final class SidePanelWriter {
         add(kind, LessonText.label(s));
       }
     }
-    if (current) {
-      List<String> given = lesson.hintSteps(task.id()).subList(0, player.hints().shown(task.id()));
-      player.values().hints(position.screen(), task.id(), given).forEach(h -> add(Kind.HINT, h));
-      suggests = suggestedLine(task, statuses);
+    if (!current) {
+      return;
+    }
+    List<String> steps = lesson.hintSteps(task.id());
+    List<String> given =
+        GivenHints.useful(task, steps, statuses).stream()
+            .filter(n -> player.hints().wasRead(task.id(), n))
+            .map(steps::get)
+            .toList();
+    player.values().hints(position.screen(), task.id(), given).forEach(h -> add(Kind.HINT, h));
+    suggests = suggestedLine(task, statuses);
+    if (player.checks().stuck(task).isPresent()
+        || statuses.stream().anyMatch(CheckStatus::broken)) {
+      suggests = "lesson reset";
+      view = ""; // a reset need not be watched
     }
   }
 
@@ -168,6 +179,8 @@ final class SidePanelWriter {
     } else if (task.filter(this::isDone).isPresent()) {
       suggests = "next";
       add(Kind.ONWARD, "done; `next` goes on");
+    } else if (task.flatMap(player.checks()::stuck).isPresent()) {
+      add(Kind.QUESTION, LessonText.deadEnd(task.flatMap(player.checks()::stuck).orElse("")));
     } else if (task.filter(ScreenPart.Task::byLearner).isPresent()) {
       add(Kind.ONWARD, "`hint` helps, step by step");
     }

@@ -133,6 +133,10 @@ final class SolutionRun {
           "%s was not met within %s ms: %s"
               .formatted(task.id(), timeout.toMillis(), openChecks(task, evaluator)));
     }
+    Optional<String> mistake = evaluator.stuck(task.id());
+    if (mistake.isPresent()) {
+      throw new TrialException(task.id() + ": the solution is called stuck: " + mistake.get());
+    }
   }
 
   /** The checks that are not met, and what each sees. */

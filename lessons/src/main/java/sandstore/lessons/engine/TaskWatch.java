@@ -1,7 +1,9 @@
 package sandstore.lessons.engine;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ConditionResult;
@@ -41,15 +43,23 @@ final class TaskWatch {
 
   private final ScreenPart.Task task;
   private final List<Line> lines = new ArrayList<>();
+  private final List<Line> deadEnds = new ArrayList<>();
+  private Optional<String> stuck = Optional.empty();
   private long reachedAt = Long.MAX_VALUE;
   private boolean done;
 
   TaskWatch(ScreenPart.Task task, ClusterView begin) throws ConditionException {
     this.task = task;
-    for (NamedCondition clause : task.checks()) {
-      Condition condition = Condition.compileWatched(clause.condition());
-      lines.add(new Line(clause, new ConditionWatch(condition, begin)));
+    for (NamedCondition clause : Iterables.concat(task.checks(), task.deadEnds())) {
+      Line line =
+          new Line(clause, new ConditionWatch(Condition.compileWatched(clause.condition()), begin));
+      (clause.kind() == NamedCondition.Kind.STUCK ? deadEnds : lines).add(line);
     }
+  }
+
+  /** The name of the first dead end that the learner has reached. */
+  Optional<String> stuck() {
+    return stuck;
   }
 
   boolean done() {
@@ -58,7 +68,7 @@ final class TaskWatch {
 
   void reach(ClusterView now) {
     reachedAt = now.order();
-    lines.forEach(l -> l.watch.setStart(now));
+    Iterables.concat(lines, deadEnds).forEach(l -> l.watch.setStart(now));
   }
 
   /** A lesson may replace its cluster: then events are counted from 1 again. */
@@ -69,7 +79,7 @@ final class TaskWatch {
   }
 
   void onEvent(Event event) {
-    lines.forEach(l -> l.watch.observe(event));
+    Iterables.concat(lines, deadEnds).forEach(l -> l.watch.observe(event));
   }
 
   /**
@@ -84,6 +94,13 @@ final class TaskWatch {
     if (lines.stream().allMatch(Line::met)) {
       done = true;
       results.add(new CheckEvent.Done(task));
+    } else if (stuck.isEmpty()) {
+      stuck =
+          deadEnds.stream()
+              .filter(l -> l.watch.evaluate(view, jobs).isTrue())
+              .map(l -> l.clause.name())
+              .findFirst();
+      stuck.ifPresent(mistake -> results.add(new CheckEvent.Stuck(task, mistake)));
     }
     return results;
   }

@@ -175,7 +175,9 @@ final class BlockReader {
     List<NamedCondition> offers = body.of(Kind.TYPE);
     List<NamedCondition> checks =
         body.clauses.stream().filter(c -> CHECKS.contains(c.kind())).toList();
-    if (checks.size() + offers.size() != body.clauses.size() || !body.choices.isEmpty()) {
+    List<NamedCondition> deadEnds = body.of(Kind.STUCK);
+    if (checks.size() + offers.size() + deadEnds.size() != body.clauses.size()
+        || !body.choices.isEmpty()) {
       wrong(line, kind + " has checks (check, hold, never), and no choices");
     }
     for (NamedCondition offer : offers) {
@@ -193,7 +195,8 @@ final class BlockReader {
       wrong(line, "try does not say what to do");
     }
     Duration within = timeout(keys.getOrDefault("within", ""), line);
-    return new ScreenPart.Task(id, kind.equals("try"), body.text(), within, checks, offers, line);
+    return new ScreenPart.Task(
+        id, kind.equals("try"), body.text(), within, checks, offers, deadEnds, line);
   }
 
   private Duration timeout(String text, int line) {

@@ -97,6 +97,12 @@ public final class Linter {
 
   private void conditions() {
     lesson.tasks().forEach(task -> task.checks().forEach(this::condition));
+    for (NamedCondition deadEnd : lesson.tasks().flatMap(t -> t.deadEnds().stream()).toList()) {
+      condition(deadEnd);
+      if (lesson.format() < 2) {
+        wrong(deadEnd.line(), "stuck needs format: 2");
+      }
+    }
     lesson.questions().forEach(question -> question.when().ifPresent(this::condition));
     lesson.questions().forEach(question -> question.right().values().forEach(this::condition));
   }

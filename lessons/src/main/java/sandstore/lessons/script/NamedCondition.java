@@ -19,6 +19,8 @@ public record NamedCondition(Kind kind, String name, String condition, int line,
     HOLD,
     /** Must never be true. */
     NEVER,
+    /** When it is true, the learner has left the task's path, and should start again. */
+    STUCK,
     /** When it is true, a prediction can be graded. */
     WHEN,
     /** True if this choice is the right one. */

@@ -62,6 +62,8 @@ public sealed interface ScreenPart {
    * @param within how long it may take after the last command, at pace real; only tests use this
    *     limit
    * @param offers commands that can be typed while the check of their name is not met
+   * @param deadEnds mistakes after which the learner should start the screen again; they change no
+   *     check and no grade
    */
   record Task(
       String id,
@@ -70,10 +72,11 @@ public sealed interface ScreenPart {
       Duration within,
       List<NamedCondition> checks,
       List<NamedCondition> offers,
+      List<NamedCondition> deadEnds,
       int line)
       implements ScreenPart {
     Task with(String newText) {
-      return new Task(id, byLearner, newText, within, checks, offers, line);
+      return new Task(id, byLearner, newText, within, checks, offers, deadEnds, line);
     }
   }
 }

@@ -133,6 +133,29 @@ class CheckEvaluatorTest {
   }
 
   @Test
+  void aDeadEndIsToldOnceAndChangesNoCheck() throws ConditionException {
+    Lesson.Screen screen = LessonCatalog.lessons().get(0).screens().get(1);
+    Story story = Story.ofFive().plays(screen).reaches(part(screen, 2));
+
+    story
+        .exits(1)
+        .exits(2)
+        .campaigns(4, 2)
+        .votes(3, 2, 4)
+        .votes(5, 2, 4)
+        .leads(4, 2)
+        .reads("/hello", true);
+
+    assertThat(story.said)
+        .containsExactly(
+            "ticked leader-killed",
+            "stuck too-many-nodes-died",
+            "ticked another-leads",
+            "ticked file-read",
+            "done survive");
+  }
+
+  @Test
   void aMistypedPathGradesNoPrediction() throws ConditionException {
     Lesson.Screen screen = LessonCatalog.lessons().get(0).screens().get(1);
     Story story = Story.ofFive().plays(screen).reaches(part(screen, 1)).answers("readable", "c");

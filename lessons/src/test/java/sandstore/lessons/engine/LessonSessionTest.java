@@ -193,6 +193,32 @@ class LessonSessionTest {
   }
 
   @Test
+  void noHintRepeatsAStepThatIsDone() throws IOException {
+    Files.writeString(
+        home.resolve("sums.md"),
+        LESSON.replace("check led: leader != ''", "check led: true\ncheck never-met: false"));
+    types("lesson start sums.md; a; next; a");
+
+    assertThat(types("hint; hint; hint")).contains("Think.").doesNotContain("kill leader");
+  }
+
+  @Test
+  void aDeadEndLeadsToAReset() throws IOException {
+    String stuck =
+        LESSON.replace(
+            "check led: leader != ''", "check led: leader != ''\nstuck nothing-runs: true");
+    Files.writeString(home.resolve("sums.md"), stuck);
+    assertThat(types("lesson lint sums.md")).contains("stuck needs format: 2");
+    Files.writeString(home.resolve("sums.md"), stuck.replace("format: 1", "format: 2"));
+    String advice = "In this run, nothing runs.";
+
+    assertThat(types("lesson start sums.md; a; next; a")).contains(advice, "lesson reset");
+    assertThat(types("hint")).contains(advice).doesNotContain("Think.");
+    assertThat(types("task")).contains(advice);
+    assertThat(lab.sidePanel().suggestion()).isEqualTo("lesson reset");
+  }
+
+  @Test
   void oneResumesWhereOneWas() {
     types("lesson start sums.md; a; next");
     assertThat(types("quit")).contains("your place is kept");

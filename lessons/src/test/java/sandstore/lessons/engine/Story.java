@@ -149,6 +149,9 @@ final class Story {
     if (h instanceof CheckEvent.Broken b) {
       return "broken " + b.check();
     }
+    if (h instanceof CheckEvent.Stuck s) {
+      return "stuck " + s.mistake();
+    }
     if (h instanceof CheckEvent.Done d) {
       return "done " + d.task().id();
     }

@@ -38,7 +38,7 @@ public final class HeldMessageNames {
       throw new UsageException(
           "no message is held",
           view.rules().isEmpty()
-              ? "hold a message first: hold AppendEntries node1 -> node2"
+              ? "hold a message first; help hold shows how"
               : "no process has sent one that a rule holds; held shows the rules");
     }
     if (Links.hasArrow(words)) {
