@@ -66,7 +66,10 @@ final class LessonPane {
       keys.add("z shows the picture");
     }
     if (rows.size() > height) {
-      keys.add("[ and ] scroll: " + first + " above, " + (rows.size() - last) + " below");
+      int below = rows.size() - last;
+      String hidden =
+          escape.isEmpty() ? first + " above, " + below + " below" : (first + below) + " more";
+      keys.add("[ and ] scroll: " + hidden);
     }
     if (keys.length() > 0) {
       canvas.footer(escape + keys);
@@ -138,7 +141,7 @@ final class LessonPane {
       case QUESTION -> new Row("┃", Ink.WARN, text, Ink.PLAIN);
       case TASK -> new Row("┃", Ink.GOOD, text, Ink.PLAIN);
       case GRADED -> new Row("┃", Ink.STRONG, text, Ink.PLAIN);
-      case HINT -> new Row("┃", Ink.DIM, text, Ink.PLAIN);
+      case HINT -> new Row("┃", Ink.DIM, "hint: " + text, Ink.PLAIN);
     };
   }
 

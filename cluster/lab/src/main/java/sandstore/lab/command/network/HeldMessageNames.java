@@ -39,7 +39,7 @@ public final class HeldMessageNames {
           "no message is held",
           view.rules().isEmpty()
               ? "hold a message first; help hold shows how"
-              : "no process has sent one that a rule holds; held shows the rules");
+              : "no such message was sent yet; held shows which messages the lab will hold");
     }
     if (Links.hasArrow(words)) {
       return onLinks(context, view.held(), words);
