@@ -74,7 +74,10 @@ final class ChaosTest {
   void twentySeedsOnRaft() throws Exception {
     long acknowledged = 0;
     try (TestLab lab = new TestLab(folder)) {
-      for (int seed = 1; seed <= SEEDS; seed++) {
+      // A slow machine acknowledges fewer writes in a trial, so it plays more seeds.
+      for (int seed = 1;
+          seed <= SEEDS || (acknowledged < ACKNOWLEDGED && seed <= 2 * SEEDS);
+          seed++) {
         TrialResult result = run(lab, seeded(seed, 5, List.of()));
         passes(result);
         acknowledged += result.acknowledged();
