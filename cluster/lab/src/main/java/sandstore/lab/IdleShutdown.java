@@ -6,6 +6,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.transport.DaemonThreads;
@@ -58,7 +59,9 @@ public final class IdleShutdown implements AutoCloseable {
   }
 
   private static String format(Duration time) {
-    return time.toMinutes() > 0 ? time.toMinutes() + " minutes" : time.toMillis() + " ms";
+    return time.toMinutes() > 0
+        ? Quantities.count(time.toMinutes(), "minute", "minutes")
+        : time.toMillis() + " ms";
   }
 
   @Override
