@@ -52,10 +52,12 @@ class HeldMessagesTest {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --pace slow; transfer node1");
       lab.awaitHeartbeats();
+      lab.ok("put --text warm /warm"); // the first put is slow, and must not use up the timeout
       lab.ok("hold CommitFile client -> leader");
-      lab.ok("put --text held /held --timeout 2s &");
+      lab.ok("put --text held /held --timeout 10s &");
       lab.ok("wait held.exists(h, h.kind == 'CommitFile') within 30s");
-      lab.ok("kill node1"); // another leads three seconds later, at the soonest
+      lab.ok("kill node1");
+      assertThat(lab.run("wait job(1).done within 11s").status()).isEqualTo(1);
       lab.ok("wait leader != '' && leader != 'node1' within 60s");
       lab.ok("expect !job(1).done");
       lab.ok("deliver CommitFile");
