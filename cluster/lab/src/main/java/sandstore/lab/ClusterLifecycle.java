@@ -77,9 +77,13 @@ public final class ClusterLifecycle {
 
   /** Advice for a lab without a running cluster. It names the stored cluster, if there is one. */
   public String howToStart() {
-    return stored()
-        .map(spec -> "start it again: " + spec.restartLine())
-        .orElse("start one: up raft --nodes 3");
+    try {
+      return stored()
+          .map(spec -> "start it again: " + spec.restartLine())
+          .orElse("start one: up raft --nodes 3");
+    } catch (UsageException damaged) {
+      return String.valueOf(damaged.getMessage()); // advice must not make its command fail
+    }
   }
 
   /** The number of operations of the lab's client that ended with an unknown outcome. */
