@@ -6,7 +6,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.transport.DaemonThreads;
@@ -59,9 +58,11 @@ public final class IdleShutdown implements AutoCloseable {
   }
 
   private static String format(Duration time) {
-    return time.toMinutes() > 0
-        ? Quantities.count(time.toMinutes(), "minute", "minutes")
-        : time.toMillis() + " ms";
+    long minutes = time.toMinutes();
+    if (minutes == 0) {
+      return time.toMillis() + " ms";
+    }
+    return minutes == 1 ? "1 minute" : minutes + " minutes";
   }
 
   @Override
