@@ -1,8 +1,14 @@
 package sandstore;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URISyntaxException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -19,15 +24,15 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
+import sandstore.node.NodeMain;
 import sandstore.wire.NodeId;
 
 /**
- * How tests start nodes: small, by the first compiler alone, and from an archive of loaded classes,
- * without which to start nodes would be most of what tests do.
+ * Starts the nodes of tests as the launcher does: from the boot class path, with an archive of
+ * loaded classes. Without both, starting nodes would take most of the time of the tests.
  *
- * <p>An archive wants jars, so the folders of classes on the class path become jars first. Both are
- * made once for all tests of these classes, in {@code target/test-nodes}; where that fails, nodes
- * start as they would without.
+ * <p>The first test that needs the archive makes it in {@code cluster/node/target/test-nodes}. All
+ * modules share it. An archive needs jars, so folders of classes become jars first.
  */
 public final class TestNodes {
   private static final List<String> FLAGS =
@@ -43,6 +48,7 @@ public final class TestNodes {
           "-XX:-UsePerfData",
           "-Dio.grpc.netty.shaded.io.netty.transport.noNative=true",
           "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false",
+          "-Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled",
           "-Xmx128m",
           "-Xss512k",
           "-XX:MaxDirectMemorySize=64m",
@@ -53,75 +59,82 @@ public final class TestNodes {
       "up raft --nodes 3; transfer node1; put --text a /a; get /a COPY; transfer node2;"
           + " put --text b /a; kill node3; start node3; rm /a; kill node2; kill node3";
 
-  private static final Path MADE_IN = Path.of("target", "test-nodes").toAbsolutePath();
+  /** The archive requires an application class path, and the launcher's is this missing file. */
+  private static final String CLASS_PATH = "nothing-else.jar";
+
   private static final String ARCHIVE = "classes.jsa";
 
   /**
-   * Not made while the class is initialized, for whose end the threads of the rehearsal would wait.
+   * Not made while the class is initialized, because the threads of the rehearsal would wait for
+   * that.
    */
-  private static @Nullable Start start;
+  private static @Nullable Archive archive;
 
   /**
-   * @param classPath of a node
-   * @param flags of its JVM
+   * @param jars the class path of a node
    */
-  private record Start(String classPath, List<String> flags) {}
+  private record Archive(String jars, Path file) {}
 
   private TestNodes() {}
 
   /** Of a lab that keeps its cluster in {@code folder/home} and works in {@code folder}. */
   public static LabSettings settings(Path folder) {
-    return settings(start(), folder);
+    return settings(archive().jars(), "-XX:SharedArchiveFile=" + archive().file(), folder);
   }
 
-  private static synchronized Start start() {
-    Start made = start;
-    if (made == null) {
-      made = make();
-      start = made;
-    }
-    return made;
+  /** The JVM flags that make the program {@code lab} start its nodes from the archive. */
+  public static List<String> labFlags() {
+    return List.of("-Dlab.jar=" + archive().jars(), "-Dlab.nodes=" + archive().file());
   }
 
-  private static LabSettings settings(Start start, Path folder) {
+  private static LabSettings settings(String jars, String archiveFlag, Path folder) {
+    List<String> flags = new ArrayList<>(FLAGS);
+    flags.add("-Xbootclasspath/a:" + jars);
+    flags.add(archiveFlag);
     return new LabSettings(
         folder.resolve("home"),
         Path.of(System.getProperty("java.home"), "bin", "java"),
-        start.classPath(),
-        start.flags(),
+        CLASS_PATH,
+        flags,
         folder);
   }
 
-  private static Start make() {
-    String classPath = existing(System.getProperty("java.class.path"));
-    Start plain = new Start(classPath, FLAGS);
-    try {
-      Files.createDirectories(MADE_IN);
-      List<Path> path = Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
-      Path pointer = MADE_IN.resolve(Long.toHexString(stamp(path)));
+  private static synchronized Archive archive() {
+    if (archive == null) {
+      try {
+        archive = findOrMake();
+      } catch (IOException | InterruptedException | URISyntaxException e) {
+        throw new IllegalStateException("the archive for the nodes of tests cannot be made", e);
+      }
+    }
+    return archive;
+  }
+
+  private static Archive findOrMake() throws IOException, InterruptedException, URISyntaxException {
+    Path node = Path.of(NodeMain.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path libraries = node.resolveSibling("libraries.txt");
+    if (!Files.exists(libraries)) {
+      throw new IOException(libraries + " is missing; add -am to the options of Maven");
+    }
+    List<Path> path =
+        Stream.concat(
+                Stream.of(node),
+                Stream.of(Files.readString(libraries).split(File.pathSeparator)).map(Path::of))
+            .toList();
+    Path folder = Files.createDirectories(node.resolveSibling("test-nodes"));
+    Path pointer = folder.resolve(Long.toHexString(stamp(path)));
+    try (FileChannel lock = FileChannel.open(folder.resolve("lock"), CREATE, WRITE)) {
+      var unused = lock.lock(); // another JVM of the tests may be making the archive
       if (!Files.exists(pointer)) {
-        Files.writeString(pointer, fresh(path).toString());
+        Files.writeString(pointer, fresh(path, folder).toString());
       }
       Path made = Path.of(Files.readString(pointer));
-      List<String> flags = new ArrayList<>(FLAGS);
-      flags.add("-XX:SharedArchiveFile=" + made.resolve(ARCHIVE));
-      flags.add("-Xshare:auto");
-      return new Start(inJars(path, made), flags);
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      System.err.println("tests start their nodes without an archive of classes: " + e);
-      return plain;
+      return new Archive(inJars(path, made), made.resolve(ARCHIVE));
     }
   }
 
-  /** A module without sources of its own has no folder of classes, but names it. */
-  private static String existing(String classPath) {
-    return Stream.of(classPath.split(File.pathSeparator))
-        .filter(entry -> Files.exists(Path.of(entry)))
-        .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static Path fresh(List<Path> path) throws IOException, InterruptedException {
-    Path fresh = Files.createTempDirectory(MADE_IN, "made"); // an archive knows its jars by path
+  private static Path fresh(List<Path> path, Path folder) throws IOException, InterruptedException {
+    Path fresh = Files.createTempDirectory(folder, "made"); // an archive knows its jars by path
     try {
       make(path, fresh);
     } catch (IOException once) { // an election may spoil a rehearsal
@@ -132,15 +145,16 @@ public final class TestNodes {
     return fresh;
   }
 
-  /** Of everything on the class path: names, lengths and times. */
+  /** Changes with the Java version, and with the name, length or time of any file. */
   private static long stamp(List<Path> path) throws IOException {
     CRC32 sum = new CRC32();
+    sum.update(Runtime.version().toString().getBytes(StandardCharsets.UTF_8));
     for (Path entry : path) {
       try (Stream<Path> all = Files.walk(entry)) {
         for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
           String entryText =
               file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file).toMillis();
-          sum.update(entryText.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+          sum.update(entryText.getBytes(StandardCharsets.UTF_8));
         }
       }
     }
@@ -153,10 +167,9 @@ public final class TestNodes {
         jar(path.get(i), into.resolve(i + ".jar"));
       }
     }
-    List<String> flags = new ArrayList<>(FLAGS);
-    flags.add("-XX:ArchiveClassesAtExit=" + ARCHIVE); // in the folder of each node, where it runs
+    String flag = "-XX:ArchiveClassesAtExit=" + ARCHIVE; // in the folder of each node
     Path home = Files.createDirectory(into.resolve("rehearsal"));
-    try (Lab lab = new LocalLab(settings(new Start(inJars(path, into), flags), home))) {
+    try (Lab lab = new LocalLab(settings(inJars(path, into), flag, home))) {
       CommandResult ending = lab.run(REHEARSAL, reply -> {});
       if (ending.status() != 0) {
         throw new IOException("the rehearsal failed: " + ending.message());

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import sandstore.TestNodes;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
@@ -73,15 +74,9 @@ class EveryCommandTest {
   }
 
   private static LabSettings settings(String home) {
+    LabSettings usual = TestNodes.settings(folder);
     return new LabSettings(
-        folder.resolveSibling(home),
-        Path.of(System.getProperty("java.home"), "bin", "java"),
-        System.getProperty("java.class.path"),
-        List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true"),
-        folder);
+        folder.resolveSibling(home), usual.java(), usual.classPath(), usual.nodeFlags(), folder);
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import sandstore.TestNodes;
 
 /** {@code lab} as a process of its own. */
 final class LabProcess {
@@ -53,6 +54,7 @@ final class LabProcess {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx96m"));
     command.add("-Dcom.google.protobuf.use_unsafe_pre22_gencode=true");
+    command.addAll(TestNodes.labFlags());
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
     command.addAll(List.of(arguments));
     return command;

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import sandstore.TestNodes;
 
 /** A client of a {@code lab mcp} process. Each line that the process prints must be a response. */
 final class Assistant implements AutoCloseable {
@@ -35,6 +36,7 @@ final class Assistant implements AutoCloseable {
     this.stateless = stateless;
     List<String> command = new ArrayList<>(List.of(JAVA));
     command.addAll(FLAGS);
+    command.addAll(TestNodes.labFlags());
     command.addAll(
         List.of(
             "-cp",
