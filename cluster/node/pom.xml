@@ -16,6 +16,8 @@
 
   <properties>
     <test.forks>2</test.forks>
+    <!-- The longest class, BrokenOnPurposeTest, starts first. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
 
-/** Five nodes, a real file of 300 MB, and the leader dies. */
+/** The leader dies during or after the put of a large file. */
 final class KillTheLeaderTest {
   private static final long BYTES = 300_000_000;
 
@@ -33,11 +33,21 @@ final class KillTheLeaderTest {
 
   @Test
   void killedInTheMiddleOfAPutNothingIsHalfThere() throws Exception {
+    killDuringPut(3, BYTES / 2);
+  }
+
+  @Test
+  @Tag("prove")
+  void killedInTheMiddleOfALargerPutOnFiveNodes() throws Exception {
+    killDuringPut(5, BYTES);
+  }
+
+  private void killDuringPut(int nodes, long bytes) throws Exception {
     try (TestLab lab = new TestLab(folder)) {
-      Path big = lab.bigFile("BIGFILE", BYTES);
-      lab.ok("up raft --nodes 5");
+      Path big = lab.bigFile("BIGFILE", bytes);
+      lab.ok("up raft --nodes " + nodes);
       lab.ok("put BIGFILE /big --timeout 180s &");
-      lab.ok("wait job(1).bytes > 100000000 within 120s");
+      lab.ok("wait job(1).bytes > " + bytes / 5 + " within 120s");
       lab.ok("wait leader != '' within 30s; kill leader");
       CommandResult put = lab.run("wait job 1");
       // The file is whole or absent, and the client's outcome agrees with that.

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.view.NodeView;
@@ -19,8 +20,18 @@ final class PowerLossTest {
 
   @Test
   void powerLossOfTheLeaderAFollowerAndAllLosesNothing() throws Exception {
+    losePower(3);
+  }
+
+  @Test
+  @Tag("prove")
+  void powerLossLosesNothingOnFiveNodes() throws Exception {
+    losePower(5);
+  }
+
+  private void losePower(int nodes) throws Exception {
     try (TestLab lab = new TestLab(folder)) {
-      lab.ok("up raft --nodes 5");
+      lab.ok("up raft --nodes " + nodes);
       List<String> acknowledged;
       try (BackgroundWriter storing = new BackgroundWriter(lab)) {
         for (String node : List.of("leader", "follower", "all")) {
@@ -33,7 +44,7 @@ final class PowerLossTest {
         acknowledged = storing.acknowledged();
       }
       assertThat(lost(lab, acknowledged, "60s")).isEmpty();
-      assertThat(lab.cluster().await(v -> v.running().size() == 5, Duration.ofSeconds(30)))
+      assertThat(lab.cluster().await(v -> v.running().size() == nodes, Duration.ofSeconds(30)))
           .isTrue();
     }
   }

@@ -21,7 +21,7 @@ import sandstore.client.Call;
 import sandstore.lab.reply.CommandResult;
 import sandstore.wire.NodeId;
 
-/** Six nodes in three zones, two copies of each chunk, 300 files; zone2 dies. */
+/** Six nodes in three zones, two copies of each chunk; zone2 dies. */
 final class ZoneDiesTest {
   private static final int FILES = 300;
   private static final int PEOPLE = 4;
@@ -30,16 +30,26 @@ final class ZoneDiesTest {
 
   @Test
   void nothingIsLostWhereCopiesAreSpread() throws Exception {
+    spreadAndKill(FILES / 5);
+  }
+
+  @Test
+  @Tag("prove")
+  void nothingIsLostOfMoreFiles() throws Exception {
+    spreadAndKill(FILES);
+  }
+
+  private void spreadAndKill(int files) throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --nodes 6 --zones 3 --replicas 2");
       everyFile(
-          lab,
+          files,
           (name, text) -> {
             Files.writeString(lab.path(name), text);
             lab.ok("put " + name + " /" + name);
           });
       lab.ok("chunks");
-      assertThat(promises(lab)).containsExactly(Map.entry("survives any one zone", 300L));
+      assertThat(promises(lab)).containsExactly(Map.entry("survives any one zone", (long) files));
 
       lab.ok("kill zone2");
       assertThat(lab.view().running()).hasSize(4);
@@ -50,7 +60,7 @@ final class ZoneDiesTest {
           .containsKey("one copy: survives nothing")
           .containsKey("survives any one zone");
       everyFile(
-          lab,
+          files,
           (name, text) -> {
             lab.ok("get /" + name + " " + name + ".copy");
             assertThat(Files.readString(lab.path(name + ".copy"))).isEqualTo(text);
@@ -64,11 +74,11 @@ final class ZoneDiesTest {
   void someAreLostWhereChanceChooses() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --nodes 6 --zones 3 --replicas 2 --placement random");
-      everyFile(lab, (name, text) -> lab.ok("put --text '" + text + "' /" + name));
+      everyFile(FILES, (name, text) -> lab.ok("put --text '" + text + "' /" + name));
       lab.ok("kill zone2; wait leader != '' within 30s");
       Set<String> lost = ConcurrentHashMap.newKeySet();
       everyFile(
-          lab,
+          FILES,
           (name, text) -> {
             boolean there =
                 lab
@@ -96,11 +106,11 @@ final class ZoneDiesTest {
   }
 
   /** A few people share the work. */
-  private static void everyFile(TestLab lab, Deed deed) throws Exception {
+  private static void everyFile(int files, Deed deed) throws Exception {
     ExecutorService people = Executors.newFixedThreadPool(PEOPLE);
     try {
       List<Future<?>> done = new ArrayList<>();
-      IntStream.range(0, FILES)
+      IntStream.range(0, files)
           .forEach(
               i ->
                   done.add(
