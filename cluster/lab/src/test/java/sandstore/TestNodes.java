@@ -41,7 +41,7 @@ public final class TestNodes {
           "-XX:Tier3LoadFeedback=1",
           "-XX:+IgnoreUnrecognizedVMOptions", // only Linux knows the next one
           "-XX:+UseTransparentHugePages",
-          "-Xmn10m",
+          "-Xmn8m",
           "-XX:+UseSerialGC",
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:ArchiveRelocationMode=0", // relocating the archive costs 0.2 s of each start

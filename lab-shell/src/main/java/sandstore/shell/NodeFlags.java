@@ -24,7 +24,7 @@ final class NodeFlags {
           "-Xms128m",
           "-Xmx640m",
           // An idle node slowly touches its whole young generation, so it must be small.
-          "-Xmn10m",
+          "-Xmn8m",
           "-Xss512k",
           // The first access to a page costs the same for small and large pages, and a start
           // touches thousands of small ones. Only JVMs for Linux know this flag.
