@@ -14,10 +14,10 @@ import sandstore.lab.LocalLab;
 /** Measures the first puts of a new lab at its prompt. */
 @AutoService(BenchmarkSuite.class)
 public final class FirstPutSuite implements BenchmarkSuite {
-  private static final long BYTES = 50L << 20;
+  static final long BYTES = 50L << 20;
 
   /** A user needs at least this time to type the put. */
-  private static final Duration TYPING = Duration.ofSeconds(2);
+  static final Duration TYPING = Duration.ofSeconds(2);
 
   @Override
   public String name() {

@@ -30,13 +30,18 @@ final class PromptProcess implements AutoCloseable {
    * @return empty when this lab was not started by its launcher, or there is no {@code script}
    */
   static Optional<PromptProcess> start(Path home, String... options) {
-    String root = System.getProperty("lab.root", "");
-    if (root.isEmpty()) {
-      return Optional.empty();
-    }
-    List<String> command =
-        new ArrayList<>(
-            List.of(Path.of(root, "lab-shell", "lab").toString(), "--home", home.toString()));
+    return ownLauncher().flatMap(launcher -> start(launcher, home, options));
+  }
+
+  /** Empty when this lab was not started by its launcher. */
+  static Optional<Path> ownLauncher() {
+    return Optional.ofNullable(System.getProperty("lab.root"))
+        .map(root -> Path.of(root, "lab-shell", "lab"));
+  }
+
+  /** Starts the lab of any launcher; empty if it shows no prompt. */
+  static Optional<PromptProcess> start(Path launcher, Path home, String... options) {
+    List<String> command = new ArrayList<>(List.of(launcher.toString(), "--home", home.toString()));
     command.addAll(List.of(options));
     ProcessBuilder builder = new ProcessBuilder(onTerminal(command)).redirectErrorStream(true);
     builder.environment().put("TERM", "xterm");
@@ -70,6 +75,11 @@ final class PromptProcess implements AutoCloseable {
       throw new IOException(line + " failed: " + result.group().strip());
     }
     return Double.parseDouble(result.group(1));
+  }
+
+  /** The lab and all processes that it has started. */
+  List<Long> pids() {
+    return process.descendants().map(ProcessHandle::pid).toList();
   }
 
   private Matcher await(String regex) throws IOException {
