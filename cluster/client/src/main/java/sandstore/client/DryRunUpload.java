@@ -3,6 +3,7 @@ package sandstore.client;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import sandstore.proto.WriteHeader;
 import sandstore.wire.NodeId;
 import sandstore.wire.checksum.Crc32c;
@@ -16,17 +17,23 @@ import sandstore.wire.chunk.StoragePolicy;
  */
 record DryRunUpload(ClientResources client, CallContext call) {
   private static final String UPLOAD = "0000000000000000";
-  private static final int CHUNKS = 8;
+  private static final int CHUNKS = 16;
 
-  /** The JVM compiles a method after about 200 calls. */
-  private static final int FRAMES = 32;
+  /**
+   * The JVM compiles a method after 256 calls, and later while its compiler is busy. So all chunks
+   * together have four times as many frames.
+   */
+  private static final int FRAMES = 64;
 
   private static final int FRAME_BYTES = 4 << 10;
 
-  void run() throws InterruptedException {
+  /**
+   * @param wanted asked before each chunk; false ends the dry run
+   */
+  void run(BooleanSupplier wanted) throws InterruptedException {
     UploadPlan plan =
         new UploadPlan(client.loop(), "/", UPLOAD, StoragePolicy.DEFAULT.toProto(), call);
-    for (int index = 0; index < CHUNKS; index++) {
+    for (int index = 0; index < CHUNKS && wanted.getAsBoolean(); index++) {
       send(index, plan.chain(index));
     }
   }

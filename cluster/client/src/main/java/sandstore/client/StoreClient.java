@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -140,13 +141,15 @@ public final class StoreClient implements AutoCloseable {
   /**
    * Does now what the first write would do once: opens the session and the connections, and lets
    * the JVM compile SHA-256. It stores no file, and the listener sees nothing.
+   *
+   * @param wanted asked between the steps; false ends the work early
    */
-  public void prepare(Call call) throws InterruptedException {
+  public void prepare(Call call, BooleanSupplier wanted) throws InterruptedException {
     openSession(call);
     CallContext context = CallContext.start(call);
     var unused = reads.stat("/", context);
-    new DryRunUpload(resources, context).run();
     Sha256.warmUp();
+    new DryRunUpload(resources, context).run(wanted);
   }
 
   /**

@@ -2,12 +2,12 @@ package sandstore.shell.warmup;
 
 import java.time.Duration;
 import sandstore.lab.Lab;
-import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 
 /**
  * Prepares the first write while the prompt waits after {@code up}. It leaves lessons and the
- * manual pace alone, because a session is an entry in the log.
+ * manual pace alone, because a session is an entry in the log. It stops when the user types the
+ * next line.
  */
 public final class FirstWrite {
   private static final Duration QUIET = Duration.ofMillis(100);
@@ -32,10 +32,11 @@ public final class FirstWrite {
       startLine = lab.lineCount();
     }
     if (startLine == lab.lineCount() && lab.idleTime().compareTo(QUIET) >= 0) {
+      long line = startLine;
       startLine = 0;
       lab.cluster()
           .filter(cluster -> lab.position().isEmpty() && !cluster.spec().manual())
-          .ifPresent(Cluster::prepareFirstWrite);
+          .ifPresent(cluster -> cluster.prepareFirstWrite(() -> lab.lineCount() == line));
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -346,13 +347,17 @@ public final class Cluster implements AutoCloseable {
     return clients.own();
   }
 
-  /** Prepares {@link #client} for its first write, unless there is a fault or a node is down. */
-  public void prepareFirstWrite() {
+  /**
+   * Prepares {@link #client} for its first write, unless there is a fault or a node is down.
+   *
+   * @param wanted false ends the work early
+   */
+  public void prepareFirstWrite(BooleanSupplier wanted) {
     Orders config = faults.config();
     try {
       int rules = config.getRulesCount() + config.getHoldsCount() + config.getNodeRulesCount();
       if (rules == 0 && view().running().size() == nodes().size()) {
-        clients.own().prepare(new Call(Optional.empty(), QUIET_TIMEOUT, false));
+        clients.own().prepare(new Call(Optional.empty(), QUIET_TIMEOUT, false), wanted);
       }
     } catch (StoreException e) {
       LOG.info("the first write is not prepared: {}", e.getMessage());
