@@ -87,6 +87,25 @@ class LessonSessionOnRealProcessesTest {
   }
 
   @Test
+  void theLineOfARunningJobIsNotSuggestedAgain() throws IOException {
+    String job = "put --text x /x &";
+    Files.writeString(
+        home.resolve("restart.md"), LESSON.replace("stored: put --text x /x", "stored: " + job));
+    try (Lab lab = new LocalLab(TestNodes.settings(home))) {
+      Learner learner = new Learner(lab);
+      learner.types("lesson start restart.md");
+      learner.types("hold CommitFile client -> node1");
+      assertThat(lab.sidePanel().suggestion()).isEqualTo(job);
+
+      learner.types(job);
+      await().untilAsserted(() -> assertThat(lab.sidePanel().suggestion()).isEmpty());
+
+      learner.types("heal");
+      await().untilAsserted(() -> assertThat(lab.sidePanel().suggestion()).isEqualTo("next"));
+    }
+  }
+
+  @Test
   void whatItBeginsItAlsoEndsAndTicksComeByThemselves() throws IOException {
     Files.writeString(home.resolve("restart.md"), LESSON);
     try (Lab lab = new LocalLab(TestNodes.settings(home))) {
