@@ -746,7 +746,7 @@
       </build>
     </profile>
 
-    <!-- Only the long tests; half an hour: mvn -Pprove verify -->
+    <!-- Only the long tests; an hour: mvn -Pprove verify -->
     <profile>
       <id>prove</id>
       <properties>
