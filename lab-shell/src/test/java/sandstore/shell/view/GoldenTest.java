@@ -48,6 +48,7 @@ class GoldenTest {
     all.add(Arguments.of("struck", "log", "80x24", "colour-blind"));
     all.add(Arguments.of("struck", "log", "80x24", "mono"));
     all.add(Arguments.of("held", "overview", "120x40", "unicode"));
+    all.add(Arguments.of("held", "overview", "110x32", "unicode"));
     all.add(Arguments.of("held", "overview", "80x24", "ascii"));
     all.add(Arguments.of("held", "messages", "120x40", "unicode"));
     all.add(Arguments.of("shared", "chunks", "80x24", "unicode"));

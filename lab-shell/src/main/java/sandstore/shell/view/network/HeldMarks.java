@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.HeldMessagesView.Held;
@@ -19,9 +20,11 @@ import sandstore.wire.NodeId;
  * that the client holds are listed below, because the client has no place in the picture.
  */
 final class HeldMarks {
-  private static final double FIRST = 0.3;
-  private static final double STEP = 0.1;
-  private static final double LAST = 0.6;
+  /** The places on a link that a mark tries: 0 is the sender, and 1 the receiver. */
+  private static final double[] WAYS = {0.3, 0.4, 0.5, 0.6};
+
+  /** If the link has no room, the mark tries these rows beside it. */
+  private static final int[] ROWS = {0, 1, -1, 2, -2};
 
   private HeldMarks() {}
 
@@ -41,7 +44,19 @@ final class HeldMarks {
           Place from = places.get(link.from());
           Place to = places.get(link.to());
           if (from != null && to != null) {
-            mark(canvas, written, from, to, words(all) + from.arrowTo(to));
+            String words = words(all) + from.arrowTo(to);
+            Place room =
+                freePlace(
+                    from,
+                    to,
+                    words,
+                    place ->
+                        place.y() >= 0
+                            && place.y() < canvas.height()
+                            && written.stream().noneMatch(place::touches)
+                            && places.values().stream().noneMatch(box -> covers(place, box)));
+            written.add(room);
+            canvas.text(room.x(), room.y(), words, Ink.WARN);
           }
         });
     below(canvas, elsewhere);
@@ -54,16 +69,25 @@ final class HeldMarks {
     return "[" + RpcCall.letter(first.message().getKind()) + answer + " " + first.id() + more + "]";
   }
 
-  /** Draws a mark near the sender, at the first free place. */
-  private static void mark(Canvas canvas, List<Place> written, Place from, Place to, String words) {
-    double way = FIRST;
-    Place room = labelPlace(from, to, words, way);
-    while (way < LAST && written.stream().anyMatch(room::touches)) {
-      way += STEP;
-      room = labelPlace(from, to, words, way);
+  /** The free place nearest to the sender. In a full picture, the mark covers something. */
+  private static Place freePlace(Place from, Place to, String words, Predicate<Place> free) {
+    for (int rows : ROWS) {
+      for (double way : WAYS) {
+        Place place = labelPlace(from, to, words, way).moved(0, rows);
+        if (free.test(place)) {
+          return place;
+        }
+      }
     }
-    written.add(room);
-    canvas.text(room.x(), room.y(), words, Ink.WARN);
+    return labelPlace(from, to, words, WAYS[0]);
+  }
+
+  /** Whether a mark covers the text of a box. The bottom line of a frame has none. */
+  private static boolean covers(Place mark, Place box) {
+    return mark.y() >= box.y()
+        && mark.y() < box.y() + Math.max(1, box.height() - 1)
+        && mark.x() < box.x() + box.width()
+        && box.x() < mark.x() + mark.width();
   }
 
   private static Place labelPlace(Place from, Place to, String words, double way) {
