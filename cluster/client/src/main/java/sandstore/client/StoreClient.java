@@ -142,7 +142,7 @@ public final class StoreClient implements AutoCloseable {
    * Does now what the first write would do once: opens the session and the connections, and lets
    * the JVM compile SHA-256. It stores no file, and the listener sees nothing.
    *
-   * @param wanted asked between the steps; false ends the work early
+   * @param wanted asked before each chunk of the dry run; false ends the dry run
    */
   public void prepare(Call call, BooleanSupplier wanted) throws InterruptedException {
     openSession(call);

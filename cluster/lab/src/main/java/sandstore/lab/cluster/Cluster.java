@@ -350,7 +350,7 @@ public final class Cluster implements AutoCloseable {
   /**
    * Prepares {@link #client} for its first write, unless there is a fault or a node is down.
    *
-   * @param wanted false ends the work early
+   * @param wanted false ends the dry run early
    */
   public void prepareFirstWrite(BooleanSupplier wanted) {
     Orders config = faults.config();
