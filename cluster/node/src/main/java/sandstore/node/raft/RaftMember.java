@@ -90,6 +90,7 @@ final class RaftMember {
             electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), Utils.monotonicMs());
     this.pollMillis = Math.min(MAX_POLL_MILLIS, electionTimeout.toMillis());
     internals.disableElectionTimer();
+    internals.wrapReplicatorTimers(AlignedHeartbeats::new);
   }
 
   Node node() {

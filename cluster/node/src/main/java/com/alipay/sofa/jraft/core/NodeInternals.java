@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.option.ReplicatorOptions;
 import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.RepeatedTimer;
@@ -16,19 +17,23 @@ import com.alipay.sofa.jraft.util.ThreadId;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives access to the private state of a JRaft node. This class is in JRaft's package because it
- * calls package-private methods. It changes the node only for elections and to promote a learner.
+ * calls package-private methods. It changes the node only for elections, for timers and to promote
+ * a learner.
  */
 public final class NodeInternals {
   private static final Field REPLICATORS = field("replicatorGroup");
+  private static final Field REPLICATOR_OPTIONS = field(ReplicatorGroupImpl.class, "commonOptions");
   private static final Field LOG = field("logManager");
   private static final Field TERM = field("currTerm");
   private static final Field VOTED = field("votedId");
@@ -228,6 +233,22 @@ public final class NodeInternals {
   /** Disables JRaft's election timer. The caller must call {@link #electionTimeout} instead. */
   public void disableElectionTimer() {
     ((RepeatedTimer) get(ELECTION_TIMER)).reset(NEVER_MILLIS);
+  }
+
+  /**
+   * Replaces the scheduler of the replicators that start from now on.
+   *
+   * @param wrapper gets the scheduler and the interval between heartbeats
+   */
+  public void wrapReplicatorTimers(BiFunction<Scheduler, Duration, Scheduler> wrapper) {
+    var options = (ReplicatorOptions) get(REPLICATOR_OPTIONS, get(REPLICATORS));
+    node.writeLock.lock();
+    try {
+      Duration heartbeat = Duration.ofMillis(options.getDynamicHeartBeatTimeoutMs());
+      options.setTimerManager(wrapper.apply(options.getTimerManager(), heartbeat));
+    } finally {
+      node.writeLock.unlock();
+    }
   }
 
   /** Handles an election timeout: a follower without a valid leader starts a pre-vote. */
