@@ -3,12 +3,14 @@ package sandstore.lab.compare;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import sandstore.lab.bench.OperationKind;
 import sandstore.lab.bench.ResourceUsage;
 
 /** Warms both sides up, then runs each task on them in turn. */
-record ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<String> progress) {
+record ComparisonRound(
+    StoreSide ours, StoreSide theirs, DiskAlone disk, int times, Consumer<String> progress) {
   /** The warm-up of each side before each task. */
   private static final double WARM_UP_SECONDS = 25;
 
@@ -60,6 +62,9 @@ record ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<Str
     for (ComparisonTask task : tasks) {
       prepare(task);
       results.add(measure(task));
+      if (task.kind() == OperationKind.PUT && task.clients() == 1) {
+        results.add(measureDisk(task));
+      }
     }
     return results;
   }
@@ -79,6 +84,22 @@ record ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<Str
       }
     }
     TaskResult result = new TaskResult(task, ourTrials, theirTrials);
+    progress.accept(result.describe());
+    return result;
+  }
+
+  /** Puts the disk alone in the place of this store. The ratio is the limit for any store. */
+  private TaskResult measureDisk(ComparisonTask put) throws IOException, InterruptedException {
+    List<Trial> diskTrials = new ArrayList<>();
+    List<Trial> theirTrials = new ArrayList<>();
+    for (int i = 0; i < times; i++) {
+      ResourceUsage usage = new ResourceUsage(Map.of("lab", ProcessHandle.current().pid()));
+      diskTrials.add(trial(put, new TaskRun(1, disk.seconds(put.amount())), usage));
+      theirTrials.add(trial(theirs, put));
+    }
+    var task =
+        new ComparisonTask("the same, disk alone", put.kind(), 1, put.amount(), put.wanted());
+    TaskResult result = new TaskResult(task, diskTrials, theirTrials);
     progress.accept(result.describe());
     return result;
   }
@@ -109,7 +130,10 @@ record ComparisonRound(StoreSide ours, StoreSide theirs, int times, Consumer<Str
   private static Trial trial(StoreSide side, ComparisonTask task)
       throws IOException, InterruptedException {
     ResourceUsage usage = new ResourceUsage(side.pids());
-    TaskRun run = side.run(task);
+    return trial(task, side.run(task), usage);
+  }
+
+  private static Trial trial(ComparisonTask task, TaskRun run, ResourceUsage usage) {
     double cpu = usage.cpuSeconds().values().stream().mapToDouble(Double::doubleValue).sum();
     double work = task.work(run);
     return new Trial(work / run.seconds(), cpu / (work / task.unit()));

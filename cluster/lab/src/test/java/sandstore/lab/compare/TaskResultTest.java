@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.bench.OperationKind;
 import sandstore.lab.compare.ComparisonRound.Trial;
 
 final class TaskResultTest {
   private static final ComparisonTask PUT =
       new ComparisonTask("put 100 MB", OperationKind.PUT, 1, 100_000_000, 1.5);
+
+  @TempDir Path folder;
 
   /** The third pair met a busy moment: both sides took twice as long, and the ratio stands. */
   @Test
@@ -37,13 +41,37 @@ final class TaskResultTest {
     List<String> order = new ArrayList<>();
     ComparisonTask task = new ComparisonTask("create", OperationKind.CREATE, 2, 10, 1);
     ComparisonRound round =
-        new ComparisonRound(new Canned("a", 8, order), new Canned("b", 4, order), 2, s -> {});
+        new ComparisonRound(
+            new Canned("a", 8, order),
+            new Canned("b", 4, order),
+            new DiskAlone(folder),
+            2,
+            s -> {});
     List<TaskResult> scores = round.run(List.of(task));
     assertThat(order.subList(order.size() - 6, order.size()))
         .containsExactly("a", "b", "a", "b", "a", "b");
     assertThat(scores).hasSize(1);
     assertThat(scores.get(0).ours()).hasSize(2);
     assertThat(scores.get(0).ratio()).isEqualTo(2, within(1e-9));
+  }
+
+  @Test
+  void theDiskAloneFollowsAPutAndLeavesNoFile() throws Exception {
+    List<String> order = new ArrayList<>();
+    var put = new ComparisonTask("put", OperationKind.PUT, 1, 9_000_000, 2);
+    var round =
+        new ComparisonRound(
+            new Canned("a", 1, order),
+            new Canned("b", 1, order),
+            new DiskAlone(folder),
+            2,
+            s -> {});
+    List<TaskResult> results = round.run(List.of(put));
+    assertThat(results)
+        .extracting(r -> r.task().name())
+        .containsExactly("put", "the same, disk alone");
+    assertThat(results.get(1).ours()).hasSize(2).allMatch(trial -> trial.rate() > 0);
+    assertThat(folder).isEmptyDirectory();
   }
 
   /** A side that says how fast it was. */
