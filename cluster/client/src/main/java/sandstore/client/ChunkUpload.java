@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -201,6 +202,17 @@ record ChunkUpload(
     }
   }
 
+  /** Announces the next frames, and returns their checksums. */
+  private static List<Integer> announce(ChunkSender to, byte[] bytes, int from, int length) {
+    int end = Math.min(length, from + ChunkSender.MAX_ANNOUNCED_BYTES);
+    List<Integer> crc32cs = new ArrayList<>();
+    for (int at = from; at < end; at += to.frameBytes()) {
+      crc32cs.add(Crc32c.of(bytes, at, Math.min(to.frameBytes(), end - at)));
+    }
+    to.announce(from, end - from, crc32cs);
+    return crc32cs;
+  }
+
   private WriteResult stream(ChunkKey key, List<NodeId> chain, byte[] bytes, int length, Sent sent)
       throws InterruptedException {
     Duration timeout = ChunkSender.idleTimeout(chain.size());
@@ -209,9 +221,13 @@ record ChunkUpload(
     var to = ChunkSender.open(client.channels(), chain.get(0), call.deadline().remaining(LIMIT));
     try {
       to.send(header.build());
+      Iterator<Integer> crc32cs = Collections.emptyIterator();
       for (int at = 0; at < length && to.awaitReady(timeout); at += to.frameBytes()) {
+        if (!crc32cs.hasNext()) {
+          crc32cs = announce(to, bytes, at, length).iterator();
+        }
         int size = Math.min(to.frameBytes(), length - at);
-        int crc = Crc32c.of(bytes, at, size);
+        int crc = crc32cs.next();
         to.send(at, ByteBuffer.wrap(bytes, at, size), crc, timeout);
         sent.add(size, crc);
         meter.moved(size, key.index(), chain);

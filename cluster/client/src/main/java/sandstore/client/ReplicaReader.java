@@ -2,7 +2,6 @@ package sandstore.client;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,8 @@ import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 
 /**
- * Fetches pieces from the replicas in turn, so that all nodes share the load. After a replica has
+ * Fetches each piece from its first replica that works. That one is the most likely to be in
+ * memory, and it differs from chunk to chunk, so all nodes share the load. After a replica has
  * failed, it is tried last. Thread-safe.
  */
 final class ReplicaReader {
@@ -144,7 +144,7 @@ final class ReplicaReader {
     }
     List<NodeId> order = new ArrayList<>();
     piece.chunk().getReplicasList().forEach(name -> order.add(new NodeId(name)));
-    Collections.rotate(order, -piece.index());
+
     List<NodeId> last = order.stream().filter(failed::contains).toList();
     order.removeAll(last);
     order.addAll(last);

@@ -26,6 +26,7 @@ public final class ChunkWriter implements Closeable {
   private final @Nullable OpenFile target;
   private long written;
   private boolean closed;
+  private boolean uncached;
 
   private record OpenFile(Path path, DiskFile file) {}
 
@@ -42,6 +43,14 @@ public final class ChunkWriter implements Closeable {
     this.checksums = new BlockChecksums(length);
     this.target =
         path == null ? null : new OpenFile(path, store.files.disk.open(path, Disk.Mode.CREATE));
+  }
+
+  /**
+   * Keeps a large chunk out of the page cache, if the file system allows it. That saves a copy and
+   * the memory, but the first read needs the device.
+   */
+  public void bypassCache() {
+    uncached = target != null && length >= DirectBuffers.BYTES && target.file().bypassCache();
   }
 
   /** Bytes accepted so far. */
@@ -128,9 +137,9 @@ public final class ChunkWriter implements Closeable {
     written += n;
   }
 
-  /** Whether {@link #send} can read accepted bytes from a file. */
+  /** Whether {@link #send} finds the accepted bytes in the page cache. */
   public boolean canSend() {
-    return target != null && !closed;
+    return target != null && !closed && !uncached;
   }
 
   /**

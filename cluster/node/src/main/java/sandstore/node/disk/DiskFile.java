@@ -12,6 +12,19 @@ public interface DiskFile extends Closeable {
   /** The default {@link #send} copies at most this many bytes in one call. */
   int SEND_BYTES = 64 << 10;
 
+  /** A direct write needs a buffer address, a length and a position that are multiples of this. */
+  int BLOCK_BYTES = 4 << 10;
+
+  /**
+   * Lets later writes of whole, aligned blocks go to the device without a copy in the page cache.
+   * They still need a {@link #force}. Call it before the file is renamed.
+   *
+   * @return false if the file system cannot do that; writes then work as before
+   */
+  default boolean bypassCache() {
+    return false;
+  }
+
   /** Writes at least one byte, perhaps not all. */
   int write(ByteBuffer from, long position) throws IOException;
 

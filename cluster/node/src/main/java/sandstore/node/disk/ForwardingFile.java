@@ -13,6 +13,11 @@ public abstract class ForwardingFile implements DiskFile {
   }
 
   @Override
+  public boolean bypassCache() {
+    return file.bypassCache();
+  }
+
+  @Override
   public int write(ByteBuffer from, long position) throws IOException {
     return file.write(from, position);
   }

@@ -1,9 +1,7 @@
 package sandstore.node.disk;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class SystemDisk implements Disk {
   @Override
   public DiskFile open(Path file, Mode mode) throws IOException {
-    return new SystemFile(FileChannel.open(file, mode.options));
+    return new SystemFile(file, FileChannel.open(file, mode.options));
   }
 
   @Override
@@ -84,44 +82,5 @@ public final class SystemDisk implements Disk {
     // A FileStore reads the table of mounts. It is needed only to distinguish 0 from an error.
     long bytes = folder.toFile().getUsableSpace();
     return bytes > 0 ? bytes : Files.getFileStore(folder).getUsableSpace();
-  }
-
-  private record SystemFile(FileChannel channel) implements DiskFile {
-    @Override
-    public int write(ByteBuffer from, long position) throws IOException {
-      return channel.write(from, position);
-    }
-
-    @Override
-    public int read(ByteBuffer to, long position) throws IOException {
-      return channel.read(to, position);
-    }
-
-    @Override
-    public long send(long position, long count, WritableByteChannel to) throws IOException {
-      long n = channel.transferTo(position, count, to);
-      return n == 0 && position >= channel.size() ? -1 : n;
-    }
-
-    @Override
-    public long size() throws IOException {
-      return channel.size();
-    }
-
-    @Override
-    public void truncate(long size) throws IOException {
-      channel.truncate(size);
-    }
-
-    /** Forces the file's metadata too, because its length must be durable. */
-    @Override
-    public void force() throws IOException {
-      channel.force(true);
-    }
-
-    @Override
-    public void close() throws IOException {
-      channel.close();
-    }
   }
 }

@@ -37,11 +37,6 @@ import sandstore.wire.transport.DaemonThreads;
 
 /** The gRPC service for chunks on this node's disk. It passes new chunks on along the chain. */
 public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
-  /**
-   * The most bytes on a data connection that one frame announces. Larger is faster, because a frame
-   * costs about as much as a part of a MiB.
-   */
-  private static final int MAX_ANNOUNCED = 8 << 20;
 
   private final NodeId self;
   private final ChunkStore store;
@@ -123,7 +118,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       long at = from;
       long end = from + wanted;
       while (at < end && reply.awaitReady()) {
-        int size = (int) Math.min(MAX_ANNOUNCED, end - at);
+        int size = (int) Math.min(ChunkSender.MAX_ANNOUNCED_BYTES, end - at);
         OptionalInt crc32c = data.isUsed() ? chunk.crc32c(at, at + size) : OptionalInt.empty();
         long sent;
         if (!data.isUsed()) {

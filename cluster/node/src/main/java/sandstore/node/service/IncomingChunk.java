@@ -24,6 +24,7 @@ import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkSender;
 import sandstore.wire.data.DataConnection;
 import sandstore.wire.error.Failures;
+import sandstore.wire.server.CallerId;
 
 /**
  * Receives one chunk. It verifies each frame, writes it here, sends it to the next node of the
@@ -31,7 +32,7 @@ import sandstore.wire.error.Failures;
  * #WINDOW_FRAMES} frames and the buffer of one connection.
  *
  * <p>The data is in the frame, or comes on the data connection that the header names. In that case
- * it is read after the frame that announces it.
+ * it is read after the message that announces it. One message can announce several frames.
  *
  * <p>Failures of the two halves are independent. If this disk fails, the frames still go to the
  * next node; if the next node fails, this replica still counts. The answer has the outcome of each
@@ -117,6 +118,10 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
       check(e.code() != Failure.Code.BAD_REQUEST, String.valueOf(e.getMessage()));
       problem = e;
     }
+    // Readers ask the head of the chain first. So only its replica is worth the memory.
+    if (chunkWriter != null && CallerId.current().isNode()) {
+      chunkWriter.bypassCache();
+    }
     if (header.getNextCount() > 0) {
       List<NodeId> rest = header.getNextList().stream().map(NodeId::new).toList();
       check(!rest.contains(self), "the chain comes back to " + self);
@@ -133,48 +138,71 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
     int size = frame.getLength() + frame.getData().size();
     check(size <= length - received, "more bytes than announced");
     if (frame.getLength() == 0) {
-      store(frame, frame.getData().asReadOnlyByteBuffer());
+      store(frame.getData().asReadOnlyByteBuffer(), frame.getCrc32C());
       return;
     }
-    check(
-        frame.getLength() > 0 && frame.getLength() <= ChunkSender.DATA_CONNECTION_FRAME_BYTES,
-        "a frame that is too long");
     check(frame.getData().isEmpty(), "data both in the frame and on the data connection");
+    List<Integer> crc32cs =
+        frame.getPartCrc32CCount() == 0 ? List.of(frame.getCrc32C()) : frame.getPartCrc32CList();
+    int part = ChunkSender.DATA_CONNECTION_FRAME_BYTES;
+    check(
+        size > 0 && size <= ChunkSender.MAX_ANNOUNCED_BYTES && size <= (long) crc32cs.size() * part,
+        "a frame that is too long");
+    check(size > (crc32cs.size() - 1L) * part, "more checksums than frames");
+    if (chain != null) {
+      chain.announce(frame);
+    }
+    long end = received + size;
     ByteBuffer buffer = data.buffers().take();
     try {
-      data.read(buffer.limit(frame.getLength()), () -> !caller.isCancelled());
-      store(frame, buffer.flip());
+      for (int crc32c : crc32cs) {
+        buffer.clear().limit((int) Math.min(part, end - received));
+        data.read(buffer, () -> !caller.isCancelled());
+        store(buffer.flip(), crc32c);
+      }
     } finally {
       data.buffers().release(buffer);
     }
   }
 
-  private void store(DataFrame frame, ByteBuffer bytes) throws InterruptedException {
+  private void store(ByteBuffer bytes, int crc32c) throws InterruptedException {
     ChunkWriter writer = chunkWriter;
     boolean sound =
-        writer == null
-            ? Crc32c.of(bytes) == frame.getCrc32C()
-            : writer.verifyAndAdd(frame.getOffset(), bytes, frame.getCrc32C());
+        writer == null ? Crc32c.of(bytes) == crc32c : writer.verifyAndAdd(received, bytes, crc32c);
     if (!sound) {
       throw new DefiniteFailure(
           Failure.Code.CHUNK_CORRUPT,
           "the frame at " + received + " was damaged on its way to " + self);
     }
-    if (writer != null) {
-      try {
-        writer.writeAccepted(bytes);
-      } catch (DefiniteFailure e) {
-        problem = e;
-        chunkWriter = null; // it has deleted what it had written
+    if (writer != null && writer.canSend()) {
+      write(writer, bytes);
+      forward(bytes, crc32c, written(received));
+    } else {
+      forward(bytes, crc32c, null); // first, because an uncached write waits for the device
+      if (writer != null) {
+        write(writer, bytes);
       }
-    }
-    if (chain != null) {
-      chain.send(frame.getOffset(), bytes, frame.getCrc32C(), written(frame.getOffset()));
     }
     received += bytes.remaining();
   }
 
-  /** Sends written bytes from the disk to the next node; null if they are in no file. */
+  private void write(ChunkWriter writer, ByteBuffer bytes) {
+    try {
+      writer.writeAccepted(bytes);
+    } catch (DefiniteFailure e) {
+      problem = e;
+      chunkWriter = null; // it has deleted what it had written
+    }
+  }
+
+  private void forward(ByteBuffer bytes, int crc32c, DataConnection.@Nullable Source source)
+      throws InterruptedException {
+    if (chain != null) {
+      chain.send(received, bytes, crc32c, source);
+    }
+  }
+
+  /** Sends written bytes from the disk to the next node; null if they are in no cached file. */
   private DataConnection.@Nullable Source written(long offset) {
     ChunkWriter writer = chunkWriter;
     return writer != null && writer.canSend()

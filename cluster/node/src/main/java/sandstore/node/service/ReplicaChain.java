@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.DataFrame;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
 import sandstore.wire.Channels;
@@ -59,6 +60,13 @@ final class ReplicaChain {
     }
     Duration left = Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)).minus(MARGIN);
     return left.isNegative() ? Duration.ZERO : left;
+  }
+
+  /** Passes on an announcement of several frames. */
+  void announce(DataFrame frames) {
+    if (sender != null) {
+      sender.announce(frames.getOffset(), frames.getLength(), frames.getPartCrc32CList());
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package sandstore.node.service;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import sandstore.node.disk.DiskFile;
 import sandstore.wire.chunk.ChunkSender;
 
 /**
@@ -16,7 +17,7 @@ final class TransferBuffers {
   private final Deque<ByteBuffer> idle = new ArrayDeque<>();
   private int created;
 
-  /** Returns a cleared buffer. */
+  /** Returns a cleared buffer. A direct one is aligned for {@link DiskFile#bypassCache}. */
   ByteBuffer take() {
     synchronized (idle) {
       if (!idle.isEmpty()) {
@@ -24,7 +25,9 @@ final class TransferBuffers {
       }
       if (created < DIRECT) {
         created++;
-        return ByteBuffer.allocateDirect(ChunkSender.DATA_CONNECTION_FRAME_BYTES);
+        int bytes = ChunkSender.DATA_CONNECTION_FRAME_BYTES;
+        return ByteBuffer.allocateDirect(bytes + DiskFile.BLOCK_BYTES - 1)
+            .alignedSlice(DiskFile.BLOCK_BYTES);
       }
     }
     return ByteBuffer.allocate(ChunkSender.DATA_CONNECTION_FRAME_BYTES);

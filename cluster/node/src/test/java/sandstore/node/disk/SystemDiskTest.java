@@ -13,7 +13,10 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +46,24 @@ class SystemDiskTest {
     assertThat(disk.delete(deep.resolve("two"))).isFalse();
     assertThat(disk.list(folder.resolve("nowhere"))).isEmpty();
     assertThat(disk.usableBytes(folder)).isPositive();
+  }
+
+  @Test
+  void directAndCachedWritesMakeOneFile() throws IOException {
+    int block = DiskFile.BLOCK_BYTES;
+    byte[] bytes = new byte[5 * block + 7];
+    new Random(1).nextBytes(bytes);
+    ByteBuffer aligned = ByteBuffer.allocateDirect(8 * block).alignedSlice(block).put(bytes);
+    Path file = folder.resolve("f");
+    try (DiskFile f = disk.open(file, Disk.Mode.CREATE)) {
+      Assumptions.assumeTrue(f.bypassCache(), "this file system has no direct I/O");
+      f.writeFully(aligned.slice(block, 3 * block), block);
+      f.writeFully(aligned.slice(4 * block, block + 7), 4L * block);
+      f.writeFully(ByteBuffer.wrap(Arrays.copyOf(bytes, block)), 0);
+      f.force();
+      assertThat(f.input().readAllBytes()).isEqualTo(bytes);
+    }
+    assertThat(file).hasBinaryContent(bytes);
   }
 
   @Test

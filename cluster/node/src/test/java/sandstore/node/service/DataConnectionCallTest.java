@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -48,6 +49,7 @@ final class DataConnectionCallTest {
 
   private static final ChunkKey KEY = new ChunkKey("0123456789abcdef", 7, 0);
   private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final int FRAME = ChunkSender.DATA_CONNECTION_FRAME_BYTES;
   private static final NodeId ONE = NodeId.of(1);
 
   @TempDir Path home;
@@ -194,6 +196,64 @@ final class DataConnectionCallTest {
     to.cancel("over");
     assertNothingStays();
     assertThat(id()).isNotEqualTo(first);
+  }
+
+  @Test
+  @DisplayName("one message announces several frames along a chain, and all replicas are the same")
+  void severalFrames() throws Exception {
+    long first = id();
+    byte[] bytes = random(3 * FRAME + 17);
+    assertThat(writeAnnounced(bytes, checksums(bytes)).getReplicasList())
+        .extracting(ReplicaOutcome::getStored)
+        .containsExactly(true, true, true);
+    assertThat(Files.readAllBytes(nodes.file(1, KEY))).endsWith(bytes);
+    assertThat(nodes.file(2, KEY)).hasSameBinaryContentAs(nodes.file(1, KEY));
+    assertThat(nodes.file(3, KEY)).hasSameBinaryContentAs(nodes.file(1, KEY));
+    assertThat(id()).isEqualTo(first);
+  }
+
+  @Test
+  @DisplayName("a damaged frame among several is refused, and no node keeps the earlier ones")
+  void damagedAmongSeveral() throws Exception {
+    byte[] bytes = random(3 * FRAME);
+    List<Integer> checksums = checksums(bytes);
+    bytes[2 * FRAME] ^= 1;
+    assertThatThrownBy(() -> writeAnnounced(bytes, checksums))
+        .hasMessageContaining("the frame at " + 2 * FRAME + " was damaged on its way to node1");
+    assertNothingStays();
+  }
+
+  @Test
+  @DisplayName("an announcement needs one checksum for each frame")
+  void wrongNumberOfChecksums() {
+    byte[] bytes = random(3 * FRAME);
+    assertThatThrownBy(() -> writeAnnounced(bytes, List.of(1, 2))).hasMessageContaining("too long");
+    assertThatThrownBy(() -> writeAnnounced(bytes, List.of(1, 2, 3, 4)))
+        .hasMessageContaining("more checksums than frames");
+  }
+
+  private static List<Integer> checksums(byte[] bytes) {
+    List<Integer> all = new ArrayList<>();
+    for (int at = 0; at < bytes.length; at += FRAME) {
+      all.add(Crc32c.of(bytes, at, Math.min(FRAME, bytes.length - at)));
+    }
+    return all;
+  }
+
+  private WriteResult writeAnnounced(byte[] bytes, List<Integer> checksums)
+      throws InterruptedException {
+    ChunkSender to = ChunkSender.open(nodes.client(), ONE, LIMIT);
+    try {
+      to.send(header(KEY, bytes.length, "node2", "node3"));
+      to.announce(0, bytes.length, checksums);
+      for (int at = 0; at < bytes.length && to.awaitReady(LIMIT); at += FRAME) {
+        to.send(at, ByteBuffer.wrap(bytes, at, Math.min(FRAME, bytes.length - at)), 0, LIMIT);
+      }
+      to.finish();
+      return to.result(LIMIT);
+    } finally {
+      to.cancel("over");
+    }
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkServiceGrpc;
@@ -41,6 +42,9 @@ public final class ChunkSender {
   /** The data in one frame on a data connection. It is larger, to need fewer announcements. */
   public static final int DATA_CONNECTION_FRAME_BYTES = 1 << 20;
 
+  /** The most bytes that one message announces. A message costs as much as a part of a MiB. */
+  public static final int MAX_ANNOUNCED_BYTES = 8 << 20;
+
   /**
    * How long a sender waits without progress, for each remaining node of the chain. The sender
    * nearest to the end times out first, and can still report that to the earlier ones.
@@ -69,6 +73,8 @@ public final class ChunkSender {
   /** Whether the data connection broke while the call was running. */
   private boolean broken;
 
+  private long announcedEnd;
+  private long sentEnd;
   private boolean allSent = true;
   private boolean released;
 
@@ -196,6 +202,21 @@ public final class ChunkSender {
   }
 
   /**
+   * Announces several frames with one message. Then {@link #send} each of them; all but the last
+   * must have {@link #DATA_CONNECTION_FRAME_BYTES}. Does nothing without a data connection.
+   *
+   * @param length the bytes of all frames; at most {@link #MAX_ANNOUNCED_BYTES}
+   * @param crc32cs the checksum of each frame
+   */
+  public void announce(long offset, int length, List<Integer> crc32cs) {
+    if (connection != null && crc32cs.size() > 1) {
+      var frames = DataFrame.newBuilder().setOffset(offset).setLength(length);
+      send(WriteFrame.newBuilder().setData(frames.addAllPartCrc32C(crc32cs)).build());
+      announcedEnd = offset + length;
+    }
+  }
+
+  /**
    * Sends data. With a data connection, the data has left this process on return. Without one, a
    * direct buffer is copied, and a heap buffer must not change until the call ends.
    *
@@ -228,7 +249,10 @@ public final class ChunkSender {
       send(WriteFrame.newBuilder().setData(frame).build());
       return;
     }
-    send(WriteFrame.newBuilder().setData(frame.setLength(data.remaining())).build());
+    if (offset >= announcedEnd) {
+      send(WriteFrame.newBuilder().setData(frame.setLength(data.remaining())).build());
+    }
+    sentEnd = offset + data.remaining();
     DataConnection.StallPolicy policy = idle -> keepWaiting(idle, timeout);
     boolean sent = false;
     try {
@@ -306,7 +330,7 @@ public final class ChunkSender {
   private void release(boolean answered) {
     if (connection != null && !released) {
       released = true;
-      connection.release(answered && finished && allSent);
+      connection.release(answered && finished && allSent && sentEnd >= announcedEnd);
     }
   }
 

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.disk;
+
+import com.sun.nio.file.ExtendedOpenOption;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+
+/** An open file of the operating system. */
+final class SystemFile implements DiskFile {
+  private final Path path;
+  private final FileChannel channel;
+
+  /** The same file, opened for direct I/O. */
+  private volatile @Nullable FileChannel direct;
+
+  SystemFile(Path path, FileChannel channel) {
+    this.path = path;
+    this.channel = channel;
+  }
+
+  @Override
+  public boolean bypassCache() {
+    try {
+      if (direct == null) {
+        direct = FileChannel.open(path, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
+      }
+      return true;
+    } catch (IOException | UnsupportedOperationException e) {
+      return false; // this file system has no direct I/O
+    }
+  }
+
+  @Override
+  public int write(ByteBuffer from, long position) throws IOException {
+    FileChannel uncached = direct;
+    if (uncached != null && isAligned(from, position)) {
+      try {
+        return uncached.write(from, position);
+      } catch (IOException e) {
+        // The file system may need larger blocks. A real failure comes again below, or at the
+        // force.
+        direct = null;
+        uncached.close();
+      }
+    }
+    return channel.write(from, position);
+  }
+
+  private static boolean isAligned(ByteBuffer bytes, long position) {
+    return bytes.isDirect()
+        && bytes.alignmentOffset(bytes.position(), BLOCK_BYTES) == 0
+        && bytes.remaining() % BLOCK_BYTES == 0
+        && position % BLOCK_BYTES == 0;
+  }
+
+  @Override
+  public int read(ByteBuffer to, long position) throws IOException {
+    return channel.read(to, position);
+  }
+
+  @Override
+  public long send(long position, long count, WritableByteChannel to) throws IOException {
+    long n = channel.transferTo(position, count, to);
+    return n == 0 && position >= channel.size() ? -1 : n;
+  }
+
+  @Override
+  public long size() throws IOException {
+    return channel.size();
+  }
+
+  @Override
+  public void truncate(long size) throws IOException {
+    channel.truncate(size);
+  }
+
+  /** Covers the direct writes too, and the file's metadata, because its length must be durable. */
+  @Override
+  public void force() throws IOException {
+    channel.force(true);
+  }
+
+  @Override
+  public void close() throws IOException {
+    FileChannel uncached = direct;
+    try (channel) {
+      if (uncached != null) {
+        uncached.close();
+      }
+    }
+  }
+}
