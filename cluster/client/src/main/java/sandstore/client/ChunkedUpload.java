@@ -78,6 +78,12 @@ record ChunkedUpload(ClientResources client, CallContext call, String path, Poli
     long total = 0;
     int bufferBytes = length < 0 ? size : (int) Math.max(1, Math.min(size, length));
     try (TransferWindow<ChunkRef> pipeline = new TransferWindow<>(client.workers(), bufferBytes)) {
+      // Compression and coding need buffers of their own, and they keep the processor busy.
+      if ((length > TransferWindow.BUDGET_BYTES || length < 0)
+          && !policy.compress()
+          && !policy.redundancy().isCoded()) {
+        pipeline.tryToWiden();
+      }
       for (int index = firstChunk; ; index++) {
         if (pipeline.full()) {
           stored.add(pipeline.take().result());

@@ -52,7 +52,8 @@ import sandstore.wire.transport.DaemonThreads;
  * {@code UnknownOutcome} with code CANCELLED, and the interrupt flag is clear.
  *
  * <p>{@link AttemptHistory} describes the retries. A transfer uses at most 16 MiB of buffers, or
- * one chunk if that is larger. Compression and a degraded read can double that. Thread-safe.
+ * one chunk if that is larger. Compression and a degraded read can double that. So can one upload
+ * at a time, if the JVM may use 256 MiB of heap or more. Thread-safe.
  */
 public final class StoreClient implements AutoCloseable {
   /**

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
@@ -24,8 +25,16 @@ final class TransferWindow<R> implements AutoCloseable {
 
   private static final int MAX_DEPTH = 4;
 
+  /**
+   * One upload of a process may use the budget twice, if the heap has room. A single upload leaves
+   * the disks idle while it waits for a force. Several uploads fill these gaps for each other.
+   */
+  private static final Semaphore SECOND_BUDGET =
+      new Semaphore(Runtime.getRuntime().maxMemory() >= 16L * BUDGET_BYTES ? 1 : 0);
+
   private final ExecutorService workers;
-  private final int depth;
+  private int depth;
+  private boolean doubled;
   private final int bufferBytes;
   private final Deque<Running<R>> running = new ArrayDeque<>();
   private final Deque<byte[]> free = new ArrayDeque<>();
@@ -38,9 +47,20 @@ final class TransferWindow<R> implements AutoCloseable {
   TransferWindow(ExecutorService workers, int bufferBytes) {
     this.workers = workers;
     this.bufferBytes = bufferBytes;
-    this.depth =
-        Math.max(
-            1, Math.min(MAX_DEPTH, BUDGET_BYTES / Math.max(1, bufferBytes - Redundancy.MAX_DATA)));
+    this.depth = depth(BUDGET_BYTES);
+  }
+
+  private int depth(int budgetBytes) {
+    return Math.max(
+        1, Math.min(MAX_DEPTH, budgetBytes / Math.max(1, bufferBytes - Redundancy.MAX_DATA)));
+  }
+
+  /** Takes the second budget until {@link #close}, if it is free and allows more transfers. */
+  void tryToWiden() {
+    if (depth(2 * BUDGET_BYTES) > depth && SECOND_BUDGET.tryAcquire()) {
+      doubled = true;
+      depth = depth(2 * BUDGET_BYTES);
+    }
   }
 
   /** Whether the caller must {@link #take} a result before it starts another transfer. */
@@ -97,5 +117,9 @@ final class TransferWindow<R> implements AutoCloseable {
     running.clear();
     free.forEach(ChunkBuffers::release);
     free.clear();
+    if (doubled) {
+      doubled = false;
+      SECOND_BUDGET.release();
+    }
   }
 }
