@@ -28,6 +28,9 @@ import sandstore.wire.transport.DaemonThreads;
 
 /** One side of {@link S3Suite}. All objects are in the bucket {@code bench}. */
 interface MeasuredStore {
+  /** The name in the figures. */
+  String name();
+
   void put(String key, long bytes) throws IOException, InterruptedException;
 
   void get(String key, OutputStream to) throws IOException, InterruptedException;
@@ -76,6 +79,11 @@ interface MeasuredStore {
     private static final Call CALL = new Call(Optional.empty(), Duration.ofMinutes(5), false);
 
     @Override
+    public String name() {
+      return "own client";
+    }
+
+    @Override
     public void put(String key, long bytes) throws InterruptedException {
       client.put(new RandomBytes(bytes), bytes, "/bench/" + key, null, CALL, Progress.NONE);
     }
@@ -87,7 +95,7 @@ interface MeasuredStore {
   }
 
   /** Any S3 server. Payloads are unsigned. */
-  record OverS3(SignedClient client) implements MeasuredStore {
+  record OverS3(String name, SignedClient client) implements MeasuredStore {
     private static final long PART_BYTES = 8 << 20;
     private static final int PARTS_AT_ONCE = 4;
 

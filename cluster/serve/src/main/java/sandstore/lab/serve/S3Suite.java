@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import sandstore.client.StoreClient;
 import sandstore.gateway.auth.AccessKey;
 import sandstore.lab.figures.BenchmarkSuite;
 import sandstore.lab.figures.MeasuredFigure;
@@ -54,37 +55,45 @@ public final class S3Suite implements BenchmarkSuite {
         3,
         (lab, cluster) -> {
           lab.run("mkdir /bench; serve s3 --port 0", reply -> {});
+          StoreClient client = cluster.s3().client();
           List<MeasuredStore> stores = new ArrayList<>();
           stores.add(
-              new MeasuredStore.OverS3(SignedClient.of(RunningServer.of(lab).orElseThrow())));
-          stores.add(new MeasuredStore.Direct(cluster.s3().client()));
+              new MeasuredStore.OverS3("S3", SignedClient.of(RunningServer.of(lab).orElseThrow())));
+          stores.add(new MeasuredStore.Direct(client));
           peer().ifPresent(stores::add);
-          Turns turns = new Turns(bed, stores, new ArrayList<>());
-          turns.compare(
-              "put 1,000 x 10 KB",
-              0.8,
-              3,
-              s -> MeasuredStore.time(1000, 8, i -> s.put("small" + i, SMALL)));
-          turns.compare(
-              "get 1,000 x 10 KB",
-              0.8,
-              25,
-              s -> MeasuredStore.time(1000, 8, i -> s.get("small" + i)));
-          turns.smallGets();
-          turns.compare(
-              "put 1 GiB", 0.6, 0, s -> MeasuredStore.time(1, 1, i -> s.put("large", LARGE)));
-          Path copy = lab.home().resolve("copy");
-          turns.compare("get 1 GiB into a file", 0.8, 1, s -> download(s, copy));
-          turns.compare(
-              "get 1 GiB, discarded", 0.8, 2, s -> MeasuredStore.time(1, 1, i -> s.get("large")));
-          turns.compare(
-              "put 1 GiB in parts",
-              0.35,
-              0,
-              s -> MeasuredStore.time(1, 1, i -> s.putInParts("large", LARGE)));
+          List<MeasuredFigure> figures = new ArrayList<>();
+          try (BareServer bare = new BareServer(client)) {
+            List<MeasuredStore> readers = new ArrayList<>(stores);
+            readers.add(bare);
+            measure(
+                new Turns(bed, stores, 1, figures),
+                new Turns(bed, readers, 2, figures),
+                lab.home());
+          }
           lab.run("down; reset", reply -> {});
-          return turns.figures;
+          return figures;
         });
+  }
+
+  private static void measure(Turns puts, Turns gets, Path folder)
+      throws IOException, InterruptedException {
+    puts.compare(
+        "put 1,000 x 10 KB",
+        0.8,
+        2,
+        s -> MeasuredStore.time(1000, 8, i -> s.put("small" + i, SMALL)));
+    gets.compare(
+        "get 1,000 x 10 KB", 0.8, 20, s -> MeasuredStore.time(1000, 8, i -> s.get("small" + i)));
+    gets.smallGets();
+    puts.compare("put 1 GiB", 0.6, 0, s -> MeasuredStore.time(1, 1, i -> s.put("large", LARGE)));
+    gets.compare("get 1 GiB into a file", 0.8, 1, s -> download(s, folder.resolve("copy")));
+    gets.compare(
+        "get 1 GiB, discarded", 0.8, 1, s -> MeasuredStore.time(1, 1, i -> s.get("large")));
+    puts.compare(
+        "put 1 GiB in parts",
+        0.35,
+        0,
+        s -> MeasuredStore.time(1, 1, i -> s.putInParts("large", LARGE)));
   }
 
   private static double download(MeasuredStore store, Path file)
@@ -107,6 +116,7 @@ public final class S3Suite implements BenchmarkSuite {
                     "SANDSTORE_S3_PEER must be http://KEY:SECRET@127.0.0.1:PORT");
               }
               return new MeasuredStore.OverS3(
+                  "peer",
                   new SignedClient(
                       "http://" + peer.group(3),
                       new AccessKey(peer.group(1), peer.group(2), false),
@@ -114,15 +124,19 @@ public final class S3Suite implements BenchmarkSuite {
             });
   }
 
-  private record Turns(TestBed bed, List<MeasuredStore> stores, List<MeasuredFigure> figures) {
-    static final List<String> NAMES = List.of("S3", "own client", "peer");
+  /**
+   * @param stores first the S3 server, then the own client, then any others
+   * @param passes how often a round runs each store; two passes run in opposite orders
+   */
+  private record Turns(
+      TestBed bed, List<MeasuredStore> stores, int passes, List<MeasuredFigure> figures) {
 
     void smallGets() throws IOException, InterruptedException {
       ListMultimap<String, Double> millis = LinkedListMultimap.create();
       for (int round = 0; round < 10 * stores.size(); round++) {
         MeasuredStore store = stores.get(round % stores.size());
         millis.putAll(
-            NAMES.get(round % stores.size()),
+            store.name(),
             ServerCostSuite.millis("", 100, 0, n -> store.get("small" + n)).samples());
       }
       millis
@@ -143,9 +157,11 @@ public final class S3Suite implements BenchmarkSuite {
       for (int round = 0; round < discarded + bed.times(); round++) {
         bed.progress().accept(name + ", " + (round + 1) + " of " + (discarded + bed.times()));
         double[] seconds = new double[stores.size()];
-        for (int i = 0; i < seconds.length; i++) {
-          int side = (round + i) % seconds.length;
-          seconds[side] = task.seconds(stores.get(side));
+        for (int pass = 0; pass < passes; pass++) {
+          for (int i = 0; i < seconds.length; i++) {
+            int side = (round + (pass == 0 ? i : seconds.length - 1 - i)) % seconds.length;
+            seconds[side] += task.seconds(stores.get(side)) / passes;
+          }
         }
         rounds.add(seconds);
       }
@@ -154,14 +170,18 @@ public final class S3Suite implements BenchmarkSuite {
           new MeasuredFigure(
               name + ", S3", rounds.stream().map(s -> s[0]).toList(), "s", Double.NaN));
       for (int i = 1; i < stores.size(); i++) {
-        int other = i;
-        figures.add(
-            new MeasuredFigure(
-                name + ", rate S3 : " + NAMES.get(i),
-                rounds.stream().map(s -> s[other] / s[0]).toList(),
-                "x",
-                i == 1 ? goal : Double.NaN));
+        addRatio(name, rounds, 0, i, i == 1 ? goal : Double.NaN);
+        if (stores.get(i) instanceof BareServer) {
+          addRatio(name, rounds, i, 1, Double.NaN);
+        }
       }
+    }
+
+    private void addRatio(String task, List<double[]> rounds, int side, int other, double goal) {
+      String name = task + ", rate " + stores.get(side).name() + " : " + stores.get(other).name();
+      figures.add(
+          new MeasuredFigure(
+              name, rounds.stream().map(s -> s[other] / s[side]).toList(), "x", goal));
     }
   }
 }

@@ -71,7 +71,7 @@ public final class ServerCostSuite implements BenchmarkSuite {
                   "first 1,000 keys of 100,000",
                   21,
                   50,
-                  i -> new MeasuredStore.OverS3(client).get("?list-type=2")),
+                  i -> new MeasuredStore.OverS3("S3", client).get("?list-type=2")),
               millis("/metrics of 5 nodes", 21, 50, i -> scrape(server)));
         });
   }
