@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,9 @@ final class KillTheLeaderTest {
       lab.ok("put BIGFILE /big --timeout 180s &");
       lab.ok("wait job(1).bytes > " + bytes / 5 + " within 120s");
       lab.ok("wait leader != '' within 30s; kill leader");
+      CommandResult early = lab.run("expect job(1).bytes < " + bytes);
+      assertThat(early.status()).as(early.message()).isIn(0, 1);
+      Assumptions.assumeTrue(early.status() == 0, "the put had sent all its bytes before the kill");
       CommandResult put = lab.run("wait job 1");
       // The file is whole or absent, and the client's outcome agrees with that.
       CommandResult get = lab.run("get /big COPY");
