@@ -31,7 +31,8 @@ record Credential(
     String header = exchange.header("authorization");
     S3Error.INVALID_REQUEST.unless(
         !header.startsWith("AWS ") && !query.containsKey("AWSAccessKeyId"),
-        "Signature version 2 is not supported. Please use AWS4-HMAC-SHA256.");
+        "Signature version 2 is not supported. Please use AWS4-HMAC-SHA256."
+            + " For aws 1.x, run: aws configure set default.s3.signature_version s3v4");
     if (query.containsKey("X-Amz-Algorithm")) {
       S3Error.INVALID_ARGUMENT.unless(
           header.isEmpty(), "Sign the header or the address, not both.");
