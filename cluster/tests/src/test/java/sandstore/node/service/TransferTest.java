@@ -196,10 +196,10 @@ class TransferTest {
     byte[] bytes = random(3 * CHUNK);
     put(bytes, bytes.length, Progress.NONE);
     ChunkRef second = names.file("/f").getChunks(1);
-    damage(second, second.getReplicas(1)); // which is asked first for it
+    damage(second, second.getReplicas(0)); // which is asked first
     assertThat(get()).isEqualTo(bytes);
-    assertThat(condition(second, second.getReplicas(1))).isEqualTo(ChunkState.Condition.CORRUPT);
-    damage(second, second.getReplicas(0));
+    assertThat(condition(second, second.getReplicas(0))).isEqualTo(ChunkState.Condition.CORRUPT);
+    damage(second, second.getReplicas(1));
     damage(second, second.getReplicas(2));
     StoreException lost = failure(this::get);
     assertThat(lost.code()).isEqualTo(Failure.Code.DATA_LOSS);
