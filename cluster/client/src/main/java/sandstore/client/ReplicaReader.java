@@ -144,7 +144,6 @@ final class ReplicaReader {
     }
     List<NodeId> order = new ArrayList<>();
     piece.chunk().getReplicasList().forEach(name -> order.add(new NodeId(name)));
-
     List<NodeId> last = order.stream().filter(failed::contains).toList();
     order.removeAll(last);
     order.addAll(last);

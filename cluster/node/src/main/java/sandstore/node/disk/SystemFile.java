@@ -42,8 +42,8 @@ final class SystemFile implements DiskFile {
       try {
         return uncached.write(from, position);
       } catch (IOException e) {
-        // The file system may need larger blocks. A real failure comes again below, or at the
-        // force.
+        // The file system may need larger blocks, so repeat the write through the page cache.
+        // If the disk has failed, that write or the force reports it.
         direct = null;
         uncached.close();
       }

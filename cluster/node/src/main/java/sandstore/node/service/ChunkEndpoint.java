@@ -37,7 +37,6 @@ import sandstore.wire.transport.DaemonThreads;
 
 /** The gRPC service for chunks on this node's disk. It passes new chunks on along the chain. */
 public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
-
   private final NodeId self;
   private final ChunkStore store;
   private final Channels channels;

@@ -42,7 +42,7 @@ public final class ChunkSender {
   /** The data in one frame on a data connection. It is larger, to need fewer announcements. */
   public static final int DATA_CONNECTION_FRAME_BYTES = 1 << 20;
 
-  /** The most bytes that one message announces. A message costs as much as a part of a MiB. */
+  /** The most bytes that one message announces. Fewer messages take less processor time. */
   public static final int MAX_ANNOUNCED_BYTES = 8 << 20;
 
   /**
