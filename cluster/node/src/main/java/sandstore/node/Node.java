@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.chunk.ChunkStore;
@@ -143,7 +144,13 @@ public final class Node implements AutoCloseable {
     Journal journal = metadata.journal();
     ExecutorService handlers = Executors.newCachedThreadPool(new DaemonThreads("handler"));
     parts.add(handlers::shutdownNow);
-    port = new NodeServer(settings, network, handlers).start(journal, services(), parts);
+    DataConnectionListener dataListener =
+        network.tls().isEnabled() // then all data is sent in gRPC frames
+            ? null
+            : parts.add(DataConnectionListener.open(settings.node(), network.token()));
+    port =
+        new NodeServer(settings, network, handlers, dataListener)
+            .start(journal, services(dataListener), parts);
     parts.add(journal); // closed before the server, so that it can answer its last requests
     metadata.membership().start();
     parts.add(StallDetector.start(settings.suspicionTimeout(), new EventTextLog(publisher)));
@@ -155,17 +162,15 @@ public final class Node implements AutoCloseable {
     LOG.info("{} listens on {}, incarnation {}", settings.node(), port, incarnation());
   }
 
-  private List<ServerServiceDefinition> services() throws IOException {
+  private List<ServerServiceDefinition> services(@Nullable DataConnectionListener dataListener)
+      throws IOException {
     NodeId self = settings.node();
     Channels channels = network.channels();
     UnsafeJournal journal = metadata.journal();
     Membership membership = metadata.membership();
     FencingIndex fencing = new FencingIndex(nodeDisk.disk(), settings.folder().resolve("fence"));
     faults.listen(rule -> switchOffChecks(rule, fencing));
-    DataConnectionListener dataListener =
-        network.tls().isEnabled() // then chunk data is sent in gRPC frames
-            ? null
-            : parts.add(DataConnectionListener.open(self, network.token()));
+
     NamespaceAccess access = new NamespaceAccess(self, journal, clock, faults::format);
     CallMeter meter = new CallMeter();
     List<BindableService> services =

@@ -8,12 +8,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.wire.multiplex.MultiplexService;
+import sandstore.wire.server.DataConnectionListener;
 import sandstore.wire.server.GrpcServers;
 import sandstore.wire.settings.NodeSettings;
 
@@ -21,8 +23,13 @@ import sandstore.wire.settings.NodeSettings;
  * The gRPC server of a node.
  *
  * @param handlers runs the services; they can block
+ * @param dataListener null under TLS
  */
-record NodeServer(NodeSettings settings, NodeNetwork network, ExecutorService handlers) {
+record NodeServer(
+    NodeSettings settings,
+    NodeNetwork network,
+    ExecutorService handlers,
+    @Nullable DataConnectionListener dataListener) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
   private static final long DRAIN_MILLIS = 300;
 
@@ -36,7 +43,13 @@ record NodeServer(NodeSettings settings, NodeNetwork network, ExecutorService ha
     Set<String> nonBlocking = nonBlockingMethods(journal);
     MultiplexService multiplex =
         GrpcServers.multiplexService(
-            settings.node(), network.linkGate(), network.rpcTap(), handlers, nonBlocking, services);
+            settings.node(),
+            network.linkGate(),
+            network.rpcTap(),
+            handlers,
+            nonBlocking,
+            services,
+            dataListener);
     List<ServerServiceDefinition> all = new ArrayList<>(services);
     all.add(multiplex.definition());
     Server server = listen(nonBlocking, all);

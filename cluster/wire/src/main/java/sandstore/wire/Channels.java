@@ -218,12 +218,18 @@ public final class Channels implements AutoCloseable {
             .flowControlWindow(2 << 20)
             .build();
     watch(peer, channel);
-    Channel multiplexed =
-        new MultiplexedChannel(channel, token.credentials(peer), self.name(), timer);
-    Channel gated =
-        ClientInterceptors.intercept(multiplexed, new LinkClientInterceptor(self, peer, gate, tap));
     var handshake = new DataConnectionHandshake(token.hex(), peer.name(), self.name());
     var pool = new DataConnectionPool(handshake, address.getHost(), free(peer));
+    Channel multiplexed =
+        new MultiplexedChannel(
+            channel,
+            token.credentials(peer),
+            self.name(),
+            timer,
+            () -> tls.isEnabled() ? null : pool.borrow());
+    Channel gated =
+        ClientInterceptors.intercept(multiplexed, new LinkClientInterceptor(self, peer, gate, tap));
+
     return new Connection(address, channel, gated, pool);
   }
 

@@ -118,7 +118,7 @@ class MultiplexingTest {
     if (multiplexes) {
       MultiplexService taken =
           GrpcServers.multiplexService(
-              NODE, callee, RpcTap.SILENT, handlers, direct, List.of(echo));
+              NODE, callee, RpcTap.SILENT, handlers, direct, List.of(echo), null);
       builder.addService(taken.definition());
       multiplexService = taken;
     }

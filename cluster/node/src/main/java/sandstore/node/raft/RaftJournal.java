@@ -144,6 +144,7 @@ public final class RaftJournal implements Journal {
             executor);
     opened = files;
     checkRejoin(files);
+    GroupExecutor.SHARED.serve(settings.cluster());
     Node node = RaftServiceFactory.createRaftNode(settings.cluster(), self);
     RaftNodeOptions options = RaftNodeOptions.of(settings, connections);
     options.setFsm(machine);
@@ -253,6 +254,9 @@ public final class RaftJournal implements Journal {
 
   private void append(List<Proposal> batch) {
     RaftMember m = member;
+    if (m != null && m.tryAppend(batch)) {
+      return;
+    }
     for (Proposal proposal : batch) {
       try {
         if (m == null) {

@@ -39,7 +39,7 @@ final class DataConnectionCall {
     if (id == 0) {
       return;
     }
-    connection = dataListener == null ? null : dataListener.take(id, caller);
+    connection = dataListener == null ? null : dataListener.take(id, caller.name());
     if (connection == null) {
       throw new DefiniteFailure(Failure.Code.UNREACHABLE, "no such data connection of " + caller);
     }

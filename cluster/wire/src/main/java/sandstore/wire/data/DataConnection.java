@@ -184,6 +184,17 @@ public final class DataConnection implements Closeable {
     }
   }
 
+  /**
+   * Gives the socket to a new owner, who must close it. It is not blocking. This object must not be
+   * used again.
+   */
+  public SocketChannel detach() {
+    if (selector != null) {
+      closeQuietly(selector);
+    }
+    return socket;
+  }
+
   public static void closeQuietly(Closeable connection) {
     try {
       connection.close();

@@ -60,6 +60,15 @@ final class MessageBatcher<T extends MessageLite> {
     }
   }
 
+  /** Sends the message now, together with those that wait. */
+  synchronized void addAndFlush(T message) {
+    if (bytes + message.getSerializedSize() > MAX_BYTES || !enabled) {
+      flush();
+    }
+    waiting.add(message);
+    flush();
+  }
+
   synchronized void flush() {
     if (!waiting.isEmpty()) {
       List<T> batch = List.copyOf(waiting);

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
 import sandstore.proto.TrunkServiceGrpc;
+import sandstore.wire.data.DataConnection;
 import sandstore.wire.transport.Headers;
 
 /** The gRPC service that accepts multiplexed streams and dispatches their calls. */
@@ -25,18 +26,27 @@ public final class MultiplexService implements AutoCloseable {
   private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
   private final Predicate<MethodDescriptor<?, ?>> direct;
   private final Executor executor;
+  private final @Nullable IdleConnections dataConnections;
   private final Set<MultiplexedStreamServer> servers = ConcurrentHashMap.newKeySet();
   private volatile boolean closing;
+
+  /** The data connections that callers have opened. */
+  public interface IdleConnections {
+    /** Takes a connection. Returns null if this caller has no idle one with this id. */
+    @Nullable DataConnection take(long id, String caller);
+  }
 
   /**
    * @param services the services, with all interceptors that their calls must pass
    * @param direct selects the methods whose handlers never block. They run on the network thread
    * @param executor runs the other handlers
+   * @param dataConnections null if this server has none
    */
   public MultiplexService(
       Collection<ServerServiceDefinition> services,
       Predicate<MethodDescriptor<?, ?>> direct,
-      Executor executor) {
+      Executor executor,
+      @Nullable IdleConnections dataConnections) {
     for (ServerServiceDefinition service : services) {
       for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
         if (method.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY) {
@@ -46,6 +56,7 @@ public final class MultiplexService implements AutoCloseable {
     }
     this.direct = direct;
     this.executor = executor;
+    this.dataConnections = dataConnections;
   }
 
   /** Returns the definition to add to a server. Its handler never blocks. */
@@ -65,8 +76,11 @@ public final class MultiplexService implements AutoCloseable {
     }
     MultiplexedStreamServer server = new MultiplexedStreamServer(this, stream, caller, headers);
     servers.add(server);
-    // The caller waits for the headers before it uses the stream.
-    stream.sendHeaders(MessageBatcher.offer(new Metadata()));
+    Metadata offers = MessageBatcher.offer(new Metadata());
+    if (dataConnections != null) {
+      offers.put(Headers.SOCKETS, "1");
+    }
+    stream.sendHeaders(offers); // the caller waits for them before it uses the stream
     stream.request(Integer.MAX_VALUE); // a server does not limit ordinary calls either
     if (closing) { // close() ran meanwhile and may have missed this stream
       server.closeWhenIdle();
@@ -84,6 +98,11 @@ public final class MultiplexService implements AutoCloseable {
     return direct.test(method)
         ? MoreExecutors.directExecutor()
         : MoreExecutors.newSequentialExecutor(executor);
+  }
+
+  /** Returns null if this caller has no idle data connection with this id. */
+  @Nullable DataConnection takeConnection(long id, String caller) {
+    return dataConnections == null ? null : dataConnections.take(id, caller);
   }
 
   boolean isClosing() {

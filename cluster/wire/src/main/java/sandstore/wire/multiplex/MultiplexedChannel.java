@@ -12,8 +12,10 @@ import io.grpc.Status;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkServiceGrpc;
+import sandstore.wire.data.DataConnection;
 import sandstore.wire.transport.Headers;
 
 /** A channel that sends small unary calls on one shared stream while that stream is open. */
@@ -32,6 +34,7 @@ public final class MultiplexedChannel extends Channel {
   private final CallOptions streamOptions;
   private final String caller;
   private final ScheduledExecutorService timer;
+  private final Supplier<@Nullable DataConnection> dataConnections;
   private final AtomicReference<@Nullable MultiplexedStream> stream = new AtomicReference<>();
   private volatile boolean refused;
   private volatile long notBefore = System.nanoTime();
@@ -40,12 +43,15 @@ public final class MultiplexedChannel extends Channel {
    * @param credentials authenticate the shared stream
    * @param caller the name of this process
    * @param timer runs the timeouts of the calls
+   * @param dataConnections may block; returns null if no data connection to the peer is available
    */
   public MultiplexedChannel(
       ManagedChannel connection,
       CallCredentials credentials,
       String caller,
-      ScheduledExecutorService timer) {
+      ScheduledExecutorService timer,
+      Supplier<@Nullable DataConnection> dataConnections) {
+    this.dataConnections = dataConnections;
     this.connection = connection;
     this.streamOptions =
         CallOptions.DEFAULT.withCallCredentials(credentials).withOnReadyThreshold(MAX_BYTES);
@@ -74,7 +80,7 @@ public final class MultiplexedChannel extends Channel {
       return;
     }
     var call = connection.newCall(TrunkServiceGrpc.getCarryMethod(), streamOptions);
-    MultiplexedStream fresh = new MultiplexedStream(call, timer, this::onClose);
+    MultiplexedStream fresh = new MultiplexedStream(call, timer, dataConnections, this::onClose);
     if (stream.compareAndSet(null, fresh)) {
       Metadata headers = new Metadata();
       headers.put(Headers.FROM, caller);

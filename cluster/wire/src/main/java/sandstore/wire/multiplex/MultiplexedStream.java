@@ -11,9 +11,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
+import sandstore.wire.data.DataConnection;
 import sandstore.wire.transport.EventLoops;
+import sandstore.wire.transport.Headers;
 
 /** The caller's end of a multiplexed stream, with the calls that wait for a reply. */
 final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
@@ -32,19 +36,27 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   private final AtomicLong nextCheck = new AtomicLong(NEVER);
 
   private final long origin = System.nanoTime();
+  private final SocketRequest socketRequest;
+
+  /** Carries the messages instead of the stream, once it is set. */
+  private volatile @Nullable MessageSocket<TrunkReply> socket;
+
   private volatile boolean accepted;
   private volatile boolean closed;
 
   /**
+   * @param connections may block; returns null if no data connection is available
    * @param closeListener called once, with the final status of the stream
    */
   MultiplexedStream(
       ClientCall<TrunkRequest, TrunkReply> stream,
       ScheduledExecutorService timer,
+      Supplier<@Nullable DataConnection> connections,
       BiConsumer<MultiplexedStream, Status> closeListener) {
     this.stream = stream;
     this.timer = timer;
     this.closeListener = closeListener;
+    this.socketRequest = new SocketRequest(connections, this::moveTo);
   }
 
   void open(Metadata headers) {
@@ -59,7 +71,32 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
 
   /** Returns a new call number, unique on this stream. */
   long number() {
-    return numbers.incrementAndGet();
+    long number = numbers.incrementAndGet();
+    socketRequest.onCall(number);
+    return number;
+  }
+
+  /** Sends the last message on the stream itself. The peer reads the socket only after it. */
+  private void moveTo(DataConnection connection) {
+    synchronized (stream) {
+      if (closed) {
+        connection.close();
+        return;
+      }
+      stream.sendMessage(TrunkRequest.newBuilder().setDataConnection(connection.id()).build());
+      var moved =
+          new MessageSocket<>(
+              connection.detach(), TrunkReply.parser(), this::onMessage, this::cancel);
+      socket = moved;
+      moved.start();
+    }
+  }
+
+  private void cancel() {
+    synchronized (stream) {
+      closed = true;
+      stream.cancel("the data connection was lost", null);
+    }
   }
 
   /**
@@ -84,7 +121,8 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
 
   /** Whether the send buffer has room. */
   boolean isReady() {
-    return stream.isReady();
+    MessageSocket<?> moved = socket;
+    return moved == null ? stream.isReady() : moved.backlogBytes() < MultiplexedChannel.MAX_BYTES;
   }
 
   /** False if it was not sent and never will be. */
@@ -92,14 +130,26 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
     if (closed) {
       return false;
     }
-    requests.add(request);
+    MessageSocket<?> moved = socket;
+    if (moved != null && moved.prefersDirectSend(waiting.size())) {
+      requests.addAndFlush(request);
+    } else {
+      requests.add(request);
+    }
     return true;
   }
 
   private void write(TrunkRequest first, List<TrunkRequest> more) {
+    TrunkRequest message = more.isEmpty() ? first : first.toBuilder().addAllMore(more).build();
     synchronized (stream) { // sendMessage is not thread-safe
-      if (!closed) {
-        stream.sendMessage(more.isEmpty() ? first : first.toBuilder().addAllMore(more).build());
+      if (closed) {
+        return;
+      }
+      MessageSocket<?> moved = socket;
+      if (moved == null) {
+        stream.sendMessage(message);
+      } else {
+        moved.send(message);
       }
     }
   }
@@ -141,6 +191,9 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   @Override
   public void onHeaders(Metadata headers) {
     requests.negotiate(headers);
+    if (headers.containsKey(Headers.SOCKETS)) {
+      socketRequest.allow();
+    }
     accepted = true;
   }
 
@@ -165,6 +218,15 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
       closed = true;
     }
     closeListener.accept(this, status);
+    MessageSocket<?> moved = socket;
+    if (moved == null) {
+      endCalls();
+    } else {
+      moved.close(this::endCalls); // the last replies may still be in the socket
+    }
+  }
+
+  private void endCalls() {
     for (MultiplexedCall<?, ?> call : waiting.values()) {
       if (unregister(call)) {
         call.end(LOST);

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
+import sandstore.wire.data.DataConnection;
 import sandstore.wire.transport.EventLoops;
 import sandstore.wire.transport.Headers;
 
@@ -18,13 +20,20 @@ import sandstore.wire.transport.Headers;
 final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
   static final Status CLOSING = Status.UNAVAILABLE.withDescription("the server is shutting down");
 
+  private static final Status SOCKET_LOST =
+      Status.UNAVAILABLE.withDescription("the data connection was lost");
+
   private final MultiplexService service;
   private final ServerCall<TrunkRequest, TrunkReply> stream;
   private final String caller;
   private final Map<Long, ServerCallAdapter<?, ?>> serving = new ConcurrentHashMap<>();
   private final MessageBatcher<TrunkReply> replies =
       new MessageBatcher<>(EventLoops.SHARED, this::write);
-  private boolean closed;
+
+  /** Carries the messages instead of the stream, once it is set. */
+  private volatile @Nullable MessageSocket<TrunkRequest> socket;
+
+  private volatile boolean closed;
 
   MultiplexedStreamServer(
       MultiplexService service,
@@ -39,10 +48,33 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
 
   @Override
   public void onMessage(TrunkRequest request) {
+    if (closed) {
+      return;
+    }
+    if (request.getDataConnection() != 0) {
+      if (!moveTo(request.getDataConnection())) {
+        end(Status.INVALID_ARGUMENT.withDescription("no such data connection"));
+      }
+      return;
+    }
     dispatch(request);
     for (TrunkRequest later : request.getMoreList()) {
       dispatch(later);
     }
+  }
+
+  private synchronized boolean moveTo(long id) {
+    DataConnection connection =
+        closed || socket != null ? null : service.takeConnection(id, caller);
+    if (connection == null) {
+      return false;
+    }
+    var moved =
+        new MessageSocket<>(
+            connection.detach(), TrunkRequest.parser(), this::onMessage, () -> end(SOCKET_LOST));
+    socket = moved;
+    moved.start();
+    return true;
   }
 
   private void dispatch(TrunkRequest request) {
@@ -86,7 +118,12 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
 
   /** Sends the reply that ends a call. */
   void answer(TrunkReply reply) {
-    replies.add(reply);
+    MessageSocket<?> moved = socket;
+    if (moved != null && moved.prefersDirectSend(serving.size())) {
+      replies.addAndFlush(reply);
+    } else {
+      replies.add(reply);
+    }
     serving.remove(reply.getCall());
     if (service.isClosing()) {
       closeWhenIdle();
@@ -95,8 +132,15 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
 
   /** Synchronized, because {@code sendMessage} is not thread-safe. */
   private synchronized void write(TrunkReply first, List<TrunkReply> more) {
-    if (!closed) {
-      stream.sendMessage(more.isEmpty() ? first : first.toBuilder().addAllMore(more).build());
+    if (closed) {
+      return;
+    }
+    TrunkReply message = more.isEmpty() ? first : first.toBuilder().addAllMore(more).build();
+    MessageSocket<?> moved = socket;
+    if (moved == null) {
+      stream.sendMessage(message);
+    } else {
+      moved.send(message);
     }
   }
 
@@ -112,15 +156,24 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
       closed = true;
       stream.close(CLOSING, new Metadata());
     }
-    service.remove(this);
+    release();
   }
 
   /** The caller no longer needs the stream or its running calls. */
   @Override
   public void onHalfClose() {
     replies.flush();
-    onCancel();
-    stream.close(Status.OK, new Metadata());
+    end(Status.OK);
+  }
+
+  private void end(Status status) {
+    synchronized (this) {
+      if (!closed) {
+        closed = true;
+        stream.close(status, new Metadata());
+      }
+    }
+    release();
   }
 
   /** The caller or the connection is gone. */
@@ -129,7 +182,15 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
     synchronized (this) {
       closed = true;
     }
+    release();
+  }
+
+  private void release() {
     service.remove(this);
+    MessageSocket<?> moved = socket;
+    if (moved != null) {
+      moved.close(() -> {});
+    }
     serving.values().forEach(ServerCallAdapter::cancel);
     serving.clear();
   }

@@ -142,9 +142,9 @@ public final class DataConnectionListener implements AutoCloseable {
    *
    * @return null if this caller has no idle connection with this id
    */
-  public @Nullable DataConnection take(long id, NodeId caller) {
+  public @Nullable DataConnection take(long id, String caller) {
     DataConnection connection = idle.get(id);
-    boolean owned = connection != null && connection.peer().equals(caller.name());
+    boolean owned = connection != null && connection.peer().equals(caller);
     return owned && idle.remove(id, connection) ? connection : null;
   }
 

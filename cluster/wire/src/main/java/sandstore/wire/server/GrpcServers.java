@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.AdminServiceGrpc;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc;
@@ -80,6 +81,8 @@ public final class GrpcServers {
   /**
    * Returns the service that accepts multiplexed calls to these services. Add it to a server that
    * was opened with the same arguments, and close it before that server.
+   *
+   * @param dataListener null if the server has no data connections
    */
   public static MultiplexService multiplexService(
       NodeId self,
@@ -87,13 +90,18 @@ public final class GrpcServers {
       RpcTap tap,
       Executor executor,
       Set<String> direct,
-      Collection<ServerServiceDefinition> services) {
+      Collection<ServerServiceDefinition> services,
+      @Nullable DataConnectionListener dataListener) {
     var holds = new HoldServerInterceptor(self, gate.holds(), tap, UNGATED);
     var links = new LinkServerInterceptor(self, gate, tap, UNGATED);
     var limit = new HeaderLimit();
     List<ServerServiceDefinition> gated =
         services.stream().map(s -> ServerInterceptors.intercept(s, holds, links, limit)).toList();
-    return new MultiplexService(gated, method -> isDirect(method, direct), executor);
+    return new MultiplexService(
+        gated,
+        method -> isDirect(method, direct),
+        executor,
+        dataListener == null ? null : dataListener::take);
   }
 
   /** Returns a builder for loopback. Every handler may block. */

@@ -19,6 +19,9 @@ public final class Headers {
   /** On a multiplexed stream: this end accepts several requests or replies in one message. */
   public static final Key<String> BATCHES = ascii("sandstore-batches");
 
+  /** On a multiplexed stream: the server lets the messages move to a data connection. */
+  public static final Key<String> SOCKETS = ascii("sandstore-sockets");
+
   /** Reply header: the server holds the reply. */
   public static final Key<String> HELD = ascii("sandstore-held");
 

@@ -27,7 +27,7 @@ class MultiplexedCallTest {
   private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(1);
   private final SilentCall<TrunkRequest, TrunkReply> stream = new SilentCall<>();
   private final MultiplexedStream multiplexedStream =
-      new MultiplexedStream(stream, clock, (which, status) -> {});
+      new MultiplexedStream(stream, clock, () -> null, (which, status) -> {});
   private final Other other = new Other();
 
   private static final class SilentCall<A, B> extends ClientCall<A, B> {

@@ -1,5 +1,10 @@
 package com.alipay.sofa.jraft.core;
 
+import static com.alipay.sofa.jraft.core.PrivateMembers.field;
+import static com.alipay.sofa.jraft.core.PrivateMembers.invoke;
+import static com.alipay.sofa.jraft.core.PrivateMembers.method;
+import static com.alipay.sofa.jraft.core.PrivateMembers.read;
+
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.ReplicatorGroup;
@@ -15,7 +20,6 @@ import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.RepeatedTimer;
 import com.alipay.sofa.jraft.util.ThreadId;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,16 +36,16 @@ import org.jspecify.annotations.Nullable;
  * a learner.
  */
 public final class NodeInternals {
-  private static final Field REPLICATORS = field("replicatorGroup");
+  private static final Field REPLICATORS = field(NodeImpl.class, "replicatorGroup");
   private static final Field REPLICATOR_OPTIONS = field(ReplicatorGroupImpl.class, "commonOptions");
-  private static final Field LOG = field("logManager");
-  private static final Field TERM = field("currTerm");
-  private static final Field VOTED = field("votedId");
-  private static final Field LEADER = field("leaderId");
-  private static final Field CONFIGURATION = field("conf");
-  private static final Field ELECTION_TIMER = field("electionTimer");
-  private static final Field LAST_CONTACT = field("lastLeaderTimestamp");
-  private static final Field CHANGE = field("confCtx");
+  private static final Field LOG = field(NodeImpl.class, "logManager");
+  private static final Field TERM = field(NodeImpl.class, "currTerm");
+  private static final Field VOTED = field(NodeImpl.class, "votedId");
+  private static final Field LEADER = field(NodeImpl.class, "leaderId");
+  private static final Field CONFIGURATION = field(NodeImpl.class, "conf");
+  private static final Field ELECTION_TIMER = field(NodeImpl.class, "electionTimer");
+  private static final Field LAST_CONTACT = field(NodeImpl.class, "lastLeaderTimestamp");
+  private static final Field CHANGE = field(NodeImpl.class, "confCtx");
   private static final Method CHANGE_START =
       method(CHANGE.getType(), "start", Configuration.class, Configuration.class, Closure.class);
   private static final Field LOG_LOCK = field(LogManagerImpl.class, "readLock");
@@ -144,7 +148,7 @@ public final class NodeInternals {
    */
   public @Nullable LogEntry entryInMemory(long index) {
     Object log = get(LOG);
-    Lock lock = (Lock) get(LOG_LOCK, log);
+    Lock lock = (Lock) read(LOG_LOCK, log);
     lock.lock();
     try {
       return (LogEntry) invoke(IN_MEMORY, log, index);
@@ -241,7 +245,7 @@ public final class NodeInternals {
    * @param wrapper gets the scheduler and the interval between heartbeats
    */
   public void wrapReplicatorTimers(BiFunction<Scheduler, Duration, Scheduler> wrapper) {
-    var options = (ReplicatorOptions) get(REPLICATOR_OPTIONS, get(REPLICATORS));
+    var options = (ReplicatorOptions) read(REPLICATOR_OPTIONS, get(REPLICATORS));
     node.writeLock.lock();
     try {
       Duration heartbeat = Duration.ofMillis(options.getDynamicHeartBeatTimeoutMs());
@@ -269,48 +273,6 @@ public final class NodeInternals {
   }
 
   private Object get(Field field) {
-    return get(field, node);
-  }
-
-  private static Object get(Field field, Object target) {
-    try {
-      return field.get(target);
-    } catch (IllegalAccessException e) {
-      throw new LinkageError("JRaft is not as expected", e);
-    }
-  }
-
-  private static Field field(String name) {
-    return field(NodeImpl.class, name);
-  }
-
-  private static Field field(Class<?> of, String name) {
-    try {
-      Field field = of.getDeclaredField(name);
-      field.setAccessible(true);
-      return field;
-    } catch (NoSuchFieldException e) {
-      throw new LinkageError("JRaft is not as expected", e);
-    }
-  }
-
-  private static @Nullable Object invoke(Method method, Object target, Object... arguments) {
-    try {
-      return method.invoke(target, arguments);
-    } catch (IllegalAccessException e) {
-      throw new LinkageError("JRaft is not as expected", e);
-    } catch (InvocationTargetException e) {
-      throw new IllegalStateException(method.getName() + " failed in JRaft", e.getCause());
-    }
-  }
-
-  private static Method method(Class<?> of, String name, Class<?>... parameters) {
-    try {
-      Method method = of.getDeclaredMethod(name, parameters);
-      method.setAccessible(true);
-      return method;
-    } catch (NoSuchMethodException e) {
-      throw new LinkageError("JRaft is not as expected", e);
-    }
+    return read(field, node);
   }
 }
