@@ -46,8 +46,9 @@ public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<St
     List<TaskResult> results;
     try (StoreSide theirs = HdfsSide.start(settings.java(), hdfs, folder, coded);
         StoreSide ours = SandstoreSide.start(settings, coded)) {
-      ComparisonRound round =
-          new ComparisonRound(ours, theirs, new DiskAlone(settings.home()), times, progress);
+      BareFiles files = new BareFiles(settings.home());
+      List<BarePut> limits = List.of(new DiskAlone(files), new BareChain(files));
+      ComparisonRound round = new ComparisonRound(ours, theirs, limits, times, progress);
       results = coded ? round.runCoded() : round.run(tasks);
     }
     List<String> text = new ArrayList<>();

@@ -10,7 +10,7 @@ import sandstore.lab.bench.ResourceUsage;
 
 /** Warms both sides up, then runs each task on them in turn. */
 record ComparisonRound(
-    StoreSide ours, StoreSide theirs, DiskAlone disk, int times, Consumer<String> progress) {
+    StoreSide ours, StoreSide theirs, List<BarePut> limits, int times, Consumer<String> progress) {
   /** The warm-up of each side before each task. */
   private static final double WARM_UP_SECONDS = 25;
 
@@ -63,7 +63,9 @@ record ComparisonRound(
       prepare(task);
       results.add(measure(task));
       if (task.kind() == OperationKind.PUT && task.clients() == 1) {
-        results.add(measureDisk(task));
+        for (BarePut limit : limits) {
+          results.add(measureLimit(task, limit));
+        }
       }
     }
     return results;
@@ -88,18 +90,21 @@ record ComparisonRound(
     return result;
   }
 
-  /** Puts the disk alone in the place of this store. The ratio is the limit for any store. */
-  private TaskResult measureDisk(ComparisonTask put) throws IOException, InterruptedException {
-    List<Trial> diskTrials = new ArrayList<>();
+  /** Puts a part of the work in the place of this store. The first pair is a warm-up. */
+  private TaskResult measureLimit(ComparisonTask put, BarePut limit)
+      throws IOException, InterruptedException {
+    List<Trial> bareTrials = new ArrayList<>();
     List<Trial> theirTrials = new ArrayList<>();
-    for (int i = 0; i < times; i++) {
-      ResourceUsage usage = new ResourceUsage(Map.of("lab", ProcessHandle.current().pid()));
-      diskTrials.add(trial(put, new TaskRun(1, disk.seconds(put.amount())), usage));
-      theirTrials.add(trial(theirs, put));
+    for (int i = 0; i <= times; i++) {
+      Trial bare = trial(limit, put);
+      Trial their = trial(theirs, put);
+      if (i > 0) {
+        bareTrials.add(bare);
+        theirTrials.add(their);
+      }
     }
-    var task =
-        new ComparisonTask("the same, disk alone", put.kind(), 1, put.amount(), put.wanted());
-    TaskResult result = new TaskResult(task, diskTrials, theirTrials);
+    var task = new ComparisonTask(limit.name(), put.kind(), 1, put.amount(), put.wanted());
+    TaskResult result = new TaskResult(task, bareTrials, theirTrials);
     progress.accept(result.describe());
     return result;
   }
@@ -131,6 +136,16 @@ record ComparisonRound(
       throws IOException, InterruptedException {
     ResourceUsage usage = new ResourceUsage(side.pids());
     return trial(task, side.run(task), usage);
+  }
+
+  private static Trial trial(BarePut limit, ComparisonTask put)
+      throws IOException, InterruptedException {
+    try {
+      ResourceUsage usage = new ResourceUsage(Map.of("lab", ProcessHandle.current().pid()));
+      return trial(put, new TaskRun(1, limit.seconds(put.amount())), usage);
+    } finally {
+      limit.deleteFiles();
+    }
   }
 
   private static Trial trial(ComparisonTask task, TaskRun run, ResourceUsage usage) {

@@ -44,7 +44,7 @@ final class TaskResultTest {
         new ComparisonRound(
             new Canned("a", 8, order),
             new Canned("b", 4, order),
-            new DiskAlone(folder),
+            List.of(new DiskAlone(new BareFiles(folder))),
             2,
             s -> {});
     List<TaskResult> scores = round.run(List.of(task));
@@ -58,12 +58,12 @@ final class TaskResultTest {
   @Test
   void theDiskAloneFollowsAPutAndLeavesNoFile() throws Exception {
     List<String> order = new ArrayList<>();
-    var put = new ComparisonTask("put", OperationKind.PUT, 1, 9_000_000, 2);
+    var put = new ComparisonTask("put", OperationKind.PUT, 1, BarePut.CHUNK_BYTES, 2);
     var round =
         new ComparisonRound(
             new Canned("a", 1, order),
             new Canned("b", 1, order),
-            new DiskAlone(folder),
+            List.of(new DiskAlone(new BareFiles(folder))),
             2,
             s -> {});
     List<TaskResult> results = round.run(List.of(put));
