@@ -16,6 +16,7 @@ import sandstore.proto.ManifestRequest;
 import sandstore.proto.ManifestResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.error.ErrorText;
 
 /**
@@ -132,6 +133,11 @@ final class FileDownload {
     Iterator<Piece> next = pieces.iterator();
     Iterator<Piece> unwritten = pieces.iterator();
     try (TransferWindow<List<NodeId>> pipeline = new TransferWindow<>(client.workers(), largest)) {
+      // Decoding and decompression need buffers of their own.
+      if (pieces.size() > pipeline.depth()
+          && pieces.stream().allMatch(piece -> ChunkRefs.isPlain(piece.chunk()))) {
+        pipeline.tryToWiden();
+      }
       while (next.hasNext() || !pipeline.isEmpty()) {
         if (next.hasNext() && !pipeline.full()) {
           Piece piece = next.next();

@@ -26,8 +26,8 @@ final class TransferWindow<R> implements AutoCloseable {
   private static final int MAX_DEPTH = 4;
 
   /**
-   * One upload of a process may use the budget twice, if the heap has room. A single upload leaves
-   * the disks idle while it waits for a force. Several uploads fill these gaps for each other.
+   * One file of a process may use the budget twice, if the heap has room. A single file leaves the
+   * machine idle while it waits for a force or a reply. Several fill these gaps for each other.
    */
   private static final Semaphore SECOND_BUDGET =
       new Semaphore(Runtime.getRuntime().maxMemory() >= 16L * BUDGET_BYTES ? 1 : 0);
@@ -53,6 +53,11 @@ final class TransferWindow<R> implements AutoCloseable {
   private int depth(int budgetBytes) {
     return Math.max(
         1, Math.min(MAX_DEPTH, budgetBytes / Math.max(1, bufferBytes - Redundancy.MAX_DATA)));
+  }
+
+  /** Returns how many transfers may run at once. */
+  int depth() {
+    return depth;
   }
 
   /** Takes the second budget until {@link #close}, if it is free and allows more transfers. */
