@@ -1,24 +1,26 @@
 package sandstore.node;
 
 import java.io.IOException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
 import sandstore.node.journal.Journal;
+import sandstore.node.membership.OwnState;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.wire.settings.NodeSettings;
 
 /** Builds the content of this node's heartbeats. */
-final class HeartbeatContent implements Supplier<HeartbeatRequest> {
+final class HeartbeatContent implements OwnState {
   private final NodeSettings settings;
   private final Disk disk;
   private final long incarnation;
   private volatile @Nullable Journal journal;
+  private volatile long freeBytes;
 
   HeartbeatContent(NodeSettings settings, Disk disk, long incarnation) {
     this.settings = settings;
     this.disk = disk;
     this.incarnation = incarnation;
+    this.freeBytes = measureFreeBytes();
   }
 
   /** Sets the journal, which adds the fields of its topology to later heartbeats. */
@@ -28,12 +30,18 @@ final class HeartbeatContent implements Supplier<HeartbeatRequest> {
 
   @Override
   public HeartbeatRequest get() {
+    freeBytes = measureFreeBytes();
+    return getWithoutDisk();
+  }
+
+  @Override
+  public HeartbeatRequest getWithoutDisk() {
     HeartbeatRequest.Builder request =
         HeartbeatRequest.newBuilder()
             .setNode(settings.node().name())
             .setIncarnation(incarnation)
             .setZone(settings.zoneOf(settings.node()))
-            .setFreeBytes(freeBytes());
+            .setFreeBytes(freeBytes);
     Journal started = journal;
     if (started != null) {
       started.addToHeartbeat(request);
@@ -41,7 +49,7 @@ final class HeartbeatContent implements Supplier<HeartbeatRequest> {
     return request.build();
   }
 
-  private long freeBytes() {
+  private long measureFreeBytes() {
     try {
       return disk.usableBytes(settings.folder());
     } catch (IOException e) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
+import sandstore.proto.ClusterServiceGrpc;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.wire.multiplex.MultiplexService;
@@ -58,7 +59,7 @@ record NodeServer(
     return server.getPort();
   }
 
-  /** Methods whose handlers never block, because they only pass a request to the journal. */
+  /** Methods whose handlers never block, because they only use memory or a queue of the journal. */
   private static Set<String> nonBlockingMethods(Journal journal) {
     if (!journal.isNonBlocking()) {
       return Set.of();
@@ -67,6 +68,7 @@ record NodeServer(
     nonBlocking.add(FileServiceGrpc.getCommitFileMethod().getFullMethodName());
     nonBlocking.add(MetadataServiceGrpc.getProposeMethod().getFullMethodName());
     nonBlocking.add(MetadataServiceGrpc.getStatMethod().getFullMethodName());
+    nonBlocking.add(ClusterServiceGrpc.getHeartbeatMethod().getFullMethodName());
     journal.services().forEach(own -> nonBlocking.add(own.getServiceDescriptor().getName()));
     return nonBlocking;
   }

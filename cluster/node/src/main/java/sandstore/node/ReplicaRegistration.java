@@ -8,12 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
 import sandstore.node.membership.Membership;
+import sandstore.node.membership.OwnState;
 import sandstore.node.metadata.MemberTable;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.NodeState;
@@ -35,7 +35,7 @@ final class ReplicaRegistration implements AutoCloseable {
   private final NodeId self;
   private final Journal journal;
   private final Membership membership;
-  private final Supplier<HeartbeatRequest> ownHeartbeat;
+  private final OwnState ownHeartbeat;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("registrar"));
   private volatile RegisteredReplicas registeredReplicas = RegisteredReplicas.NOTHING;

@@ -48,7 +48,7 @@ public final class Membership implements AutoCloseable {
   private final NodeSettings settings;
   private final Channels channels;
   private final EventReporter events;
-  private final Supplier<HeartbeatRequest> self;
+  private final OwnState self;
   private final FailureDetector detector;
   private final long intervalMillis;
   private final long firstMillis;
@@ -75,7 +75,7 @@ public final class Membership implements AutoCloseable {
       NodeSettings settings,
       Channels channels,
       EventReporter events,
-      Supplier<HeartbeatRequest> self,
+      OwnState self,
       PeerActivity activity,
       HeartbeatSchedule schedule) {
     this.settings = settings;
@@ -120,7 +120,7 @@ public final class Membership implements AutoCloseable {
     long now = now();
 
     follow(table.get());
-    HeartbeatRequest request = ownState();
+    HeartbeatRequest request = withReport(self.get());
     boolean reports = request.getMembersCount() > 0;
     if (reports) {
       leaderReport = LeaderReport.NONE;
@@ -166,10 +166,9 @@ public final class Membership implements AutoCloseable {
   }
 
   /** A leader with learners adds its {@link LeaderReport}. */
-  private HeartbeatRequest ownState() {
-    HeartbeatRequest state = self.get();
+  private HeartbeatRequest withReport(HeartbeatRequest state) {
     return state.getLearnersCount() > 0 && knownNodes.zones().size() > MAX_FULL_MESH
-        ? state.toBuilder().addAllMembers(members()).build()
+        ? state.toBuilder().addAllMembers(members(state)).build()
         : state;
   }
 
@@ -238,12 +237,12 @@ public final class Membership implements AutoCloseable {
         MoreExecutors.directExecutor());
   }
 
-  /** A heartbeat of another node arrived. */
+  /** Records a heartbeat of another node, and returns the reply. It does not wait for the disk. */
   public HeartbeatResponse received(HeartbeatRequest request) {
     NodeId peer = new NodeId(request.getNode());
     recordState(peer, request);
     turns.recordHeartbeat(peer, request.getAnswered(), now());
-    HeartbeatRequest mine = ownState();
+    HeartbeatRequest mine = withReport(self.getWithoutDisk());
     return HeartbeatResponse.newBuilder()
         .setNode(mine.getNode())
         .setIncarnation(mine.getIncarnation())
@@ -341,12 +340,16 @@ public final class Membership implements AutoCloseable {
 
   /** All members, with their health as this node sees it. */
   public List<Member> members() {
-    return nodes().stream().map(this::member).toList();
+    return members(self.get());
   }
 
-  private Member member(NodeId node) {
+  private List<Member> members(HeartbeatRequest own) {
+    return nodes().stream().map(node -> member(node, own)).toList();
+  }
+
+  private Member member(NodeId node, HeartbeatRequest own) {
     boolean me = node.equals(settings.node());
-    HeartbeatRequest state = me ? self.get() : last.get(node);
+    HeartbeatRequest state = me ? own : last.get(node);
     long silent;
     synchronized (detector) {
       silent = me ? 0 : detector.silentMillis(node, now());

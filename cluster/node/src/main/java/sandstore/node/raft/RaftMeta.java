@@ -29,6 +29,7 @@ final class RaftMeta implements RaftMetaStorage {
   private final JournalEvents events;
   private final LongConsumer onCandidate;
   private final FailStop failStop;
+  private volatile long version;
 
   /**
    * Opens the file. Creates it only if the log has always been empty.
@@ -62,6 +63,7 @@ final class RaftMeta implements RaftMetaStorage {
       throw new QuarantinedException("meta", "term and vote are too old: " + flaw);
     }
     this.file = MetaFile.write(disk, path, found);
+    this.version = file.state().version();
     this.path = path;
     this.log = log;
     this.self = self;
@@ -84,9 +86,9 @@ final class RaftMeta implements RaftMetaStorage {
     }
   }
 
-  /** Counts the changes of term and vote. */
-  synchronized long version() {
-    return file.state().version();
+  /** Counts the durable changes of term and vote. It does not wait for a change in progress. */
+  long version() {
+    return version;
   }
 
   @Override
@@ -124,6 +126,7 @@ final class RaftMeta implements RaftMetaStorage {
     try {
       HardState now = file.save(term, vote);
       log.stamp(now.version());
+      version = now.version();
     } catch (IOException e) {
       failStop.diskFailed(path, e);
       throw new UncheckedIOException(e);

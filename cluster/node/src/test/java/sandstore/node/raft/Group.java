@@ -9,8 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -72,6 +74,10 @@ final class Group implements AutoCloseable {
     final LinkGate gate = new LinkGate();
     final List<Event> events = new CopyOnWriteArrayList<>();
     final AtomicBoolean fatal = new AtomicBoolean();
+
+    /** The threads that have sent a request to a peer. */
+    final Set<Thread> senders = ConcurrentHashMap.newKeySet();
+
     final RaftJournal journal;
     final Channels channels;
     final Server server;
@@ -80,7 +86,14 @@ final class Group implements AutoCloseable {
     Member(NodeSettings settings, Token token, SnapshotPolicy policy, long incarnation)
         throws IOException {
       this.id = settings.node();
-      this.channels = new Channels(id, token, gate, RpcTap.SILENT);
+      RpcTap tap =
+          new RpcTap() {
+            @Override
+            public void sent(Rpc rpc, Object request, long delayMillis) {
+              senders.add(Thread.currentThread());
+            }
+          };
+      this.channels = new Channels(id, token, gate, tap);
       this.journal =
           new RaftJournal(
               new JournalContext(

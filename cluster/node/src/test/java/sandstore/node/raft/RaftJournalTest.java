@@ -72,6 +72,22 @@ class RaftJournalTest {
   }
 
   @Test
+  void theThreadThatProposesAlsoSendsTheEntry() throws IOException {
+    start(3);
+    group.member(1).journal.elect();
+    Group.Member leader = group.awaitLeader();
+
+    // If another thread holds JRaft's lock just then, the proposal takes the queue.
+    await()
+        .until(
+            () -> {
+              leader.senders.clear();
+              Group.openSession(leader);
+              return leader.senders.contains(Thread.currentThread());
+            });
+  }
+
+  @Test
   void whoDoesNotLeadRefusesDefinitely() throws IOException {
     start(3);
     assertThatThrownBy(() -> Group.openSession(group.member(1)))
