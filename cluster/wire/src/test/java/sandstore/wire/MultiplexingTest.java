@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.StringValue;
 import io.grpc.CallOptions;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -28,10 +29,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.Address;
+import sandstore.proto.ChunkServiceGrpc;
+import sandstore.proto.ConduitRequest;
+import sandstore.proto.ConduitResponse;
 import sandstore.proto.Failure;
 import sandstore.proto.LinkRule;
 import sandstore.proto.TrunkServiceGrpc;
@@ -40,9 +47,15 @@ import sandstore.wire.multiplex.Echo;
 import sandstore.wire.multiplex.MultiplexService;
 import sandstore.wire.multiplex.MultiplexedChannel;
 import sandstore.wire.server.CallerId;
+import sandstore.wire.server.DataConnectionListener;
 import sandstore.wire.server.GrpcServers;
 
-/** Ordinary and multiplexed calls over a real connection, with both ends in one process. */
+/**
+ * Ordinary and multiplexed calls over a real connection, with both ends in one process. Each test
+ * runs on the gRPC stream, and on a data connection.
+ */
+@ParameterizedClass(name = "on a data connection: {0}")
+@ValueSource(booleans = {false, true})
 class MultiplexingTest {
   private static final NodeId NODE = NodeId.of(1);
   private static final String SHARED_STREAM = TrunkServiceGrpc.getCarryMethod().getFullMethodName();
@@ -63,6 +76,41 @@ class MultiplexingTest {
   private final BlockingQueue<String> abandoned = new LinkedBlockingQueue<>();
   private @Nullable MultiplexService multiplexService;
   private @Nullable Server server;
+
+  /** The requests that gRPC itself has carried. */
+  private final AtomicLong grpcMessages = new AtomicLong();
+
+  private final @Nullable DataConnectionListener dataListener;
+
+  MultiplexingTest(boolean sockets) throws Exception {
+    dataListener = sockets ? DataConnectionListener.open(NODE, token) : null;
+  }
+
+  private final class DataPort extends ChunkServiceGrpc.ChunkServiceImplBase {
+    @Override
+    public void conduit(ConduitRequest request, StreamObserver<ConduitResponse> to) {
+      to.onNext(
+          ConduitResponse.newBuilder()
+              .setPort(dataListener == null ? 0 : dataListener.port())
+              .build());
+      to.onCompleted();
+    }
+  }
+
+  private final class CallCounter implements ServerInterceptor {
+    @Override
+    public <A, B> ServerCall.Listener<A> interceptCall(
+        ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
+      streams.add(call.getMethodDescriptor().getFullMethodName());
+      return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
+        @Override
+        public void onMessage(A message) {
+          grpcMessages.incrementAndGet();
+          super.onMessage(message);
+        }
+      };
+    }
+  }
 
   /** Echoes the request, unless it names another behaviour. */
   private void say(StringValue request, StreamObserver<StringValue> to) {
@@ -106,19 +154,12 @@ class MultiplexingTest {
                 handlers,
                 direct)
             .addService(echo)
-            .intercept(
-                new ServerInterceptor() {
-                  @Override
-                  public <A, B> ServerCall.Listener<A> interceptCall(
-                      ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
-                    streams.add(call.getMethodDescriptor().getFullMethodName());
-                    return next.startCall(call, headers);
-                  }
-                });
+            .addService(new DataPort())
+            .intercept(new CallCounter());
     if (multiplexes) {
       MultiplexService taken =
           GrpcServers.multiplexService(
-              NODE, callee, RpcTap.SILENT, handlers, direct, List.of(echo), null);
+              NODE, callee, RpcTap.SILENT, handlers, direct, List.of(echo), dataListener);
       builder.addService(taken.definition());
       multiplexService = taken;
     }
@@ -145,6 +186,9 @@ class MultiplexingTest {
     channels.close();
     if (server != null) {
       server.shutdownNow();
+    }
+    if (dataListener != null) {
+      dataListener.close();
     }
     handlers.shutdownNow();
   }
@@ -180,15 +224,17 @@ class MultiplexingTest {
     return streams.stream().filter(Echo.SAY.getFullMethodName()::equals).count();
   }
 
-  /** Calls until one opens no stream of its own. */
+  /** Calls until one opens no stream of its own, and uses the data connection if there is one. */
   private void openSharedStream() throws Exception {
     long before;
+    long messages;
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     do {
       before = alone();
+      messages = grpcMessages.get();
       answer("hello");
       assertThat(System.nanoTime()).as("within %s s", PATIENCE_SECONDS).isLessThan(end);
-    } while (alone() > before);
+    } while (alone() > before || (dataListener != null && grpcMessages.get() > messages));
   }
 
   @Test
@@ -284,6 +330,50 @@ class MultiplexingTest {
     String large = "x".repeat(MultiplexedChannel.MAX_BYTES);
     assertThat(answer(large)).isEqualTo(large + " to client");
     assertThat(alone()).isEqualTo(before + 1);
+  }
+
+  @Test
+  void manyLongRequestsAndRepliesArriveWhole() throws Exception {
+    serve(true, false);
+    openSharedStream();
+    String text = "x".repeat(MultiplexedChannel.MAX_BYTES / 2);
+
+    List<ListenableFuture<StringValue>> calls = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      calls.add(ask(text + i, TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS)));
+    }
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(calls.get(i).get().getValue()).isEqualTo(text + i + " to client");
+    }
+  }
+
+  @Test
+  void aCallerThatEndsCancelsItsCalls() throws Exception {
+    serve(true, true);
+    openSharedStream();
+    ListenableFuture<StringValue> call = ask("silence", 60_000);
+    silent.take();
+
+    channels.close();
+
+    assertThat(refusal(call).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+    assertThat(abandoned.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("by client");
+  }
+
+  @Test
+  void aClosedDataPortLeavesTheCallsOnTheStream() throws Exception {
+    serve(true, true);
+    if (dataListener != null) {
+      dataListener.close();
+    }
+
+    for (int i = 0; i < 200; i++) {
+      assertThat(answer("hello")).isEqualTo("hello to client");
+    }
+
+    assertThat(grpcMessages.get()).isGreaterThanOrEqualTo(200);
+    assertThat(streams).filteredOn(SHARED_STREAM::equals).hasSize(1);
   }
 
   @Test

@@ -8,6 +8,11 @@
  * the protocol) stays open. Each message on it is a request or a reply: a number, a method and the
  * bytes. Concurrent calls share a message ({@link MessageBatcher}).
  *
+ * <p><b>On loopback, the messages move to a data connection</b> after a few calls ({@link
+ * MessageSocket}). That saves HTTP/2 for each message, and the caller can write to the socket
+ * itself. The gRPC stream stays open: it has checked the token, and both end together. Under TLS,
+ * or without a data connection, the messages stay on the stream.
+ *
  * <p><b>What stays the same.</b> {@link MultiplexedChannel} is a gRPC channel. {@link
  * MultiplexService} calls the same handlers through the same interceptors as the server. So link
  * rules, deadlines, cancellation, failures and taps work alike on both paths.
