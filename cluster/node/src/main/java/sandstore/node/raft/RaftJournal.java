@@ -269,7 +269,7 @@ public final class RaftJournal implements Journal {
     }
   }
 
-  /** JRaft queues all work, and rejects it when a queue is full. */
+  /** A proposal takes JRaft's lock only if it is free. JRaft rejects work when a queue is full. */
   @Override
   public boolean isNonBlocking() {
     return true;

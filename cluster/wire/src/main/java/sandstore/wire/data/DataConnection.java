@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plain TCP connection that carries only chunk bytes. A gRPC call controls it: a {@code
+ * A plain TCP connection that carries chunk bytes. A gRPC call controls it: a {@code
  * DataFrame} without data announces how many bytes follow here. The receiver reads only announced
  * bytes, so a link rule that stops the announcement also stops the bytes.
  *

@@ -212,8 +212,11 @@ final class MessageSocket<T> extends NioSelectableChannelIoHandle<SocketChannel>
   void close(Runnable then) {
     loop.execute(
         () -> {
-          closeAfterReading(() -> {});
-          then.run();
+          try {
+            closeAfterReading(() -> {});
+          } finally {
+            then.run();
+          }
         });
   }
 
