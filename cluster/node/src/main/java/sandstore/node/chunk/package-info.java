@@ -27,8 +27,9 @@
  * </ul>
  *
  * <p><b>Memory.</b> All calls share a few direct buffers of 1 MiB, whatever the size and number of
- * chunks. Only the first node of a chain keeps a large chunk in the page cache, and readers ask
- * that node first. The others write with direct I/O, if the file system has it.
+ * chunks. Only the first node of a chain keeps a large chunk in the page cache, and only for the
+ * first 64 MiB of a file. Readers ask that node first. All other writes use direct I/O, if the file
+ * system has it.
  */
 @NullMarked
 package sandstore.node.chunk;

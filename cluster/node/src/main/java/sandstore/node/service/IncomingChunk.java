@@ -43,6 +43,8 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
   /** gRPC decodes one frame while this node writes another. */
   private static final int WINDOW_FRAMES = 2;
 
+  private static final long CACHED_FILE_BYTES = 64 << 20;
+
   private final NodeId self;
   private final ChunkStore store;
   private final Channels channels;
@@ -118,8 +120,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
       check(e.code() != Failure.Code.BAD_REQUEST, String.valueOf(e.getMessage()));
       problem = e;
     }
-    // Readers ask the head of the chain first. So only its replica is worth the memory.
-    if (chunkWriter != null && CallerId.current().isNode()) {
+    if (chunkWriter != null && !isWorthCaching(CallerId.current(), key, length)) {
       chunkWriter.bypassCache();
     }
     if (header.getNextCount() > 0) {
@@ -130,6 +131,14 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
     if (chunkWriter == null && chain == null && !dryRun) {
       answer(own(), List.of(), 0); // no node can use the data
     }
+  }
+
+  /**
+   * Readers ask the head of the chain first, so only its replica is worth the memory. Of a large
+   * file, only the beginning is: the rest would push all other files out of the page cache.
+   */
+  static boolean isWorthCaching(NodeId sender, ChunkKey key, long length) {
+    return !sender.isNode() && key.index() * length < CACHED_FILE_BYTES;
   }
 
   private void receive(DataFrame frame) throws InterruptedException {
