@@ -20,18 +20,24 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import sandstore.lab.bench.OperationKind;
 import sandstore.lab.figures.RandomBytes;
 
 /**
  * Does only what each byte of a put needs: SHA-256, three sockets with a CRC-32C at each end, and
  * three forced files. It runs in one process, without gRPC, Raft, events or acknowledgements.
  */
-record BareChain(BareFiles files) implements BarePut {
+record BareChain(BareFiles files) implements BareTask {
   private static final int FRAMES = CHUNK_BYTES / BareFiles.FRAME_BYTES;
 
   @Override
   public String name() {
     return "the same, bare chain";
+  }
+
+  @Override
+  public OperationKind kind() {
+    return OperationKind.PUT;
   }
 
   @Override

@@ -17,7 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import sandstore.wire.transport.DaemonThreads;
 
-/** The files of a {@link BarePut}. They bypass the page cache, which is the cheapest way. */
+/** The files of a {@link BareTask}, and its threads. */
 final class BareFiles {
   /** The size of each write. */
   static final int FRAME_BYTES = 1 << 20;
@@ -39,10 +39,16 @@ final class BareFiles {
     return ByteBuffer.allocateDirect(FRAME_BYTES + BLOCK_BYTES - 1).alignedSlice(BLOCK_BYTES);
   }
 
-  /** Creates a file. Thread-safe. */
-  FileChannel create() throws IOException {
-    Path file = Files.createTempFile(folder, "bare-put-", "");
+  /** Creates a file that {@link #deleteAll} deletes. Thread-safe. */
+  Path createEmpty() throws IOException {
+    Path file = Files.createTempFile(folder, "bare-", "");
     files.add(file);
+    return file;
+  }
+
+  /** Creates and opens a file that bypasses the page cache, which is the cheapest way. */
+  FileChannel create() throws IOException {
+    Path file = createEmpty();
     try {
       return FileChannel.open(file, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
     } catch (IOException | UnsupportedOperationException noDirectIo) {
@@ -52,7 +58,7 @@ final class BareFiles {
 
   /** Runs each task on its own thread, and returns the seconds until all have ended. */
   double time(List<Callable<?>> tasks) throws IOException, InterruptedException {
-    ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("bare-put"));
+    ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("bare"));
     try {
       var ended = new ExecutorCompletionService<Object>(threads);
       long began = System.nanoTime();
@@ -64,7 +70,7 @@ final class BareFiles {
       }
       return (System.nanoTime() - began) / 1e9;
     } catch (ExecutionException e) {
-      throw new IOException("cannot write to " + folder, e.getCause());
+      throw new IOException("cannot use files in " + folder, e.getCause());
     } finally {
       threads.shutdownNow();
     }

@@ -1,9 +1,12 @@
 package sandstore.lab.compare;
 
 import java.io.IOException;
+import sandstore.lab.bench.OperationKind;
 
-/** A part of the work of a put, without a store. Its rate is a limit for any store that does it. */
-interface BarePut {
+/**
+ * A part of the work of a transfer, without a store. Its rate is a limit for a store that does it.
+ */
+interface BareTask {
   int COPIES = 3;
   int CHUNKS_AT_ONCE = 4;
   int CHUNK_BYTES = 8 << 20;
@@ -11,9 +14,15 @@ interface BarePut {
   /** The name of its row in the table. */
   String name();
 
+  /** The transfer whose limit it is. */
+  OperationKind kind();
+
+  /** Writes the files that {@link #seconds} reads. */
+  default void prepare(long bytes) throws IOException {}
+
   /**
-   * Writes and forces three copies in new files, and returns the seconds for that. The files stay
-   * until {@link #deleteFiles}.
+   * Moves the bytes once, and returns the seconds for that. Its files stay until {@link
+   * #deleteFiles}.
    *
    * @param bytes a multiple of {@link #CHUNK_BYTES}
    */

@@ -47,7 +47,8 @@ public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<St
     try (StoreSide theirs = HdfsSide.start(settings.java(), hdfs, folder, coded);
         StoreSide ours = SandstoreSide.start(settings, coded)) {
       BareFiles files = new BareFiles(settings.home());
-      List<BarePut> limits = List.of(new DiskAlone(files), new BareChain(files));
+      List<BareTask> limits =
+          List.of(new DiskAlone(files), new BareChain(files), new BareGet(files));
       ComparisonRound round = new ComparisonRound(ours, theirs, limits, times, progress);
       results = coded ? round.runCoded() : round.run(tasks);
     }

@@ -10,17 +10,12 @@ import sandstore.lab.bench.ResourceUsage;
 
 /** Warms both sides up, then runs each task on them in turn. */
 record ComparisonRound(
-    StoreSide ours, StoreSide theirs, List<BarePut> limits, int times, Consumer<String> progress) {
-  /** The warm-up of each side before each task. */
-  private static final double WARM_UP_SECONDS = 25;
+    StoreSide ours, StoreSide theirs, List<BareTask> limits, int times, Consumer<String> progress) {
+  /** The shortest warm-up of each side before each task. */
+  private static final double WARM_UP_SECONDS = 20;
 
-  /**
-   * The first warm-up of each side. With three nodes on two processors, the C2 compiler needs
-   * minutes of small requests, and then minutes of large ones.
-   */
-  private static final double SMALL_WARM_UP_SECONDS = 150;
-
-  private static final double LARGE_WARM_UP_SECONDS = 150;
+  /** The shortest first warm-up. Large requests are few, so their code becomes hot slowly. */
+  private static final double FIRST_WARM_UP_SECONDS = 60;
 
   private static final double CODED_WARM_UP_SECONDS = 45;
   private static final long MEBI = 1 << 20;
@@ -55,16 +50,19 @@ record ComparisonRound(
 
   List<TaskResult> run(List<ComparisonTask> tasks) throws IOException, InterruptedException {
     List<TaskResult> results = new ArrayList<>();
-    double both = 2 * (SMALL_WARM_UP_SECONDS + LARGE_WARM_UP_SECONDS);
-    progress.accept("warming up, some " + Math.round(both / 60) + " minutes");
-    warmUp(unmeasured(OperationKind.CREATE, 16, MILLIS), SMALL_WARM_UP_SECONDS);
-    warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), LARGE_WARM_UP_SECONDS);
+    progress.accept("warming up, some 8 minutes");
+    warmUp(unmeasured(OperationKind.CREATE, 16, MILLIS), FIRST_WARM_UP_SECONDS);
+    warmUp(unmeasured(OperationKind.PUT, 1, 256 * MEBI), FIRST_WARM_UP_SECONDS);
     for (ComparisonTask task : tasks) {
       prepare(task);
       results.add(measure(task));
-      if (task.kind() == OperationKind.PUT && task.clients() == 1) {
-        for (BarePut limit : limits) {
-          results.add(measureLimit(task, limit));
+      for (BareTask limit : limits) {
+        if (task.kind() == limit.kind() && task.clients() == 1) {
+          try {
+            results.add(measureLimit(task, limit));
+          } finally {
+            limit.deleteFiles();
+          }
         }
       }
     }
@@ -91,19 +89,22 @@ record ComparisonRound(
   }
 
   /** Puts a part of the work in the place of this store. The first pair is a warm-up. */
-  private TaskResult measureLimit(ComparisonTask put, BarePut limit)
+  private TaskResult measureLimit(ComparisonTask whole, BareTask limit)
       throws IOException, InterruptedException {
     List<Trial> bareTrials = new ArrayList<>();
     List<Trial> theirTrials = new ArrayList<>();
     for (int i = 0; i <= times; i++) {
-      Trial bare = trial(limit, put);
-      Trial their = trial(theirs, put);
+      limit.deleteFiles();
+      limit.prepare(whole.amount());
+      ResourceUsage usage = new ResourceUsage(Map.of("lab", ProcessHandle.current().pid()));
+      Trial bare = trial(whole, new TaskRun(1, limit.seconds(whole.amount())), usage);
+      Trial their = trial(theirs, whole);
       if (i > 0) {
         bareTrials.add(bare);
         theirTrials.add(their);
       }
     }
-    var task = new ComparisonTask(limit.name(), put.kind(), 1, put.amount(), put.wanted());
+    var task = new ComparisonTask(limit.name(), whole.kind(), 1, whole.amount(), whole.wanted());
     TaskResult result = new TaskResult(task, bareTrials, theirTrials);
     progress.accept(result.describe());
     return result;
@@ -111,12 +112,10 @@ record ComparisonRound(
 
   private void warmUp(ComparisonTask task, double seconds)
       throws IOException, InterruptedException {
-    for (StoreSide side : List.of(ours, theirs)) {
-      double spent = 0;
-      while (spent < seconds) {
-        spent += side.run(task).seconds();
-      }
-    }
+    double our = SideWarmUp.MEASURED.run(ours, task, seconds);
+    double their = SideWarmUp.MEASURED.run(theirs, task, seconds);
+    progress.accept(
+        "warmed up for " + Math.round(our) + " s, HDFS for " + Math.round(their) + " s");
   }
 
   private static ComparisonTask unmeasured(OperationKind kind, int clients, long amount) {
@@ -136,16 +135,6 @@ record ComparisonRound(
       throws IOException, InterruptedException {
     ResourceUsage usage = new ResourceUsage(side.pids());
     return trial(task, side.run(task), usage);
-  }
-
-  private static Trial trial(BarePut limit, ComparisonTask put)
-      throws IOException, InterruptedException {
-    try {
-      ResourceUsage usage = new ResourceUsage(Map.of("lab", ProcessHandle.current().pid()));
-      return trial(put, new TaskRun(1, limit.seconds(put.amount())), usage);
-    } finally {
-      limit.deleteFiles();
-    }
   }
 
   private static Trial trial(ComparisonTask task, TaskRun run, ResourceUsage usage) {

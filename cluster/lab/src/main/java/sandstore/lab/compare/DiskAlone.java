@@ -6,13 +6,19 @@ import java.nio.channels.FileChannel;
 import java.util.Collections;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import sandstore.lab.bench.OperationKind;
 import sandstore.lab.figures.RandomBytes;
 
 /** Writes and forces the files of a put, without a network, checksums or metadata. */
-record DiskAlone(BareFiles files) implements BarePut {
+record DiskAlone(BareFiles files) implements BareTask {
   @Override
   public String name() {
     return "the same, disk alone";
+  }
+
+  @Override
+  public OperationKind kind() {
+    return OperationKind.PUT;
   }
 
   @Override

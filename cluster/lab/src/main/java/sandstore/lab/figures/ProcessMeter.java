@@ -1,5 +1,6 @@
 package sandstore.lab.figures;
 
+import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,6 +58,27 @@ public final class ProcessMeter {
           .orElse(Double.NaN);
     } catch (IOException ended) {
       return Double.NaN;
+    }
+  }
+
+  /** Processor seconds of the live compiler threads of a JVM; 0 on systems other than Linux. */
+  public static double compilerSeconds(long pid) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+      return threads.mapToLong(ProcessMeter::compilerNanos).sum() / 1e9;
+    } catch (IOException unknown) {
+      return 0;
+    }
+  }
+
+  private static long compilerNanos(Path thread) {
+    try {
+      if (!Files.readString(thread.resolve("comm")).contains(" Compiler")) {
+        return 0;
+      }
+      String statistics = Files.readString(thread.resolve("schedstat"));
+      return Long.parseLong(Splitter.on(' ').splitToList(statistics).get(0));
+    } catch (IOException ended) {
+      return 0;
     }
   }
 

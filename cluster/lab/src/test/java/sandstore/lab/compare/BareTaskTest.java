@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.figures.RandomBytes;
 
-class BarePutTest {
-  private static final int CHUNKS = BarePut.CHUNKS_AT_ONCE + 1;
+class BareTaskTest {
+  private static final int CHUNKS = BareTask.CHUNKS_AT_ONCE + 1;
 
-  private static List<BarePut> all(Path folder) {
+  private static List<BareTask> all(Path folder) {
     return List.of(new DiskAlone(new BareFiles(folder)), new BareChain(new BareFiles(folder)));
   }
 
@@ -25,12 +25,12 @@ class BarePutTest {
     byte[] frame = new RandomBytes(BareFiles.FRAME_BYTES).readAllBytes();
     byte[] chunk =
         Bytes.concat(
-            Collections.nCopies(BarePut.CHUNK_BYTES / frame.length, frame).toArray(byte[][]::new));
-    for (BarePut put : all(folder)) {
-      assertThat(put.seconds((long) CHUNKS * BarePut.CHUNK_BYTES)).isPositive();
+            Collections.nCopies(BareTask.CHUNK_BYTES / frame.length, frame).toArray(byte[][]::new));
+    for (BareTask put : all(folder)) {
+      assertThat(put.seconds((long) CHUNKS * BareTask.CHUNK_BYTES)).isPositive();
       File[] files = folder.toFile().listFiles();
       assertThat(files).as(put.name()).hasSize(3 * CHUNKS);
-      assertThat(files).allSatisfy(file -> assertThat(file).hasSize(BarePut.CHUNK_BYTES));
+      assertThat(files).allSatisfy(file -> assertThat(file).hasSize(BareTask.CHUNK_BYTES));
       assertThat(files[0]).hasBinaryContent(chunk);
 
       put.deleteFiles();
@@ -39,11 +39,25 @@ class BarePutTest {
   }
 
   @Test
+  void aGetReadsEachPreparedChunk(@TempDir Path folder) throws Exception {
+    BareGet get = new BareGet(new BareFiles(folder));
+    long bytes = (long) CHUNKS * BareTask.CHUNK_BYTES;
+    get.prepare(bytes);
+
+    assertThat(get.seconds(bytes)).isPositive();
+    assertThatThrownBy(() -> get.seconds(bytes + BareTask.CHUNK_BYTES))
+        .hasRootCauseMessage("the file ends before chunk " + CHUNKS);
+
+    get.deleteFiles();
+    assertThat(folder).isEmptyDirectory();
+  }
+
+  @Test
   void aFailedWriteEndsIt(@TempDir Path folder) {
-    for (BarePut put : all(folder.resolve("missing"))) {
-      assertThatThrownBy(() -> put.seconds((long) CHUNKS * BarePut.CHUNK_BYTES))
+    for (BareTask put : all(folder.resolve("missing"))) {
+      assertThatThrownBy(() -> put.seconds((long) CHUNKS * BareTask.CHUNK_BYTES))
           .isInstanceOf(IOException.class)
-          .hasMessageStartingWith("cannot write to ");
+          .hasMessageStartingWith("cannot use files in ");
     }
   }
 }

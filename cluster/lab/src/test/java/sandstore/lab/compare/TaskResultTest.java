@@ -58,7 +58,7 @@ final class TaskResultTest {
   @Test
   void theDiskAloneFollowsAPutAndLeavesNoFile() throws Exception {
     List<String> order = new ArrayList<>();
-    var put = new ComparisonTask("put", OperationKind.PUT, 1, BarePut.CHUNK_BYTES, 2);
+    var put = new ComparisonTask("put", OperationKind.PUT, 1, BareTask.CHUNK_BYTES, 2);
     var round =
         new ComparisonRound(
             new Canned("a", 1, order),

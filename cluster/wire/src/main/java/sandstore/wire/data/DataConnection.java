@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plain TCP connection that carries chunk bytes. A gRPC call controls it: a {@code
- * DataFrame} without data announces how many bytes follow here. The receiver reads only announced
- * bytes, so a link rule that stops the announcement also stops the bytes.
+ * A plain TCP connection that carries chunk bytes. A gRPC call controls it: a {@code DataFrame}
+ * without data announces how many bytes follow here. The receiver reads only announced bytes, so a
+ * link rule that stops the announcement also stops the bytes.
  *
  * <p>It serves one call at a time. If a call leaves announced bytes unread, the start of the next
  * call is unknown, and the connection is closed.
