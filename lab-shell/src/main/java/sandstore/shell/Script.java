@@ -47,9 +47,9 @@ final class Script {
     this.keepGoing = keepGoing;
   }
 
-  /** Runs lines as they arrive. */
+  /** Runs lines as they arrive. After the end it reads no line, because a pipe may stay open. */
   Script run(TextLines from) throws IOException {
-    for (String line = from.next(); line != null && !over; line = from.next()) {
+    for (String line = from.next(); line != null; line = over ? null : from.next()) {
       run(line, from.name(), from.number(), false);
     }
     return this;

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +73,24 @@ class ScriptTest {
     assertThat(ran).containsExactly("a");
     assertThat(script.commands()).isEqualTo(1);
     assertThat(script.status()).isZero();
+  }
+
+  @Test
+  void afterItsEndAScriptDoesNotWaitForAnOpenPipe() throws IOException {
+    InputStream openPipe =
+        new InputStream() {
+          @Override
+          public int read() {
+            throw new AssertionError("this read would wait");
+          }
+        };
+    for (String last : List.of("exit", "fails")) {
+      var lines = new ByteArrayInputStream(("a\n" + last + "\n").getBytes(UTF_8));
+      Script script =
+          script(false)
+              .run(new TextLines("standard input", new SequenceInputStream(lines, openPipe)));
+      assertThat(script.status()).isEqualTo(last.equals("exit") ? 0 : 1);
+    }
   }
 
   private static TextLines typed(String text) {
