@@ -23,7 +23,7 @@ final class GroupExecutor extends ThreadPoolExecutor {
 
   private final Set<String> groups = ConcurrentHashMap.newKeySet();
 
-  /** Is set while the thread is in {@link #runWithItsTasks}. */
+  /** Collects the tasks while the thread is in {@link #runWithItsTasks}. */
   private static final ThreadLocal<List<Runnable>> DEFERRED = new ThreadLocal<>();
 
   private GroupExecutor() {

@@ -134,8 +134,10 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
   }
 
   /**
-   * Readers ask the head of the chain first, so only its replica is worth the memory. Of a large
-   * file, only the beginning is: the rest would push all other files out of the page cache.
+   * Readers ask the head of the chain first, so only its replica is worth the memory. The head
+   * caches only the beginning of a large file, because the rest would push other files out. The
+   * position is an estimate from the stored length: it is too low for a short last chunk, a
+   * compressed chunk or a fragment.
    */
   static boolean isWorthCaching(NodeId sender, ChunkKey key, long length) {
     return !sender.isNode() && key.index() * length < CACHED_FILE_BYTES;

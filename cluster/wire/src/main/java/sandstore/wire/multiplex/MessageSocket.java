@@ -34,7 +34,7 @@ final class MessageSocket<T> extends NioSelectableChannelIoHandle<SocketChannel>
   /** gRPC has the same limit. A longer message breaks the connection. */
   static final int MAX_MESSAGE_BYTES = 4 << 20;
 
-  /** For example an AppendEntries and a heartbeat. */
+  /** With up to this many open calls, a caller sends its message itself. */
   private static final int FEW_CALLS = 2;
 
   private static final int FIRST_BUFFER_BYTES = 4 << 10;
@@ -86,9 +86,9 @@ final class MessageSocket<T> extends NioSelectableChannelIoHandle<SocketChannel>
 
   /**
    * Whether the calling thread should send a message itself. With many open calls, the network
-   * thread sends their messages together. It also does that for the messages that it makes itself.
+   * thread sends their messages in batches. It also batches its own messages.
    *
-   * @param openCalls the calls without a reply, with the one of this message
+   * @param openCalls the calls without a reply, including the call of this message
    */
   boolean prefersDirectSend(int openCalls) {
     return openCalls <= FEW_CALLS && !loop.inEventLoop();

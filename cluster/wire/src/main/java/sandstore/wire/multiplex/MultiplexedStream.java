@@ -36,7 +36,7 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   private final AtomicLong nextCheck = new AtomicLong(NEVER);
 
   private final long origin = System.nanoTime();
-  private final SocketRequest socketRequest;
+  private final LazyConnector connector;
 
   /** Carries the messages instead of the stream, once it is set. */
   private volatile @Nullable MessageSocket<TrunkReply> socket;
@@ -56,7 +56,7 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
     this.stream = stream;
     this.timer = timer;
     this.closeListener = closeListener;
-    this.socketRequest = new SocketRequest(connections, this::moveTo);
+    this.connector = new LazyConnector(connections, this::moveTo);
   }
 
   void open(Metadata headers) {
@@ -72,7 +72,7 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   /** Returns a new call number, unique on this stream. */
   long number() {
     long number = numbers.incrementAndGet();
-    socketRequest.onCall(number);
+    connector.onCall(number);
     return number;
   }
 
@@ -192,7 +192,7 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   public void onHeaders(Metadata headers) {
     requests.negotiate(headers);
     if (headers.containsKey(Headers.SOCKETS)) {
-      socketRequest.allow();
+      connector.allow();
     }
     accepted = true;
   }

@@ -12,8 +12,8 @@ import sandstore.wire.transport.DaemonThreads;
  * Gets a data connection for a stream that has carried some calls. So a starting node and a short
  * command do not pay for it. After a failure, it waits for twice as many calls. Thread-safe.
  */
-final class SocketRequest {
-  static final long FIRST_CALLS = 8;
+final class LazyConnector {
+  private static final long FIRST_CALLS = 8;
   private static final long NEVER = Long.MAX_VALUE;
   private static final ThreadFactory THREADS = new DaemonThreads("connect");
 
@@ -25,7 +25,7 @@ final class SocketRequest {
    * @param connections may block; returns null if no connection is available
    * @param onConnect runs at most once
    */
-  SocketRequest(
+  LazyConnector(
       Supplier<@Nullable DataConnection> connections, Consumer<DataConnection> onConnect) {
     this.connections = connections;
     this.onConnect = onConnect;
