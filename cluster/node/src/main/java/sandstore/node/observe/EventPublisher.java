@@ -1,6 +1,5 @@
 package sandstore.node.observe;
 
-import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -132,8 +131,7 @@ public final class EventPublisher implements EventReporter, Closeable {
    *
    * @param state describes the node now; called on the subscription's thread, without any lock
    */
-  public Closeable subscribe(
-      SubscribeRequest from, StreamObserver<Event> out, Supplier<NodeState> state) {
+  public Closeable subscribe(SubscribeRequest from, EventOutput out, Supplier<NodeState> state) {
     EventSubscriber subscriber = new EventSubscriber(this, out, () -> capture(state), queueLimit);
     synchronized (this) {
       // Under the lock, so that every event after this position is in the queue.

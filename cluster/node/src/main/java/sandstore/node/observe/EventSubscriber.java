@@ -1,7 +1,6 @@
 package sandstore.node.observe;
 
 import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -34,8 +33,8 @@ final class EventSubscriber implements Closeable {
   private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final EventPublisher publisher;
-  private final StreamObserver<Event> out;
-  private final @Nullable ServerCallStreamObserver<Event> call;
+  private final EventOutput out;
+  private final @Nullable ServerCallStreamObserver<?> call;
   private final Supplier<NodeState> state;
   private final int limit;
 
@@ -58,13 +57,12 @@ final class EventSubscriber implements Closeable {
   private long sentSequence; // the subscriber has all events up to this one
   private long stateSequence; // events up to this one may be in the last state that was sent
 
-  EventSubscriber(
-      EventPublisher publisher, StreamObserver<Event> out, Supplier<NodeState> state, int limit) {
+  EventSubscriber(EventPublisher publisher, EventOutput out, Supplier<NodeState> state, int limit) {
     this.publisher = publisher;
     this.out = out;
     this.state = state;
     this.limit = limit;
-    this.call = out instanceof ServerCallStreamObserver<Event> c ? c : null;
+    this.call = out.stream() instanceof ServerCallStreamObserver<?> c ? c : null;
     if (call != null) {
       call.setOnReadyHandler(this::wake);
       call.setOnCancelHandler(this::close);
@@ -127,23 +125,25 @@ final class EventSubscriber implements Closeable {
   private void run(SubscribeRequest from, long position) {
     try {
       begin(from, position);
+      flush();
       while (awaitWork()) {
-        Event next = poll(Long.MAX_VALUE);
-        if (next != null) {
+        for (Event next = poll(Long.MAX_VALUE); next != null; next = poll(Long.MAX_VALUE)) {
           send(next);
-        } else if (clearOverflow()) {
+        }
+        if (clearOverflow()) {
           restart();
         }
+        flush();
       }
       if (!isClosed()) {
-        out.onCompleted();
+        out.stream().onCompleted();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
       if (!isClosed()) {
         LOG.warn("an event stream failed", e);
-        out.onError(Failures.toStatus(e));
+        out.stream().onError(Failures.toStatus(e));
       }
     } finally {
       close();
@@ -203,8 +203,14 @@ final class EventSubscriber implements Closeable {
   }
 
   private void deliver(Event event) throws InterruptedException {
-    if (awaitReady()) {
-      out.onNext(event);
+    if (out.add(event)) {
+      flush();
+    }
+  }
+
+  private void flush() throws InterruptedException {
+    if (!out.isEmpty() && awaitReady()) {
+      out.flush();
       sentSinceLinger = true;
     }
   }

@@ -3,8 +3,10 @@ package sandstore.node.service;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
 import sandstore.node.journal.Journal;
+import sandstore.node.observe.EventOutput;
 import sandstore.node.observe.EventPublisher;
 import sandstore.proto.Event;
+import sandstore.proto.EventBatch;
 import sandstore.proto.LogRequest;
 import sandstore.proto.LogResponse;
 import sandstore.proto.NodeState;
@@ -31,7 +33,12 @@ public final class ObserveEndpoint extends ObserveServiceGrpc.ObserveServiceImpl
 
   @Override
   public void subscribe(SubscribeRequest request, StreamObserver<Event> to) {
-    var unused = publisher.subscribe(request, to, state);
+    var unused = publisher.subscribe(request, EventOutput.single(to), state);
+  }
+
+  @Override
+  public void subscribeBatches(SubscribeRequest request, StreamObserver<EventBatch> to) {
+    var unused = publisher.subscribe(request, EventOutput.batched(to), state);
   }
 
   @Override

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.node.disk.RingFile;
 import sandstore.proto.CommitAdvanced;
 import sandstore.proto.Event;
+import sandstore.proto.EventBatch;
 import sandstore.proto.NodeState;
 import sandstore.proto.SubscribeRequest;
 import sandstore.wire.NodeId;
@@ -66,14 +67,24 @@ class EventPublisherTest {
   private static final SubscribeRequest FROM_NOW = SubscribeRequest.getDefaultInstance();
 
   /** Reads along, folds, and checks that nothing is missing. */
-  private static class Reader implements StreamObserver<Event> {
+  private static class Reader implements StreamObserver<EventBatch> {
     final List<Event> events = Collections.synchronizedList(new ArrayList<>());
     volatile long upto;
     volatile long folded;
     volatile boolean completed;
+    final List<EventBatch> batches = new CopyOnWriteArrayList<>();
+
+    EventOutput output() {
+      return EventOutput.batched(this);
+    }
 
     @Override
-    public void onNext(Event e) {
+    public void onNext(EventBatch batch) {
+      batches.add(batch);
+      batch.getEventsList().forEach(this::read);
+    }
+
+    void read(Event e) {
       events.add(e);
       switch (e.getKindCase()) {
         case NODE_STATE -> {
@@ -124,7 +135,7 @@ class EventPublisherTest {
   void aSubscriptionFromNowBeginsWithTheState() {
     commit(eventPublisher, 3);
     Reader reader = new Reader();
-    eventPublisher.subscribe(FROM_NOW, reader, this::describe);
+    eventPublisher.subscribe(FROM_NOW, reader.output(), this::describe);
     await().until(() -> reader.upto == 3);
     commit(eventPublisher, 2);
     await().until(() -> reader.upto == 5);
@@ -142,7 +153,7 @@ class EventPublisherTest {
     Reader reader = new Reader();
     eventPublisher.subscribe(
         FROM_NOW,
-        reader,
+        reader.output(),
         () -> {
           commit(eventPublisher, 2);
           return describe();
@@ -163,7 +174,7 @@ class EventPublisherTest {
     commit(eventPublisher, 10);
     Reader reader = new Reader();
     reader.upto = 4;
-    eventPublisher.subscribe(after(5, 4), reader, this::describe);
+    eventPublisher.subscribe(after(5, 4), reader.output(), this::describe);
     await().until(() -> reader.kinds().contains(Event.KindCase.NODE_STATE));
     commit(eventPublisher, 1);
     await().until(() -> reader.upto == 11);
@@ -178,7 +189,7 @@ class EventPublisherTest {
         new EventPublisher(NODE, 6, RingFile.open(file, 1 << 20), System::currentTimeMillis);
     commit(next, 2);
     Reader reader = new Reader();
-    next.subscribe(after(5, 3), reader, this::describe);
+    next.subscribe(after(5, 3), reader.output(), this::describe);
     await().until(() -> reader.kinds().contains(Event.KindCase.NODE_STATE));
     assertThat(reader.events).extracting(Event::getSequence).containsExactly(1L, 2L, 2L);
     assertThat(EventLogFile.read(file))
@@ -194,7 +205,7 @@ class EventPublisherTest {
     commit(small, 500);
     Reader reader = new Reader();
     reader.upto = 1;
-    small.subscribe(after(5, 1), reader, this::describe);
+    small.subscribe(after(5, 1), reader.output(), this::describe);
     await().until(() -> reader.kinds().contains(Event.KindCase.NODE_STATE));
     assertThat(reader.events.get(0).getEventsLost().getFirst()).isEqualTo(2);
     assertThat(reader.events.get(0).getEventsLost().getLast()).isEqualTo(500);
@@ -210,8 +221,8 @@ class EventPublisherTest {
     Reader slow =
         new Reader() {
           @Override
-          public void onNext(Event e) {
-            super.onNext(e);
+          void read(Event e) {
+            super.read(e);
             try {
               go.await();
             } catch (InterruptedException interrupted) {
@@ -219,7 +230,7 @@ class EventPublisherTest {
             }
           }
         };
-    bounded.subscribe(FROM_NOW, slow, this::describe);
+    bounded.subscribe(FROM_NOW, slow.output(), this::describe);
     await().until(() -> slow.events.size() == 1);
     commit(bounded, 1000); // returns although the subscriber does not read
     go.countDown();
@@ -239,7 +250,8 @@ class EventPublisherTest {
     for (int i = 0; i < 10; i++) {
       Reader reader = new Reader();
       readers.add(reader);
-      eventPublisher.subscribe(i % 2 == 0 ? FROM_NOW : after(5, 0), reader, this::describe);
+      eventPublisher.subscribe(
+          i % 2 == 0 ? FROM_NOW : after(5, 0), reader.output(), this::describe);
     }
     for (Thread t : busy) {
       t.join();
@@ -250,9 +262,21 @@ class EventPublisherTest {
   }
 
   @Test
+  void waitingEventsShareMessagesOfLimitedSize() {
+    commit(eventPublisher, 2_000);
+    Reader reader = new Reader();
+    eventPublisher.subscribe(after(5, 0), reader.output(), this::describe);
+    await().until(() -> reader.kinds().contains(Event.KindCase.NODE_STATE));
+    assertThat(reader.events).hasSize(2_001);
+    assertThat(reader.batches)
+        .hasSizeBetween(2, 10)
+        .allMatch(batch -> batch.getSerializedSize() < 2 * EventOutput.BATCH_BYTES);
+  }
+
+  @Test
   void closingDeliversTheRestAndEndsTheStream() {
     Reader reader = new Reader();
-    eventPublisher.subscribe(FROM_NOW, reader, this::describe);
+    eventPublisher.subscribe(FROM_NOW, reader.output(), this::describe);
     commit(eventPublisher, 100);
     eventPublisher.close();
     await().until(() -> reader.completed);

@@ -51,7 +51,8 @@ class ObserverOverGrpcTest {
                 new ObserveServiceGrpc.ObserveServiceImplBase() {
                   @Override
                   public void subscribe(SubscribeRequest from, StreamObserver<Event> out) {
-                    eventPublisher.subscribe(from, out, NodeState::getDefaultInstance);
+                    eventPublisher.subscribe(
+                        from, EventOutput.single(out), NodeState::getDefaultInstance);
                   }
                 })
             .build()

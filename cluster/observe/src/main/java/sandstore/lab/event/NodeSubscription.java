@@ -11,9 +11,11 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Event;
+import sandstore.proto.EventBatch;
 import sandstore.proto.ObserveServiceGrpc.ObserveServiceStub;
 import sandstore.proto.PositionRequest;
 import sandstore.proto.PositionResponse;
@@ -24,7 +26,7 @@ import sandstore.proto.SubscribeRequest;
  * process runs, it resumes after the last received event.
  */
 public final class NodeSubscription {
-  /** The maximum number of events of one node that are received but not yet folded. */
+  /** With this many events that are received but not yet folded, the next batch must wait. */
   private static final int WINDOW = 2048;
 
   private static final long PAUSE_MILLIS = 20;
@@ -128,7 +130,7 @@ public final class NodeSubscription {
             .setAfterSequence(last)
             .setDeferrable(true)
             .build();
-    node.subscribe(from, new Stream());
+    node.subscribeBatches(from, new Stream());
   }
 
   private void retryOrEnd() {
@@ -147,20 +149,37 @@ public final class NodeSubscription {
     }
   }
 
-  private final class Stream implements ClientResponseObserver<SubscribeRequest, Event> {
+  private final class Stream implements ClientResponseObserver<SubscribeRequest, EventBatch> {
     private @Nullable ClientCallStreamObserver<SubscribeRequest> call;
+
+    private final AtomicInteger unfolded = new AtomicInteger();
 
     @Override
     public void beforeStart(ClientCallStreamObserver<SubscribeRequest> started) {
       call = started;
-      started.disableAutoRequestWithInitial(WINDOW);
+      started.disableAutoRequestWithInitial(1);
     }
 
     @Override
-    public void onNext(Event event) {
+    public void onNext(EventBatch batch) {
       ClientCallStreamObserver<SubscribeRequest> open = Objects.requireNonNull(call);
-      feed.submit(event, () -> open.request(1));
-      last = Math.max(last, event.getSequence());
+      int count = batch.getEventsCount();
+      boolean full = unfolded.addAndGet(count) >= WINDOW;
+      Runnable folded =
+          () -> {
+            unfolded.addAndGet(-count);
+            if (full) {
+              open.request(1);
+            }
+          };
+      for (int i = 0; i < count; i++) {
+        Event event = batch.getEvents(i);
+        feed.submit(event, i == count - 1 ? folded : () -> {});
+        last = Math.max(last, event.getSequence());
+      }
+      if (!full) {
+        open.request(1);
+      }
       Map<Long, CompletableFuture<Void>> received = awaited.headMap(last, true);
       received.values().forEach(future -> future.complete(null));
       received.clear();

@@ -16,11 +16,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.view.ClusterView;
-import sandstore.proto.Event;
+import sandstore.proto.EventBatch;
 import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.PositionRequest;
 import sandstore.proto.PositionResponse;
@@ -30,7 +31,7 @@ import sandstore.proto.SubscribeRequest;
 final class NodeSubscriptionTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 
-  private final CompletableFuture<StreamObserver<Event>> reader = new CompletableFuture<>();
+  private final CompletableFuture<StreamObserver<EventBatch>> reader = new CompletableFuture<>();
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final EventFeed feed =
       new EventFeed(ClusterView.EMPTY, (view, event) -> view, new ViewListeners());
@@ -44,7 +45,7 @@ final class NodeSubscriptionTest {
   /** A node whose events come from the test. */
   private final class Node extends ObserveServiceGrpc.ObserveServiceImplBase {
     @Override
-    public void subscribe(SubscribeRequest request, StreamObserver<Event> to) {
+    public void subscribeBatches(SubscribeRequest request, StreamObserver<EventBatch> to) {
       reader.complete(to);
     }
 
@@ -83,7 +84,24 @@ final class NodeSubscriptionTest {
   }
 
   private void tell(long sequence) throws Exception {
-    reader.get(60, TimeUnit.SECONDS).onNext(Event.newBuilder().setSequence(sequence).build());
+    tell(sequence, sequence);
+  }
+
+  private void tell(long first, long last) throws Exception {
+    EventBatch.Builder batch = EventBatch.newBuilder();
+    LongStream.rangeClosed(first, last).forEach(n -> batch.addEventsBuilder().setSequence(n));
+    reader.get(60, TimeUnit.SECONDS).onNext(batch.build());
+  }
+
+  @Test
+  void continuesAfterBatchesThatFillTheWindow() throws Exception {
+    tell(1, 5_000);
+    tell(5_001, 10_000);
+    tell(10_001);
+    position = 10_001;
+    nodeSubscription.caughtUp(LONG, Duration.ZERO).get(60, TimeUnit.SECONDS);
+    feed.settle(LONG);
+    assertThat(feed.log().last()).isEqualTo(10_001);
   }
 
   @Test
