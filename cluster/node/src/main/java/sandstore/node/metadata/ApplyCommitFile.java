@@ -145,11 +145,12 @@ final class ApplyCommitFile {
 
   /** The file that a write to this path replaces; null if there is none. */
   static @Nullable FileVersion current(NamespaceDraft draft, CheckedPath path) {
-    if (path.isRoot() || draft.tree.find(path) instanceof Folder) {
+    Inode found = draft.tree.find(path);
+    if (found instanceof Folder) {
       throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, "is a folder: " + path);
     }
     draft.tree.requireFolder(path.parent());
-    return draft.tree.find(path) instanceof FileVersion file ? file : null;
+    return found instanceof FileVersion file ? file : null;
   }
 
   /** Etag 0 means "no file", in the request and in the failure. */

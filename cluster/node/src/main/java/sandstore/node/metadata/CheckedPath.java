@@ -74,8 +74,10 @@ record CheckedPath(List<String> names) {
     if (name.equals(".") || name.equals("..")) {
       throw badPath("a path has no . or ..", path);
     }
-    if (!name.codePoints().allMatch(ObjectKeys::isAllowedInName)) {
-      throw badPath("a name has no control characters", path);
+    for (int at = 0; at < name.length(); at = name.offsetByCodePoints(at, 1)) {
+      if (!ObjectKeys.isAllowedInName(name.codePointAt(at))) {
+        throw badPath("a name has no control characters", path);
+      }
     }
     int bytes = utf8Bytes(name);
     if (bytes > MAX_NAME_BYTES) {

@@ -159,7 +159,7 @@ record FolderTree(Folder root, long folders, long hash) {
   FolderTree with(CheckedPath path, Inode inode) {
     Folder parent = requireFolder(path.parent());
     Inode before = parent.entries().get(path.name());
-    FolderTree next = linked(path, inode);
+    FolderTree next = linked(path, parent, before, inode);
     Tally tally = new Tally();
     tally.add(inode);
     if (before != null) {
@@ -181,13 +181,16 @@ record FolderTree(Folder root, long folders, long hash) {
 
   /** Moves a file or folder to a path that must be free. Nothing below it is copied. */
   FolderTree moved(CheckedPath from, CheckedPath to) {
-    return unlinked(from).linked(to, require(from));
+    FolderTree without = unlinked(from);
+    return without.linked(to, without.requireFolder(to.parent()), without.find(to), require(from));
   }
 
-  /** Binds a name to an inode. It does not update the folder count. */
-  private FolderTree linked(CheckedPath path, Inode inode) {
-    Folder parent = requireFolder(path.parent());
-    Inode before = parent.entries().get(path.name());
+  /**
+   * Binds a name to an inode. It does not update the folder count.
+   *
+   * @param before the inode that has the name now; null if there is none
+   */
+  private FolderTree linked(CheckedPath path, Folder parent, @Nullable Inode before, Inode inode) {
     if (before == null && parent.entries().size() >= MAX_ENTRIES) {
       throw new DefiniteFailure(
           Failure.Code.NO_SPACE,
@@ -195,7 +198,7 @@ record FolderTree(Folder root, long folders, long hash) {
     }
     long old = before == null ? 0 : StateHash.entry(parent.id(), path.name(), before.id());
     return new FolderTree(
-        copy(root, path, 0, parent.with(path.name(), inode)),
+        copy(root, path, 0, parent.replacing(path.name(), before, inode)),
         folders,
         hash - old + StateHash.entry(parent.id(), path.name(), inode.id()));
   }
@@ -222,7 +225,7 @@ record FolderTree(Folder root, long folders, long hash) {
     if (!(at.entries().get(name) instanceof Folder next)) {
       throw new IllegalStateException("no folder on the way to " + path);
     }
-    return at.with(name, copy(next, path, depth + 1, parent));
+    return at.replacing(name, next, copy(next, path, depth + 1, parent));
   }
 
   /** All files at or below an inode, in order of path. */

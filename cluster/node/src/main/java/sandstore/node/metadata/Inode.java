@@ -72,7 +72,12 @@ sealed interface Inode {
     }
 
     Folder with(String name, Inode child) {
-      return changed(entries.with(name, child), entries.get(name), child);
+      return replacing(name, entries.get(name), child);
+    }
+
+    /** Like {@link #with}, for a caller that knows the old entry; null if there is none. */
+    Folder replacing(String name, @Nullable Inode old, Inode child) {
+      return changed(entries.with(name, child), old, child);
     }
 
     Folder without(String name) {

@@ -103,7 +103,13 @@ public record ClusterView(
 
   /** The running node that believes it leads, in the highest term. */
   public Optional<NodeView> leader() {
-    return leaders().stream().max(Comparator.comparingLong(NodeView::term));
+    NodeView best = null; // a loop, because each event asks for the leader
+    for (NodeView node : nodes.values()) {
+      if (node.alive() && node.leads() && (best == null || node.term() > best.term())) {
+        best = node;
+      }
+    }
+    return Optional.ofNullable(best);
   }
 
   /** All running nodes that believe they lead. */

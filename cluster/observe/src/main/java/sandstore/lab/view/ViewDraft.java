@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.wire.NodeId;
@@ -107,7 +108,7 @@ final class ViewDraft {
   ClusterView view() {
     touched.forEach((id, draft) -> nodes.put(id, draft.view()));
     ClusterView after = build();
-    if (leadership(before).equals(leadership(after))) {
+    if (isSameLeadership(before.leader().orElse(null), after.leader().orElse(null))) {
       return after;
     }
     forgetCounts();
@@ -153,7 +154,10 @@ final class ViewDraft {
     return !work.what().startsWith("scrub") && !by.leads();
   }
 
-  private static String leadership(ClusterView view) {
-    return view.leader().map(n -> n.id() + " " + n.incarnation() + " " + n.term()).orElse("");
+  private static boolean isSameLeadership(@Nullable NodeView a, @Nullable NodeView b) {
+    if (a == null || b == null) {
+      return a == null && b == null;
+    }
+    return a.id().equals(b.id()) && a.incarnation() == b.incarnation() && a.term() == b.term();
   }
 }
