@@ -1,6 +1,9 @@
 package sandstore.node;
 
+import com.google.common.collect.Lists;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -10,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.journal.Journal;
+import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.Namespace.Effect;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.repair.ReplicaDifferences;
@@ -33,6 +37,9 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
 
   private static final String UNREFERENCED = "no version refers to it";
   private static final long EMPTY_EVERY_MILLIS = 10_000;
+
+  /** New chunks wait while a group goes to the trash, so a group is small. */
+  private static final int CHUNKS_PER_FORCE = 32;
 
   private final NodeId self;
   private final EventReporter reporter;
@@ -65,7 +72,9 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
   public void accept(Effect effect) {
     reporter.report(event(effect)); // before the events of the chunks
     if (effect instanceof Effect.Garbage garbage) {
-      garbage.chunks().forEach(id -> janitor.execute(() -> trash(id)));
+      for (List<ChunkId> ids : Lists.partition(garbage.chunks(), CHUNKS_PER_FORCE)) {
+        janitor.execute(() -> run("move chunks to the trash", () -> trash(ids)));
+      }
     } else if (effect instanceof Effect.Placed placed) {
       ChunkKey chunk = ChunkKey.of(placed.chunk());
       List<NodeId> nodes =
@@ -154,20 +163,18 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
   }
 
   /** A restart applies old entries again, so only the current namespace decides. */
-  private void trash(ChunkId id) {
-    ChunkKey chunk = ChunkKey.of(id);
-    run(
-        "trash " + chunk,
-        () -> {
-          if (!journal.join().readLocal().namespace().isReferenced(id)) {
-            for (ChunkKey part : chunks.parts(chunk)) {
-              chunks.trash(part, UNREFERENCED);
-              chunks.dropQuarantined(part, UNREFERENCED);
-              differences.removed(part);
-            }
-            differences.forget(chunk);
-          }
-        });
+  private void trash(List<ChunkId> ids) {
+    Namespace namespace = journal.join().readLocal().namespace();
+    List<ChunkKey> garbage =
+        ids.stream().filter(id -> !namespace.isReferenced(id)).map(ChunkKey::of).toList();
+    Set<ChunkKey> parts = new LinkedHashSet<>();
+    garbage.forEach(chunk -> parts.addAll(chunks.parts(chunk)));
+    chunks.trash(parts, UNREFERENCED);
+    for (ChunkKey part : parts) {
+      chunks.dropQuarantined(part, UNREFERENCED);
+      differences.removed(part);
+    }
+    garbage.forEach(differences::forget);
   }
 
   /** After a failure the files stay. The garbage collector finds the chunks again. */

@@ -111,8 +111,14 @@ final class ChunkFiles {
     move(key, to, quarantine);
   }
 
-  void moveToTrash(ChunkKey key) throws IOException {
-    move(key, trashPath(key), trash);
+  void renameToTrash(ChunkKey key) throws IOException {
+    disk.rename(path(key), trashPath(key));
+  }
+
+  /** Makes the earlier calls of {@link #renameToTrash} durable. */
+  void forceTrash() throws IOException {
+    disk.forceFolder(trash);
+    disk.forceFolder(folder);
   }
 
   private void move(ChunkKey key, Path to, Path toFolder) throws IOException {

@@ -3,6 +3,9 @@ package sandstore.node.chunk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -400,18 +403,39 @@ public final class ChunkStore {
    * @return false if the chunk was not stored here
    */
   public boolean trash(ChunkKey key, String reason) {
+    return trash(List.of(key), reason) == 1;
+  }
+
+  /**
+   * Moves distinct chunks to the trash, with one force for all.
+   *
+   * @return how many of them were stored here
+   * @throws DefiniteFailure {@code DISK_FAILED}; some chunks may be in the trash
+   */
+  public int trash(Collection<ChunkKey> keys, String reason) {
     synchronized (files.names) {
-      @Nullable StoredChunk chunk = inventory.find(key);
-      if (chunk == null) {
-        return false;
-      }
+      List<StoredChunk> moved = new ArrayList<>();
+      int trashed = 0;
       try {
-        files.moveToTrash(key);
+        for (ChunkKey key : keys) {
+          @Nullable StoredChunk chunk = inventory.find(key);
+          if (chunk != null) {
+            files.renameToTrash(key);
+            moved.add(chunk);
+          }
+        }
+        if (!moved.isEmpty()) {
+          files.forceTrash();
+        }
       } catch (IOException e) {
-        throw failures.failed(files.path(key), "trash", e);
+        throw failures.failed(files.folder, "trash", e);
+      } finally {
+        for (StoredChunk chunk : moved) {
+          trashFolder.add(chunk.key());
+          trashed += inventory.trashed(chunk, reason) ? 1 : 0;
+        }
       }
-      trashFolder.add(key);
-      return inventory.trashed(chunk, reason);
+      return trashed;
     }
   }
 
