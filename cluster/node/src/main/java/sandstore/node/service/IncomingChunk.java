@@ -72,7 +72,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
     this.caller = caller;
     caller.disableAutoRequest();
     caller.setOnCancelHandler(() -> {}); // gRPC also calls onError
-    caller.request(WINDOW_FRAMES);
+    caller.request(1 + WINDOW_FRAMES); // the header comes first
   }
 
   private interface Step {
@@ -102,8 +102,10 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
             begin(frame.getHeader());
           } else {
             receive(frame.getData());
+            if (received < length) {
+              caller.request(1);
+            }
           }
-          caller.request(1);
         });
   }
 

@@ -73,6 +73,8 @@ public final class ChunkSender {
   /** Whether the data connection broke while the call was running. */
   private boolean broken;
 
+  private boolean halfClosed;
+  private long chunkLength = -1;
   private long announcedEnd;
   private long sentEnd;
   private boolean allSent = true;
@@ -165,7 +167,7 @@ public final class ChunkSender {
     }
     long until = System.nanoTime() + timeout.toNanos();
     synchronized (monitor) {
-      while (!closed && !call.isReady()) {
+      while (!closed && !halfClosed && !call.isReady()) {
         if (isHeld()) {
           until = System.nanoTime() + timeout.toNanos();
         } else if (System.nanoTime() - until >= 0) {
@@ -194,6 +196,7 @@ public final class ChunkSender {
 
   /** Sends the first frame. */
   public void send(WriteHeader header) {
+    chunkLength = header.getLength();
     WriteHeader.Builder builder = header.toBuilder().clearConduit();
     if (connection != null) {
       builder.setConduit(connection.id());
@@ -213,6 +216,9 @@ public final class ChunkSender {
       var frames = DataFrame.newBuilder().setOffset(offset).setLength(length);
       send(WriteFrame.newBuilder().setData(frames.addAllPartCrc32C(crc32cs)).build());
       announcedEnd = offset + length;
+      if (announcedEnd == chunkLength) {
+        halfClose(); // now, so that it travels with the announcement
+      }
     }
   }
 
@@ -283,11 +289,18 @@ public final class ChunkSender {
     }
   }
 
-  /** Signals that no frame follows. */
+  /** Signals that all frames were sent. */
   public void finish() {
     if (!finished && !isOver()) {
       finished = true;
       finishedNanos = System.nanoTime();
+      halfClose();
+    }
+  }
+
+  private void halfClose() {
+    if (!halfClosed && !isOver()) {
+      halfClosed = true;
       call.halfClose();
     }
   }
