@@ -152,7 +152,7 @@ final class RaftLogStorage implements LogStorage {
     if (!change(() -> log.append(records))) {
       return 0;
     }
-    records.forEach(recent::add);
+    recent.add(records);
     bytesAppended.addAndGet(bytes);
     long first = records.get(0).index();
     events.appended(log, first, first + records.size() - 1, summaries(entries, bytes));

@@ -1,5 +1,6 @@
 package sandstore.node.raft;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +16,35 @@ final class RecentEntries {
 
   private final Map<Long, RecordLog.Entry> entries = new ConcurrentHashMap<>();
 
-  /** Adds the next entry of the log. A large one stays only while it is the last. */
-  void add(RecordLog.Entry entry) {
-    entries.put(entry.index(), entry);
-    entries.remove(entry.index() - MAX_ENTRIES);
-    RecordLog.Entry previous = get(entry.index() - 1);
-    if (previous != null && previous.payload().length > MAX_ENTRY_BYTES) {
-      entries.remove(previous.index());
+  // The last indexes of the two newest batches.
+  private long lastEnd;
+  private long previousEnd;
+
+  /**
+   * Adds the next entries of the log. A large entry stays only while it ends one of the two newest
+   * batches. The network thread needs the entry before a batch to send that batch, and must not
+   * wait for the disk.
+   *
+   * @param batch not empty
+   */
+  void add(List<RecordLog.Entry> batch) {
+    long end = batch.get(batch.size() - 1).index();
+    for (RecordLog.Entry entry : batch) {
+      if (entry.index() == end || !isLarge(entry)) {
+        entries.put(entry.index(), entry);
+      }
+      entries.remove(entry.index() - MAX_ENTRIES);
     }
+    RecordLog.Entry old = get(previousEnd);
+    if (old != null && isLarge(old)) {
+      entries.remove(previousEnd);
+    }
+    previousEnd = lastEnd;
+    lastEnd = end;
+  }
+
+  private static boolean isLarge(RecordLog.Entry entry) {
+    return entry.payload().length > MAX_ENTRY_BYTES;
   }
 
   RecordLog.@Nullable Entry get(long index) {
@@ -32,5 +54,7 @@ final class RecentEntries {
   /** Call it before the log loses its last entries. */
   void clear() {
     entries.clear();
+    lastEnd = 0;
+    previousEnd = 0;
   }
 }

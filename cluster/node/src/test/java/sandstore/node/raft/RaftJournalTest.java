@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.core.NodeLocks;
+import com.google.common.collect.MoreCollectors;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +91,34 @@ class RaftJournalTest {
               Group.openSession(leader);
               return leader.senders.contains(Thread.currentThread());
             });
+  }
+
+  @Test
+  void proposalsTakeTheQueueInOrderWhileTheLockIsHeld() throws IOException {
+    start(3);
+    group.member(1).journal.elect();
+    Group.Member leader = group.awaitLeader();
+    long session = Group.openSession(leader);
+    Lock lock =
+        NodeLocks.writeLock(
+            NodeManager.getInstance().getAllNodes().stream()
+                .filter(Node::isLeader)
+                .collect(MoreCollectors.onlyElement()));
+    List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
+    lock.lock();
+    try {
+      leader.senders.clear();
+      outcomes.add(leader.journal.propose(Group.makeFolder(session, 1)));
+      outcomes.add(leader.journal.propose(Group.makeFolder(session, 2)));
+      assertThat(leader.senders).doesNotContain(Thread.currentThread());
+      assertThat(outcomes).noneMatch(CompletableFuture::isDone);
+    } finally {
+      lock.unlock();
+    }
+    outcomes.add(leader.journal.propose(Group.makeFolder(session, 3)));
+    assertThat(outcomes.stream().map(outcome -> outcome.join().index()))
+        .containsExactly(session + 1, session + 2, session + 3);
+    group.awaitAgreement();
   }
 
   @Test
