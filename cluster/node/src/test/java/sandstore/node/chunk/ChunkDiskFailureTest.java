@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.ChunkKey;
 
 class ChunkDiskFailureTest {
   @TempDir Path home;
@@ -76,6 +78,16 @@ class ChunkDiskFailureTest {
     nothingIsLeft();
     assertThat(bench.kinds()).contains(KindCase.DISK_FAILED);
     bench.put(Bench.KEY, bytes);
+  }
+
+  @Test
+  void afterAFailedRenameOnlyTheEarlierChunksAreInTheTrash() {
+    List<ChunkKey> keys = List.of(Bench.key(1), Bench.key(2), Bench.key(3));
+    keys.forEach(key -> bench.put(key, bytes));
+    bench.disk.failing = "rename chunks/" + Bench.key(2);
+    assertThatThrownBy(() -> bench.store.trash(keys, "unused")).isInstanceOf(DefiniteFailure.class);
+    assertThat(bench.store.stored()).containsExactly(Bench.key(2), Bench.key(3));
+    assertThat(bench.file(Bench.key(1))).doesNotExist();
   }
 
   @Test

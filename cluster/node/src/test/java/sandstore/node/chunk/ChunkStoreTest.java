@@ -69,6 +69,22 @@ class ChunkStoreTest {
   }
 
   @Test
+  void aGroupGoesToTheTrashWithOneForceOfEachFolder() {
+    bench.put(Bench.key(1), Bench.bytes(10, 1));
+    bench.put(Bench.key(2), Bench.bytes(10, 2));
+    bench.disk.trace.clear();
+    assertThat(bench.store.trash(List.of(Bench.key(1), Bench.key(9), Bench.key(2)), "unused"))
+        .isEqualTo(2);
+    assertThat(bench.disk.trace)
+        .containsExactly(
+            "rename chunks/00000000000000ab-1-0 to trash/00000000000000ab-1-0",
+            "rename chunks/00000000000000ab-2-0 to trash/00000000000000ab-2-0",
+            "forceFolder trash",
+            "forceFolder chunks");
+    assertThat(bench.kinds()).endsWith(KindCase.CHUNK_TRASHED, KindCase.CHUNK_TRASHED);
+  }
+
+  @Test
   void aStartClearsTemporariesAndKeepsTheRest() throws IOException {
     byte[] bytes = Bench.bytes(200_000, 1);
     bench.put(Bench.KEY, bytes);
