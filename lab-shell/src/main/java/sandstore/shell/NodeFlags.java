@@ -77,7 +77,6 @@ final class NodeFlags {
       flags.add("-Xshare:auto");
       flags.add("-XX:SharedArchiveFile=" + archive);
       // Load the archive at its preferred address if that is free. Moving it costs 0.2 s.
-      
       flags.add("-XX:ArchiveRelocationMode=0");
       flags.add("-Xlog:disable");
       flags.add("-Xlog:all=error:stderr");
