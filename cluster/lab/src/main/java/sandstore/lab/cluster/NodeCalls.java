@@ -95,7 +95,7 @@ public final class NodeCalls {
     return withTimeout(FaultServiceGrpc.newBlockingStub(channels.free(node)), timeout);
   }
 
-  MemberServiceGrpc.MemberServiceBlockingStub members(NodeId node, Duration timeout) {
+  public MemberServiceGrpc.MemberServiceBlockingStub members(NodeId node, Duration timeout) {
     return withTimeout(MemberServiceGrpc.newBlockingStub(channels.free(node)), timeout);
   }
 

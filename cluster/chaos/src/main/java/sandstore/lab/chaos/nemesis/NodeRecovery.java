@@ -9,8 +9,8 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 
 /**
- * Brings all nodes back with ordinary commands. It also makes a node a voter again if its rejoin
- * failed because there was no majority.
+ * Brings all nodes back with ordinary commands. It also adds a node to Raft's group again if its
+ * rejoin or its removal stopped halfway.
  */
 public final class NodeRecovery {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
@@ -21,7 +21,7 @@ public final class NodeRecovery {
    * Retries until the cluster has recovered or the time is over. This ends faults that could not
    * end on schedule because of another fault.
    *
-   * @return whether all nodes run, one leads, and the set of voters is full
+   * @return whether all nodes run and get the log, one leads, and the set of voters is full
    */
   public static boolean recover(Lab lab, Cluster cluster, Duration within)
       throws InterruptedException {
@@ -41,20 +41,23 @@ public final class NodeRecovery {
       case PAUSED -> List.of("resume ");
       case QUARANTINED -> List.of("stop ", "wipe ", "start ");
       case STARTING -> List.of();
-      case RUNNING ->
-          allVote(view) || view.voters().contains(node.id()) ? List.of() : List.of("member add ");
+      case RUNNING -> needsJoin(view, node) ? List.of("member add ") : List.of();
     };
   }
 
-  private static boolean allVote(ClusterView view) {
-    return view.leader().isEmpty()
-        || view.voters().isEmpty()
-        || view.voters().size() >= Math.min(ClusterSpec.maxVoters(), view.nodes().size());
+  /** Whether the node gets no log, or could take a free vote. */
+  private static boolean needsJoin(ClusterView view, NodeView node) {
+    NodeView leader = view.leader().orElse(null);
+    if (leader == null || leader.voters().isEmpty() || leader.voters().contains(node.id())) {
+      return false;
+    }
+    return !leader.learners().contains(node.id())
+        || leader.voters().size() < ClusterSpec.maxVoters();
   }
 
   private static boolean recovered(ClusterView view) {
     return view.leader().isPresent()
-        && allVote(view)
-        && view.nodes().values().stream().allMatch(n -> n.process() == NodeView.Process.RUNNING);
+        && view.nodes().values().stream()
+            .allMatch(n -> n.process() == NodeView.Process.RUNNING && !needsJoin(view, n));
   }
 }
