@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.awaitility.Awaitility;
@@ -91,6 +92,17 @@ class WatchTest {
     await().untilAsserted(() -> assertThat(screen()).contains(text));
   }
 
+  /** A failure shows the screen and where the prompt waits. */
+  private void exits() throws IOException {
+    types("exit\r");
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(prompt.isAlive())
+                    .as(() -> screen() + Arrays.toString(prompt.getStackTrace()))
+                    .isFalse());
+  }
+
   @Test
   void aViewIsEnteredAndLeftAndThePromptIsAsItWas() throws IOException {
     Attributes before = new Attributes(terminal.getAttributes());
@@ -108,8 +120,7 @@ class WatchTest {
     await()
         .untilAsserted(
             () -> assertThat(terminal.getAttributes().toString()).isEqualTo(before.toString()));
-    types("exit\r");
-    await().untilAsserted(() -> assertThat(prompt.isAlive()).isFalse());
+    exits();
   }
 
   @Test
@@ -125,8 +136,7 @@ class WatchTest {
     types("q");
     sees("lab >");
     assertThat(home.resolve("history")).content().contains("help doctor");
-    types("exit\r");
-    await().untilAsserted(() -> assertThat(prompt.isAlive()).isFalse());
+    exits();
   }
 
   @Test
@@ -154,8 +164,7 @@ class WatchTest {
     await().untilAsserted(() -> assertThat(screen()).doesNotContain("Esc closes"));
     types("q");
     sees("sums 2/2 > up raft");
-    types("exit\r");
-    await().untilAsserted(() -> assertThat(prompt.isAlive()).isFalse());
+    exits();
   }
 
   @Test
@@ -172,8 +181,7 @@ class WatchTest {
     sees("No cluster is up.");
     types("q");
     await().untilAsserted(() -> assertThat(screen()).contains("lab >"));
-    types("exit\r");
-    await().untilAsserted(() -> assertThat(prompt.isAlive()).isFalse());
+    exits();
   }
 
   @Test

@@ -32,6 +32,7 @@ public final class CheckEvaluator {
   /** The expressions in the screen's prose. */
   private final Map<String, ValueWatch> values = new LinkedHashMap<>();
 
+  private final Lesson.Screen screen;
   private final JobStates jobs;
   private final PassWriter writer;
   private ClusterView latest;
@@ -47,6 +48,7 @@ public final class CheckEvaluator {
   public CheckEvaluator(Lesson.Screen screen, ClusterView begin, JobStates jobs, PassWriter writer)
       throws ConditionException {
     this.jobs = n -> recorded(n, jobs.job(n));
+    this.screen = screen;
     this.writer = writer;
     this.latest = begin;
     this.order = begin.order();
@@ -65,6 +67,10 @@ public final class CheckEvaluator {
         continue; // the linter reports it; the text reads as it does without a cluster
       }
     }
+  }
+
+  Lesson.Screen screen() {
+    return screen;
   }
 
   private JobState recorded(long number, JobState state) {

@@ -5,8 +5,8 @@ import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 
 /**
- * Where the learner is in a lesson. Only one thread changes it; other threads may read single
- * values.
+ * Where the learner is in a lesson. Only one thread changes it. Other threads may read single
+ * values; for more than one, they take a {@link #copy}.
  */
 final class LessonPosition {
   private final Lesson lesson;
@@ -28,6 +28,16 @@ final class LessonPosition {
   LessonPosition(Lesson lesson, int screen) {
     this.lesson = lesson;
     this.screen = screen < lesson.screens().size() ? screen : 0;
+  }
+
+  /** The position at this moment. Its part belongs to its screen. */
+  synchronized LessonPosition copy() {
+    LessonPosition copy = new LessonPosition(lesson, screen);
+    copy.part = part;
+    copy.back = back;
+    copy.over = over;
+    copy.stopped = stopped;
+    return copy;
   }
 
   Lesson lesson() {
@@ -77,7 +87,7 @@ final class LessonPosition {
   }
 
   /** Moves to the beginning of a screen. */
-  void begin(int which) {
+  synchronized void begin(int which) {
     part = 0;
     line = 0;
     screen = which;
@@ -96,12 +106,12 @@ final class LessonPosition {
     return stopped;
   }
 
-  void nextPart() {
+  synchronized void nextPart() {
     part++;
     line = 0;
   }
 
-  void finish() {
+  synchronized void finish() {
     over = true;
   }
 

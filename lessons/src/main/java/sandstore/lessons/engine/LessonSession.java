@@ -340,9 +340,12 @@ public final class LessonSession implements SessionExtension {
 
   /** The question that is open, if there is one. */
   private Optional<ScreenPart.Question> openQuestion() {
-    return position
-        .current(ScreenPart.Question.class)
-        .filter(q -> checks.present().filter(e -> e.isOpen(q.id())).isPresent());
+    return openQuestion(position.copy());
+  }
+
+  private Optional<ScreenPart.Question> openQuestion(LessonPosition at) {
+    return at.current(ScreenPart.Question.class)
+        .filter(q -> checks.at(at).filter(e -> e.isOpen(q.id())).isPresent());
   }
 
   /** The question or task that is open; empty at the end of a screen. */
@@ -370,12 +373,17 @@ public final class LessonSession implements SessionExtension {
 
   @Override
   public String position() {
-    return position.words(openQuestion().isPresent());
+    return words(position.copy());
+  }
+
+  private String words(LessonPosition at) {
+    return at.words(openQuestion(at).isPresent());
   }
 
   @Override
   public SidePanel sidePanel() {
-    return new SidePanelWriter(player).write(position());
+    LessonPosition at = position.copy();
+    return new SidePanelWriter(player, at).write(words(at));
   }
 
   @Override
@@ -383,8 +391,9 @@ public final class LessonSession implements SessionExtension {
     if (!audience.isPresent()) {
       return List.of();
     }
-    int screen = position.screen();
-    Optional<String> open = openQuestion().map(ScreenPart.Question::id);
+    LessonPosition at = position.copy();
+    int screen = at.screen();
+    Optional<String> open = openQuestion(at).map(ScreenPart.Question::id);
     List<ClassPoll> polls = new ArrayList<>();
     for (var question : Iterables.filter(values.shown(screen), ScreenPart.Question.class)) {
       if (open.equals(Optional.of(question.id()))) {

@@ -135,13 +135,25 @@ final class ScreenChecks {
   }
 
   /** Empty before the first screen has begun. */
-  Optional<CheckEvaluator> present() {
+  private Optional<CheckEvaluator> present() {
     return Optional.ofNullable(listener).map(CheckListener::evaluator);
+  }
+
+  /**
+   * The checks of the screen at this position. Empty if they do not run: the position and the
+   * checks change one after the other.
+   */
+  Optional<CheckEvaluator> at(LessonPosition position) {
+    return present().filter(evaluator -> evaluator.screen().equals(position.now()));
   }
 
   /** The mistake that keeps the learner from finishing this task as planned. */
   Optional<String> stuck(ScreenPart.Task task) {
-    return present().filter(e -> !e.done(task.id())).flatMap(e -> e.stuck(task.id()));
+    return present().flatMap(evaluator -> stuck(evaluator, task));
+  }
+
+  static Optional<String> stuck(CheckEvaluator evaluator, ScreenPart.Task task) {
+    return evaluator.done(task.id()) ? Optional.empty() : evaluator.stuck(task.id());
   }
 
   /** Waits a moment for the ticks of a task that events have completed. */

@@ -18,6 +18,7 @@ import sandstore.lessons.script.ScreenPart;
 final class SidePanelWriter {
   private final LessonPlayer player;
   private final LessonPosition position;
+  private final Optional<CheckEvaluator> evaluator;
   private final Lesson lesson;
 
   private final List<Piece> pieces = new ArrayList<>();
@@ -28,9 +29,13 @@ final class SidePanelWriter {
   private String view = "";
   private String suggests = "";
 
-  SidePanelWriter(LessonPlayer player) {
+  /**
+   * @param position a copy, since a command may go on while the panel is written
+   */
+  SidePanelWriter(LessonPlayer player, LessonPosition position) {
     this.player = player;
-    this.position = player.position();
+    this.position = position;
+    this.evaluator = player.checks().at(position);
     this.lesson = position.lesson();
   }
 
@@ -102,7 +107,7 @@ final class SidePanelWriter {
   private void question(ScreenPart.Question question, boolean answered) {
     StringBuilder text = new StringBuilder(question.text());
     if (answered) {
-      var answer = player.checks().present().flatMap(e -> e.answerTo(question.id()));
+      var answer = evaluator.flatMap(e -> e.answerTo(question.id()));
       answer.ifPresent(a -> text.append(" (noted: " + a + ")"));
     } else {
       question.choices().forEach((key, choice) -> text.append("\n\n**" + key + "**  " + choice));
@@ -116,7 +121,6 @@ final class SidePanelWriter {
   }
 
   private void checks(ScreenPart.Task task, boolean current) {
-    Optional<CheckEvaluator> evaluator = player.checks().present();
     if (evaluator.isEmpty()) {
       return;
     }
@@ -138,8 +142,7 @@ final class SidePanelWriter {
             .toList();
     player.values().hints(position.screen(), task.id(), given).forEach(h -> add(Kind.HINT, h));
     suggests = suggestedLine(task, statuses);
-    if (player.checks().stuck(task).isPresent()
-        || statuses.stream().anyMatch(CheckStatus::broken)) {
+    if (stuck(task).isPresent() || statuses.stream().anyMatch(CheckStatus::broken)) {
       suggests = "lesson reset";
       view = ""; // a reset need not be watched
     }
@@ -172,21 +175,32 @@ final class SidePanelWriter {
       add(Kind.PROSE, "**done: " + lesson.title() + "**");
       LessonText.summary(lesson, player.progress()).forEach(text -> add(Kind.PROSE, text));
     } else if (position.atTheEndOfTheScreen()) {
-      suggests = "next";
-      add(Kind.ONWARD, "`next` goes on to: " + lesson.screens().get(position.screen() + 1).title());
+      offerNextScreen();
     } else if (position.current(ScreenPart.Question.class).isPresent()) {
       add(Kind.ONWARD, "type the letter of your answer, and press Enter");
     } else if (task.filter(this::isDone).isPresent()) {
       suggests = "next";
       add(Kind.ONWARD, "done; `next` goes on");
-    } else if (task.flatMap(player.checks()::stuck).isPresent()) {
-      add(Kind.QUESTION, LessonText.deadEnd(task.flatMap(player.checks()::stuck).orElse("")));
+    } else if (task.flatMap(this::stuck).isPresent()) {
+      add(Kind.QUESTION, LessonText.deadEnd(task.flatMap(this::stuck).orElse("")));
     } else if (task.filter(ScreenPart.Task::byLearner).isPresent()) {
       add(Kind.ONWARD, "`hint` helps, step by step");
     }
   }
 
+  /** At the end of the last screen, the lesson is about to finish. */
+  private void offerNextScreen() {
+    if (!position.onTheLastScreen()) {
+      suggests = "next";
+      add(Kind.ONWARD, "`next` goes on to: " + lesson.screens().get(position.screen() + 1).title());
+    }
+  }
+
+  private Optional<String> stuck(ScreenPart.Task task) {
+    return evaluator.flatMap(e -> ScreenChecks.stuck(e, task));
+  }
+
   private boolean isDone(ScreenPart.Task task) {
-    return player.checks().present().filter(evaluator -> evaluator.done(task.id())).isPresent();
+    return evaluator.filter(e -> e.done(task.id())).isPresent();
   }
 }

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -161,6 +163,32 @@ class LessonSessionTest {
 
     assertThat(types("lesson start sums.md")).contains("First {leader}, a {.");
     assertThat(types("lesson lint sums.md")).isEqualTo("no mistakes");
+  }
+
+  /** A view, the prompt and the web page read the lesson while a command changes its screen. */
+  @Test
+  void anotherThreadReadsOneScreenAtATime() {
+    AtomicBoolean playing = new AtomicBoolean(true);
+    CompletableFuture<Void> reader =
+        CompletableFuture.runAsync(
+            () -> {
+              while (playing.get()) {
+                var panel = lab.sidePanel();
+                assertThat(panel.position() + ": " + panel.title())
+                    .matches(": |sums 1/2( \\?)?: One|sums (2/2( \\?)?|done): Two");
+              }
+            },
+            task -> new Thread(task, "reader").start());
+    try {
+      types("lesson start sums.md");
+      for (int i = 0; i < 100 && !reader.isDone(); i++) {
+        assertThat(types("a; next; a; skip")).contains("Last.");
+        types("lesson reset");
+      }
+    } finally {
+      playing.set(false);
+    }
+    reader.join();
   }
 
   @Test
