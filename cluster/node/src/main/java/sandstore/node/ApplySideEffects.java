@@ -169,12 +169,14 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
         ids.stream().filter(id -> !namespace.isReferenced(id)).map(ChunkKey::of).toList();
     Set<ChunkKey> parts = new LinkedHashSet<>();
     garbage.forEach(chunk -> parts.addAll(chunks.parts(chunk)));
-    chunks.trash(parts, UNREFERENCED);
+    run("move chunks to the trash", () -> chunks.trash(parts, UNREFERENCED));
     for (ChunkKey part : parts) {
-      chunks.dropQuarantined(part, UNREFERENCED);
-      differences.removed(part);
+      run("clear the quarantine", () -> chunks.dropQuarantined(part, UNREFERENCED));
     }
-    garbage.forEach(differences::forget);
+    parts.stream().filter(part -> !chunks.has(part)).forEach(differences::removed);
+    garbage.stream()
+        .filter(chunk -> chunks.parts(chunk).stream().noneMatch(chunks::has))
+        .forEach(differences::forget);
   }
 
   /** After a failure the files stay. The garbage collector finds the chunks again. */

@@ -3,7 +3,6 @@ package sandstore.node.chunk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
 import sandstore.node.observe.EventReporter;
@@ -52,7 +50,7 @@ public final class ChunkStore {
     this.reporter = reporter;
     this.failures = new DiskFailureReporter(reporter);
     this.inventory = new ChunkInventory(reporter);
-    this.trashFolder = new TrashFolder(files, reporter, nanos);
+    this.trashFolder = new TrashFolder(files, inventory, reporter, nanos);
   }
 
   /**
@@ -410,32 +408,13 @@ public final class ChunkStore {
    * Moves distinct chunks to the trash, with one force for all.
    *
    * @return how many of them were stored here
-   * @throws DefiniteFailure {@code DISK_FAILED}; some chunks may be in the trash
+   * @throws DefiniteFailure {@code DISK_FAILED}; the chunks that could be moved are in the trash
    */
   public int trash(Collection<ChunkKey> keys, String reason) {
-    synchronized (files.names) {
-      List<StoredChunk> moved = new ArrayList<>();
-      int trashed = 0;
-      try {
-        for (ChunkKey key : keys) {
-          @Nullable StoredChunk chunk = inventory.find(key);
-          if (chunk != null) {
-            files.renameToTrash(key);
-            moved.add(chunk);
-          }
-        }
-        if (!moved.isEmpty()) {
-          files.forceTrash();
-        }
-      } catch (IOException e) {
-        throw failures.failed(files.folder, "trash", e);
-      } finally {
-        for (StoredChunk chunk : moved) {
-          trashFolder.add(chunk.key());
-          trashed += inventory.trashed(chunk, reason) ? 1 : 0;
-        }
-      }
-      return trashed;
+    try {
+      return trashFolder.move(keys, reason);
+    } catch (IOException e) {
+      throw failures.failed(files.folder, "trash", e);
     }
   }
 

@@ -1,6 +1,8 @@
 package sandstore.node.repair;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.PlacedChunk;
@@ -53,13 +55,14 @@ public record RepairExecutor(
       throw new DefiniteFailure(
           Failure.Code.TIMEOUT, self + " has not yet applied entry " + leaderIndex);
     }
-    int dropped = 0;
+    Set<ChunkKey> excess = new LinkedHashSet<>();
     for (ChunkId id : request.getIdsList()) {
       PlacedChunk chunk = now.namespace().chunk(id);
       if (chunk != null && !chunk.lists(self, ChunkKey.of(id))) {
-        dropped += store.trash(ChunkKey.of(id), "there are enough copies elsewhere") ? 1 : 0;
+        excess.add(ChunkKey.of(id));
       }
     }
+    int dropped = store.trash(excess, "there are enough copies elsewhere");
     return DropResponse.newBuilder().setDropped(dropped).build();
   }
 }

@@ -81,13 +81,14 @@ class ChunkDiskFailureTest {
   }
 
   @Test
-  void afterAFailedRenameOnlyTheEarlierChunksAreInTheTrash() {
+  void aFailedRenameKeepsOnlyItsOwnChunkFromTheTrash() {
     List<ChunkKey> keys = List.of(Bench.key(1), Bench.key(2), Bench.key(3));
     keys.forEach(key -> bench.put(key, bytes));
     bench.disk.failing = "rename chunks/" + Bench.key(2);
     assertThatThrownBy(() -> bench.store.trash(keys, "unused")).isInstanceOf(DefiniteFailure.class);
-    assertThat(bench.store.stored()).containsExactly(Bench.key(2), Bench.key(3));
+    assertThat(bench.store.stored()).containsExactly(Bench.key(2));
     assertThat(bench.file(Bench.key(1))).doesNotExist();
+    assertThat(bench.file(Bench.key(3))).doesNotExist();
   }
 
   @Test
