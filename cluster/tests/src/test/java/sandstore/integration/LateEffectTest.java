@@ -64,6 +64,31 @@ final class LateEffectTest {
     }
   }
 
+  /** The first attempt kills the node, and then finds no snapshot. */
+  @Test
+  void aNodeThatHasJustStartedIsDamagedInTheNextAttempt() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up raft; transfer node1; kill node3; isolate node3; start node3");
+      lab.ok("snapshot node3");
+      assertThat(lab.result("snapshot").text().get(0)).endsWith("it has applied no entry yet");
+      List<String> begin =
+          List.of(
+              "snapshot node3",
+              "kill node3",
+              "heal",
+              "corrupt node3 snapshot --how truncate",
+              "start node3");
+      ScheduleStep damage = new ScheduleStep(0, 0.1, "damages", "truncate", begin, List.of());
+      Schedule schedule = new Schedule(2, "raft", 3, 1, List.of("damages"), List.of(damage));
+      SchedulePlayer player =
+          ChaosSession.of(lab.lab(), lab.cluster()).play(schedule, stepResult -> {});
+
+      player.await();
+
+      assertThat(player.played()).singleElement().matches(StepResult::seen, "noticed");
+    }
+  }
+
   private static ScheduleStep step(
       double at, double lasts, String nemesis, String begin, String... end) {
     return new ScheduleStep(at, lasts, nemesis, begin, List.of(begin), List.of(end));

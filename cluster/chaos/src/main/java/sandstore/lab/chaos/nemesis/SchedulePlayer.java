@@ -24,6 +24,7 @@ public final class SchedulePlayer implements AutoCloseable {
   private static final int USAGE_ERROR = 2;
   private static final long SLEEP_MILLIS = 20;
   private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * How much longer a fault stays if it has had no effect yet. A node notices a full disk only when
@@ -162,12 +163,11 @@ public final class SchedulePlayer implements AutoCloseable {
 
   private void begin(Attempt next, long started) throws InterruptedException {
     ScheduleStep step = next.planned();
-    if (!step.begin().isEmpty() && step.target() == Nemesis.Target.NODES) {
-      // This fault would have no effect on a node that is still down from an earlier one.
-      NodeRecovery.recover(lab, cluster, RECOVERY_TIMEOUT);
-    }
     String problem = "";
     for (int attempt = 1; attempt <= TRIES; attempt++) {
+      if (!step.begin().isEmpty() && step.target() == Nemesis.Target.NODES) {
+        prepareNodes(attempt > 1);
+      }
       try {
         StepPlaceholders.Bound bound = placeholders.bind(step);
         double until = (System.nanoTime() - started) / 1e9 + step.seconds();
@@ -185,6 +185,18 @@ public final class SchedulePlayer implements AutoCloseable {
       played.add(skipped);
     }
     listener.accept(skipped);
+  }
+
+  /**
+   * A fault has no effect on a node that is still down from an earlier fault or attempt. A node
+   * that has just started has no state to damage, so a retry waits for it.
+   */
+  private void prepareNodes(boolean retry) throws InterruptedException {
+    NodeRecovery.recover(lab, cluster, RECOVERY_TIMEOUT);
+    if (retry) {
+      cluster.await(
+          view -> view.running().stream().allMatch(n -> n.appliedIndex() > 0), CATCH_UP_TIMEOUT);
+    }
   }
 
   /** Runs the commands that begin a fault. Returns false if the caller should try again. */

@@ -58,6 +58,9 @@ public final class Snapshot implements LabCommand {
       String line = Style.NODE.of(node) + " has a snapshot of entries 1.." + index;
       if (snapshot.fresh()) {
         text.add(line);
+      } else if (index == 0) {
+        unchanged.add(node.name());
+        text.add(Style.NODE.of(node) + " has no snapshot: it has applied no entry yet");
       } else {
         unchanged.add(node.name());
         text.add(line + " already; nothing is new");
