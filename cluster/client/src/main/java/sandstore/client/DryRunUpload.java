@@ -34,19 +34,20 @@ record DryRunUpload(ClientResources client, CallContext call) {
     UploadPlan plan =
         new UploadPlan(client.loop(), "/", UPLOAD, StoragePolicy.DEFAULT.toProto(), call);
     for (int index = 0; index < CHUNKS && wanted.getAsBoolean(); index++) {
-      send(index, plan.chain(index));
+      send(index, plan.chain(index), FRAMES);
+      send(index, plan.chain(index), 1); // one announcement takes another path
     }
   }
 
-  private void send(int index, List<NodeId> chain) throws InterruptedException {
+  private void send(int index, List<NodeId> chain, int frames) throws InterruptedException {
     byte[] frame = new byte[FRAME_BYTES];
     var header = WriteHeader.newBuilder().setId(new ChunkKey(UPLOAD, index, 0).toProto());
     chain.stream().skip(1).forEach(node -> header.addNext(node.name()));
     Duration timeout = call.deadline().remaining();
     ChunkSender to = ChunkSender.open(client.channels(), chain.get(0), timeout);
     try {
-      to.send(header.setDryRun(true).setLength((long) FRAMES * FRAME_BYTES).build());
-      for (long i = 0; i < FRAMES && to.awaitReady(timeout); i++) {
+      to.send(header.setDryRun(true).setLength((long) frames * FRAME_BYTES).build());
+      for (long i = 0; i < frames && to.awaitReady(timeout); i++) {
         to.send(i * FRAME_BYTES, ByteBuffer.wrap(frame), Crc32c.of(frame), timeout);
       }
       to.finish();

@@ -1,6 +1,5 @@
 package sandstore.node.service;
 
-import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.nio.ByteBuffer;
@@ -25,6 +24,7 @@ import sandstore.wire.chunk.ChunkSender;
 import sandstore.wire.data.DataConnection;
 import sandstore.wire.error.Failures;
 import sandstore.wire.server.CallerId;
+import sandstore.wire.transport.CallDeadline;
 
 /**
  * Receives one chunk. It verifies each frame, writes it here, sends it to the next node of the
@@ -128,7 +128,7 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
     if (header.getNextCount() > 0) {
       List<NodeId> rest = header.getNextList().stream().map(NodeId::new).toList();
       check(!rest.contains(self), "the chain comes back to " + self);
-      chain = ReplicaChain.open(channels, rest, header, Context.current().getDeadline());
+      chain = ReplicaChain.open(channels, rest, header, CallDeadline.current());
     }
     if (chunkWriter == null && chain == null && !dryRun) {
       answer(own(), List.of(), 0); // no node can use the data

@@ -2,30 +2,22 @@ package sandstore.wire.chunk;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.Metadata;
-import io.grpc.Status;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.DataFrame;
 import sandstore.proto.Failure;
 import sandstore.proto.WriteFrame;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
 import sandstore.wire.Channels;
-import sandstore.wire.HoldableCall;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.data.DataConnection;
-import sandstore.wire.error.Failures;
 
 /**
  * The caller's side of one {@code ChunkService.Write}. It sends frames as fast as the receiver
@@ -33,7 +25,10 @@ import sandstore.wire.error.Failures;
  * node for the next.
  *
  * <p>Call {@link #awaitReady} before each {@link #send}. Then this process buffers at most {@link
- * #WINDOW_BYTES} and one frame. Only one thread at a time may use a sender.
+ * WriteCall#WINDOW_BYTES} and one frame. Only one thread at a time may use a sender.
+ *
+ * <p>With a data connection, the call starts at the first announcement. If that covers the whole
+ * chunk, the call is small, and can use the multiplexed stream.
  */
 public final class ChunkSender {
   /** The data in one gRPC frame: half the protocol's limit, so that two hops overlap. */
@@ -51,39 +46,33 @@ public final class ChunkSender {
    */
   public static final Duration TIMEOUT_PER_HOP = Duration.ofSeconds(2);
 
-  private static final int WINDOW_BYTES = 1 << 20;
-
-  /** A delay queue gives no signal when it drains, so the sender also polls. */
-  private static final long POLL_MILLIS = 10;
-
   /** After the data connection breaks, how long to wait for the status that gives the reason. */
   private static final Duration STATUS_WAIT = Duration.ofMillis(500);
 
-  private final ClientCall<WriteFrame, WriteResult> call;
+  private final WriteCall call;
   private final @Nullable DataConnection connection;
-  private final Object monitor = new Object();
-  private @Nullable WriteResult result;
-  private @Nullable StoreException failure;
-  private boolean closed;
+
+  /** The first message, until the call starts. */
+  private @Nullable WriteFrame header;
 
   private boolean finished;
-  private volatile long finishedNanos;
-  private long closedNanos;
+  private long finishedNanos;
 
   /** Whether the data connection broke while the call was running. */
   private boolean broken;
 
-  private boolean halfClosed;
   private long chunkLength = -1;
   private long announcedEnd;
   private long sentEnd;
   private boolean allSent = true;
   private boolean released;
 
-  private ChunkSender(
-      ClientCall<WriteFrame, WriteResult> call, @Nullable DataConnection connection) {
-    this.call = call;
+  private ChunkSender(Channel channel, Duration limit, @Nullable DataConnection connection) {
+    this.call = new WriteCall(channel, limit);
     this.connection = connection;
+    if (connection == null) {
+      call.start(false);
+    }
   }
 
   /** Returns how long to wait without progress when this many nodes of the chain remain. */
@@ -98,59 +87,26 @@ public final class ChunkSender {
    * @throws StoreException if the node has no address
    */
   public static ChunkSender open(Channels channels, NodeId node, Duration limit) {
-    return open(channels.to(node), limit, channels.conduit(node));
+    return new ChunkSender(channels.to(node), limit, channels.conduit(node));
   }
 
   /** Starts a write that carries the data in gRPC frames. */
   public static ChunkSender open(Channel channel, Duration limit) {
-    return open(channel, limit, null);
+    return new ChunkSender(channel, limit, null);
   }
 
-  private static ChunkSender open(
-      Channel channel, Duration limit, @Nullable DataConnection connection) {
-    CallOptions options =
-        CallOptions.DEFAULT
-            .withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)
-            .withOnReadyThreshold(WINDOW_BYTES);
+  /** Starts the call if it has waited for the first data. */
+  private void start(boolean atOnce) {
+    if (!call.isNew()) {
+      return;
+    }
     try {
-      var call = channel.newCall(ChunkServiceGrpc.getWriteMethod(), options);
-      ChunkSender sender = new ChunkSender(call, connection);
-      call.start(sender.new ResultListener(), new Metadata());
-      call.request(2); // as in gRPC's stubs, to detect a second result as an error
-      return sender;
-    } catch (RuntimeException e) {
-      if (connection != null) {
-        connection.close();
-      }
-      throw Failures.fromStatus(e, false);
+      call.start(atOnce);
+    } catch (StoreException noAddress) {
+      return; // result() throws it
     }
-  }
-
-  private final class ResultListener extends ClientCall.Listener<WriteResult> {
-    @Override
-    public void onMessage(WriteResult message) {
-      synchronized (monitor) {
-        result = message;
-      }
-    }
-
-    @Override
-    public void onReady() {
-      synchronized (monitor) {
-        monitor.notifyAll();
-      }
-    }
-
-    @Override
-    public void onClose(Status status, Metadata trailers) {
-      synchronized (monitor) {
-        if (!status.isOk()) {
-          failure = Failures.fromStatus(status.asRuntimeException(trailers), true);
-        }
-        closed = true;
-        closedNanos = System.nanoTime();
-        monitor.notifyAll();
-      }
+    if (header != null) {
+      call.send(header);
     }
   }
 
@@ -165,28 +121,7 @@ public final class ChunkSender {
       awaitEnd();
       return false;
     }
-    long until = System.nanoTime() + timeout.toNanos();
-    synchronized (monitor) {
-      while (!closed && !halfClosed && !call.isReady()) {
-        if (isHeld()) {
-          until = System.nanoTime() + timeout.toNanos();
-        } else if (System.nanoTime() - until >= 0) {
-          throw stalled(timeout);
-        }
-        monitor.wait(POLL_MILLIS);
-      }
-      return !closed;
-    }
-  }
-
-  /** While the request is held, the timeouts are paused. */
-  private boolean isHeld() {
-    return call instanceof HoldableCall<?, ?> holdable && holdable.isHeld();
-  }
-
-  private static UnknownOutcome stalled(Duration timeout) {
-    return new UnknownOutcome(
-        Failure.Code.TIMEOUT, "no progress for " + timeout.toMillis() + " ms");
+    return call.awaitReady(timeout);
   }
 
   /** Returns the maximum number of data bytes in a frame. */
@@ -195,13 +130,14 @@ public final class ChunkSender {
   }
 
   /** Sends the first frame. */
-  public void send(WriteHeader header) {
-    chunkLength = header.getLength();
-    WriteHeader.Builder builder = header.toBuilder().clearConduit();
-    if (connection != null) {
-      builder.setConduit(connection.id());
+  public void send(WriteHeader first) {
+    chunkLength = first.getLength();
+    WriteHeader.Builder builder = first.toBuilder().clearConduit();
+    if (connection == null) {
+      send(WriteFrame.newBuilder().setHeader(builder).build());
+    } else {
+      header = WriteFrame.newBuilder().setHeader(builder.setConduit(connection.id())).build();
     }
-    send(WriteFrame.newBuilder().setHeader(builder).build());
   }
 
   /**
@@ -214,11 +150,17 @@ public final class ChunkSender {
   public void announce(long offset, int length, List<Integer> crc32cs) {
     if (connection != null && crc32cs.size() > 1) {
       var frames = DataFrame.newBuilder().setOffset(offset).setLength(length);
-      send(WriteFrame.newBuilder().setData(frames.addAllPartCrc32C(crc32cs)).build());
-      announcedEnd = offset + length;
-      if (announcedEnd == chunkLength) {
-        halfClose(); // now, so that it travels with the announcement
-      }
+      announce(frames.addAllPartCrc32C(crc32cs).build());
+    }
+  }
+
+  private void announce(DataFrame frames) {
+    announcedEnd = frames.getOffset() + frames.getLength();
+    boolean last = announcedEnd == chunkLength;
+    start(last);
+    call.send(WriteFrame.newBuilder().setData(frames).build());
+    if (last) {
+      call.halfClose(); // now, so that it travels with the announcement
     }
   }
 
@@ -256,7 +198,7 @@ public final class ChunkSender {
       return;
     }
     if (offset >= announcedEnd) {
-      send(WriteFrame.newBuilder().setData(frame.setLength(data.remaining())).build());
+      announce(frame.setLength(data.remaining()).build());
     }
     sentEnd = offset + data.remaining();
     DataConnection.StallPolicy policy = idle -> keepWaiting(idle, timeout);
@@ -276,17 +218,16 @@ public final class ChunkSender {
   }
 
   private boolean keepWaiting(long idleNanos, Duration timeout) {
-    if (idleNanos > timeout.toNanos() && !isHeld()) {
-      throw stalled(timeout);
+    if (idleNanos > timeout.toNanos() && !call.isHeld()) {
+      throw WriteCall.stalled(timeout);
     }
     return !isOver();
   }
 
   /** Sends a frame. Does nothing after the call has ended. */
   public void send(WriteFrame frame) {
-    if (!isOver()) {
-      call.sendMessage(frame);
-    }
+    start(false);
+    call.send(frame);
   }
 
   /** Signals that all frames were sent. */
@@ -294,22 +235,14 @@ public final class ChunkSender {
     if (!finished && !isOver()) {
       finished = true;
       finishedNanos = System.nanoTime();
-      halfClose();
-    }
-  }
-
-  private void halfClose() {
-    if (!halfClosed && !isOver()) {
-      halfClosed = true;
+      start(true);
       call.halfClose();
     }
   }
 
   /** Whether the call has ended, with a result or a failure. */
   public boolean isOver() {
-    synchronized (monitor) {
-      return closed;
-    }
+    return call.isOver();
   }
 
   /**
@@ -321,52 +254,23 @@ public final class ChunkSender {
     if (broken) {
       awaitEnd();
     }
-    WriteResult all = await(timeout);
+    start(false);
+    WriteResult all = call.result(timeout);
     release(true);
     return all;
   }
 
   /** Waits for the status of the call, which says why the data connection broke. */
   private void awaitEnd() throws InterruptedException {
-    long until = System.nanoTime() + STATUS_WAIT.toNanos();
-    synchronized (monitor) {
-      while (!closed) {
-        long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
-        if (left <= 0) {
-          throw new UnknownOutcome(Failure.Code.UNREACHABLE, "the connection for its data broke");
-        }
-        monitor.wait(left);
-      }
+    if (call.isHeld() || !call.awaitEnd(STATUS_WAIT)) {
+      throw new UnknownOutcome(Failure.Code.UNREACHABLE, "the connection for its data broke");
     }
   }
 
   private void release(boolean answered) {
     if (connection != null && !released) {
       released = true;
-      connection.release(answered && finished && allSent && sentEnd >= announcedEnd);
-    }
-  }
-
-  private WriteResult await(Duration timeout) throws InterruptedException {
-    long until = System.nanoTime() + timeout.toNanos();
-    synchronized (monitor) {
-      while (!closed) {
-        long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
-        if (isHeld()) {
-          until = System.nanoTime() + timeout.toNanos();
-          left = POLL_MILLIS;
-        } else if (left <= 0) {
-          throw stalled(timeout);
-        }
-        monitor.wait(left);
-      }
-      if (failure != null) {
-        throw failure;
-      }
-      if (result == null) {
-        throw new UnknownOutcome(Failure.Code.INTERNAL, "the call ended without a result");
-      }
-      return result;
+      connection.release(answered && allSent && sentEnd == chunkLength);
     }
   }
 
@@ -375,20 +279,12 @@ public final class ChunkSender {
    * later nodes. Returns 0 if there is no reply, or if not all frames were sent.
    */
   public long waitedMicros() {
-    synchronized (monitor) {
-      if (result == null || finishedNanos == 0 || result.getReplicasCount() == 0) {
-        return 0;
-      }
-      long micros = TimeUnit.NANOSECONDS.toMicros(closedNanos - finishedNanos);
-      return Math.max(1, micros - result.getReplicas(0).getRestMicros());
-    }
+    return finished ? call.waitedMicros(finishedNanos) : 0;
   }
 
   /** Cancels the call if it is running. The receiver discards the data. */
   public void cancel(String why) {
     release(false);
-    if (!isOver()) {
-      call.cancel(why, null);
-    }
+    call.cancel(why);
   }
 }

@@ -49,7 +49,7 @@ public final class MultiplexService implements AutoCloseable {
       @Nullable IdleConnections dataConnections) {
     for (ServerServiceDefinition service : services) {
       for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
-        if (method.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY) {
+        if (method.getMethodDescriptor().getType().serverSendsOneMessage()) {
           methods.put(method.getMethodDescriptor().getFullMethodName(), method);
         }
       }
@@ -77,6 +77,7 @@ public final class MultiplexService implements AutoCloseable {
     MultiplexedStreamServer server = new MultiplexedStreamServer(this, stream, caller, headers);
     servers.add(server);
     Metadata offers = MessageBatcher.offer(new Metadata());
+    offers.put(Headers.STREAMS, "1");
     if (dataConnections != null) {
       offers.put(Headers.SOCKETS, "1");
     }
@@ -88,7 +89,7 @@ public final class MultiplexService implements AutoCloseable {
     return server;
   }
 
-  /** Returns null if there is no unary method of this name. */
+  /** Returns null if no method of this name has a single reply. */
   @Nullable ServerMethodDefinition<?, ?> method(String fullName) {
     return methods.get(fullName);
   }

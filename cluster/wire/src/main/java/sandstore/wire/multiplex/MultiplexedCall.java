@@ -11,6 +11,8 @@ import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,8 +22,8 @@ import sandstore.proto.TrunkRequest;
 import sandstore.wire.transport.Headers;
 
 /**
- * One unary call on a multiplexed stream. It falls back to an ordinary gRPC call if the request is
- * large, or if the stream is full or closes before the request is sent.
+ * One call on a multiplexed stream. It sends its requests together, at the half-close. It falls
+ * back to an ordinary gRPC call if they are large, or if the stream is full or closes before that.
  */
 final class MultiplexedCall<A, B> extends ClientCall<A, B> {
   private static final long NO_LIMIT = -1;
@@ -36,7 +38,7 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
   private Listener<B> listener = new Listener<>() {};
   private Metadata headers = new Metadata();
   private long due = Long.MAX_VALUE;
-  private @Nullable A message;
+  private final List<A> messages = new ArrayList<>(2);
   private volatile boolean sent;
   private volatile boolean cancelled;
   private volatile @Nullable ClientCall<A, B> fallback;
@@ -92,41 +94,57 @@ final class MultiplexedCall<A, B> extends ClientCall<A, B> {
 
   @Override
   public void sendMessage(A newMessage) {
-    message = newMessage;
+    messages.add(newMessage);
   }
 
   @Override
   public void halfClose() {
-    A request = message;
-    if (request == null) {
+    if (messages.isEmpty()) {
       abort(Status.INTERNAL.withDescription("a call without a message"));
       return;
     }
-    MessageLite body = (MessageLite) request;
     sent = true;
-    boolean fits = body.getSerializedSize() <= MultiplexedChannel.MAX_BYTES && stream.isReady();
-    if (!fits || !stream.send(request(body))) {
-      fallBack(request);
+    if (!fits() || !stream.send(request())) {
+      fallBack();
     }
   }
 
-  private TrunkRequest request(MessageLite body) {
-    String name = headers.get(Headers.RPC_ID);
-    return TrunkRequest.newBuilder()
-        .setCall(number)
-        .setMethod(method.getFullMethodName())
-        .setId(name == null ? "" : name)
-        .setMessage(body.toByteString())
-        .build();
+  private boolean fits() {
+    long bytes = 0;
+    for (int i = 0; i < messages.size(); i++) {
+      bytes += body(i).getSerializedSize();
+    }
+    return bytes <= MultiplexedChannel.MAX_BYTES && stream.isReady();
   }
 
-  private void fallBack(A request) {
+  private MessageLite body(int index) {
+    return (MessageLite) messages.get(index);
+  }
+
+  private TrunkRequest request() {
+    String name = headers.get(Headers.RPC_ID);
+    TrunkRequest.Builder request =
+        TrunkRequest.newBuilder()
+            .setCall(number)
+            .setMethod(method.getFullMethodName())
+            .setId(name == null ? "" : name)
+            .setMessage(body(0).toByteString());
+    for (int i = 1; i < messages.size(); i++) {
+      request.addLaterMessages(body(i).toByteString());
+    }
+    if (method.getType() != MethodDescriptor.MethodType.UNARY && due != Long.MAX_VALUE) {
+      request.setTimeoutNanos(Math.max(1, due - stream.now()));
+    }
+    return request.build();
+  }
+
+  private void fallBack() {
     if (stream.unregister(this)) { // otherwise the call has ended, and its listener is closed
       ClientCall<A, B> other = newFallbackCall();
       fallback = other;
       other.start(listener, headers);
       other.request(2); // as in gRPC's stubs, to detect a second reply as an error
-      other.sendMessage(request);
+      messages.forEach(other::sendMessage);
       other.halfClose();
       if (cancelled) { // another thread cancelled it meanwhile
         other.cancel("cancelled", null);

@@ -18,7 +18,7 @@ import sandstore.proto.TrunkServiceGrpc;
 import sandstore.wire.data.DataConnection;
 import sandstore.wire.transport.Headers;
 
-/** A channel that sends small unary calls on one shared stream while that stream is open. */
+/** A channel that sends small calls on one shared stream while that stream is open. */
 public final class MultiplexedChannel extends Channel {
   /** The limit for one multiplexed request, and for the send buffer of the stream. */
   public static final int MAX_BYTES = 256 << 10;
@@ -26,6 +26,13 @@ public final class MultiplexedChannel extends Channel {
   /** A call with this option is not multiplexed. */
   public static final CallOptions.Key<Boolean> OWN_STREAM =
       CallOptions.Key.createWithDefault("sandstore-alone", false);
+
+  /**
+   * With this option, a call with a stream of requests and one reply can be multiplexed. Its caller
+   * must half-close before it waits for the server, because nothing is sent until then.
+   */
+  public static final CallOptions.Key<Boolean> AT_ONCE =
+      CallOptions.Key.createWithDefault("sandstore-at-once", false);
 
   /** The pause between the end of a stream and the next attempt to open one. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -61,11 +68,12 @@ public final class MultiplexedChannel extends Channel {
 
   @Override
   public <A, B> ClientCall<A, B> newCall(MethodDescriptor<A, B> method, CallOptions options) {
-    if (method.getType() != MethodDescriptor.MethodType.UNARY || options.getOption(OWN_STREAM)) {
+    boolean unary = method.getType() == MethodDescriptor.MethodType.UNARY;
+    if (!(unary || options.getOption(AT_ONCE)) || options.getOption(OWN_STREAM)) {
       return connection.newCall(method, options);
     }
     MultiplexedStream open = stream.get();
-    if (open != null && open.isOpen()) {
+    if (open != null && open.isOpen() && (unary || open.acceptsStreams())) {
       return new MultiplexedCall<>(open, connection, method, options);
     }
     if (open == null && !refused) {

@@ -42,6 +42,7 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   private volatile @Nullable MessageSocket<TrunkReply> socket;
 
   private volatile boolean accepted;
+  private volatile boolean acceptsStreams;
   private volatile boolean closed;
 
   /**
@@ -67,6 +68,11 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
   /** Whether the peer has accepted the stream, and the stream has not ended. */
   boolean isOpen() {
     return accepted && !closed;
+  }
+
+  /** Whether the peer accepts calls with several requests. */
+  boolean acceptsStreams() {
+    return acceptsStreams;
   }
 
   /** Returns a new call number, unique on this stream. */
@@ -194,6 +200,7 @@ final class MultiplexedStream extends ClientCall.Listener<TrunkReply> {
     if (headers.containsKey(Headers.SOCKETS)) {
       connector.allow();
     }
+    acceptsStreams = headers.containsKey(Headers.STREAMS);
     accepted = true;
   }
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.TrunkReply;
 import sandstore.proto.TrunkRequest;
 import sandstore.wire.data.DataConnection;
+import sandstore.wire.transport.CallDeadline;
 import sandstore.wire.transport.EventLoops;
 import sandstore.wire.transport.Headers;
 
@@ -104,9 +105,10 @@ final class MultiplexedStreamServer extends ServerCall.Listener<TrunkRequest> {
     headers.put(Headers.FROM, caller);
     headers.put(Headers.RPC_ID, request.getId());
     serving.put(number, call);
+    Runnable task = () -> call.serve(method.getServerCallHandler(), headers, request);
+    long timeout = request.getTimeoutNanos();
     try {
-      executor.execute(
-          () -> call.serve(method.getServerCallHandler(), headers, request.getMessage()));
+      executor.execute(timeout > 0 ? CallDeadline.after(timeout, task) : task);
     } catch (RejectedExecutionException closing) {
       call.close(CLOSING, new Metadata());
     }

@@ -8,12 +8,15 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.proto.TrunkReply;
+import sandstore.proto.TrunkRequest;
 
 /** Presents a multiplexed call to a handler as an ordinary {@link ServerCall}. */
 final class ServerCallAdapter<A, B> extends ServerCall<A, B> {
@@ -48,20 +51,28 @@ final class ServerCallAdapter<A, B> extends ServerCall<A, B> {
     this.executor = executor;
   }
 
-  void serve(ServerCallHandler<A, B> handler, Metadata headers, ByteString message) {
+  void serve(ServerCallHandler<A, B> handler, Metadata headers, TrunkRequest request) {
     if (cancelled) {
       return;
     }
     try {
-      A request = method.parseRequest(new MessageInput(message));
+      List<A> messages = new ArrayList<>(1 + request.getLaterMessagesCount());
+      messages.add(parse(request.getMessage()));
+      for (int i = 0; i < request.getLaterMessagesCount(); i++) {
+        messages.add(parse(request.getLaterMessages(i)));
+      }
       listener = handler.startCall(this, headers);
       listener.onReady();
-      listener.onMessage(request);
+      messages.forEach(listener::onMessage);
       listener.onHalfClose();
     } catch (RuntimeException e) {
       LOG.error("failed to serve {}", method.getFullMethodName(), e);
       close(Status.UNKNOWN.withDescription("the handler failed"), new Metadata());
     }
+  }
+
+  private A parse(ByteString message) {
+    return method.parseRequest(new MessageInput(message));
   }
 
   /** Notifies the handler that the caller has cancelled the call. */
@@ -76,7 +87,7 @@ final class ServerCallAdapter<A, B> extends ServerCall<A, B> {
 
   @Override
   public void request(int count) {
-    // The only request has arrived already.
+    // All requests have arrived already.
   }
 
   @Override

@@ -2,10 +2,10 @@
  * Sends the small calls of one process to one peer on one stream.
  *
  * <p><b>Why.</b> A gRPC call is an HTTP/2 stream. Both ends encode and decode headers, register the
- * stream, and track its window. For a chunk this cost is small. For a Raft message it is nearly all
- * the work, and one empty file needs four of them. While one client creates files, it takes nine
- * tenths of the time of a follower's network threads. A multiplexed stream ({@code TrunkService} in
- * the protocol) stays open. Each message on it is a request or a reply: a number, a method and the
+ * stream, and track its window. For a Raft message or a small chunk, that is nearly all the work,
+ * and one empty file needs four of them. While one client creates files, it takes nine tenths of
+ * the time of a follower's network threads. A multiplexed stream ({@code TrunkService} in the
+ * protocol) stays open. Each message on it is a request or a reply: a number, a method and the
  * bytes. Concurrent calls share a message ({@link MessageBatcher}).
  *
  * <p><b>On loopback, the messages move to a data connection</b> after a few calls ({@link
@@ -20,7 +20,8 @@
  * <p><b>Calls that use their own stream.</b>
  *
  * <ul>
- *   <li>Streaming calls.
+ *   <li>Streaming calls, unless the caller sends all requests at once ({@link
+ *       MultiplexedChannel#AT_ONCE}).
  *   <li>Large requests ({@link MultiplexedChannel#MAX_BYTES}), because they would block the calls
  *       behind them.
  *   <li>Calls that the lab may hold.

@@ -22,6 +22,9 @@ public final class Headers {
   /** On a multiplexed stream: the server lets the messages move to a data connection. */
   public static final Key<String> SOCKETS = ascii("sandstore-sockets");
 
+  /** On a multiplexed stream: the server accepts calls with several requests. */
+  public static final Key<String> STREAMS = ascii("sandstore-streams");
+
   /** Reply header: the server holds the reply. */
   public static final Key<String> HELD = ascii("sandstore-held");
 

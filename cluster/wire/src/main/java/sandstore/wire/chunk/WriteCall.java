@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.wire.chunk;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import sandstore.proto.ChunkServiceGrpc;
+import sandstore.proto.Failure;
+import sandstore.proto.WriteFrame;
+import sandstore.proto.WriteResult;
+import sandstore.wire.HoldableCall;
+import sandstore.wire.StoreException;
+import sandstore.wire.UnknownOutcome;
+import sandstore.wire.error.Failures;
+import sandstore.wire.multiplex.MultiplexedChannel;
+
+/**
+ * The gRPC call of a {@link ChunkSender}: its messages, its flow control and its result. Only one
+ * thread at a time may use it.
+ */
+final class WriteCall {
+  /** The most bytes that gRPC buffers before the call is no longer ready. */
+  static final int WINDOW_BYTES = 1 << 20;
+
+  /** A delay queue gives no signal when it drains, so the caller also polls. */
+  private static final long POLL_MILLIS = 10;
+
+  private final Channel channel;
+  private final CallOptions options;
+  private final Object monitor = new Object();
+  private @Nullable ClientCall<WriteFrame, WriteResult> call;
+  private @Nullable WriteResult result;
+  private @Nullable StoreException failure;
+  private boolean closed;
+  private long closedNanos;
+  private boolean halfClosed;
+
+  /**
+   * @param limit the timeout of the whole call, from now
+   */
+  WriteCall(Channel channel, Duration limit) {
+    this.channel = channel;
+    this.options =
+        CallOptions.DEFAULT
+            .withDeadlineAfter(limit.toNanos(), TimeUnit.NANOSECONDS)
+            .withOnReadyThreshold(WINDOW_BYTES);
+  }
+
+  /**
+   * @param atOnce all messages and {@link #halfClose} follow before the caller waits for the node
+   * @throws StoreException if the node has no address. The call has ended then
+   */
+  void start(boolean atOnce) {
+    try {
+      var started =
+          channel.newCall(
+              ChunkServiceGrpc.getWriteMethod(),
+              options.withOption(MultiplexedChannel.AT_ONCE, atOnce));
+      started.start(new ResultListener(), new Metadata());
+      started.request(2); // as in gRPC's stubs, to detect a second result as an error
+      call = started;
+    } catch (RuntimeException e) {
+      StoreException refused = Failures.fromStatus(e, false);
+      end(refused);
+      throw refused;
+    }
+  }
+
+  private final class ResultListener extends ClientCall.Listener<WriteResult> {
+    @Override
+    public void onMessage(WriteResult message) {
+      synchronized (monitor) {
+        result = message;
+      }
+    }
+
+    @Override
+    public void onReady() {
+      synchronized (monitor) {
+        monitor.notifyAll();
+      }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+      end(status.isOk() ? null : Failures.fromStatus(status.asRuntimeException(trailers), true));
+    }
+  }
+
+  private void end(@Nullable StoreException problem) {
+    synchronized (monitor) {
+      failure = problem;
+      closed = true;
+      closedNanos = System.nanoTime();
+      monitor.notifyAll();
+    }
+  }
+
+  /** Whether the call has neither started nor ended. */
+  boolean isNew() {
+    return call == null && !isOver();
+  }
+
+  /** Whether the call has ended, with a result or a failure. */
+  boolean isOver() {
+    synchronized (monitor) {
+      return closed;
+    }
+  }
+
+  /** While the request is held, the timeouts are paused. */
+  boolean isHeld() {
+    return call instanceof HoldableCall<?, ?> holdable && holdable.isHeld();
+  }
+
+  /** Does nothing after the call has ended. */
+  void send(WriteFrame frame) {
+    if (call != null && !isOver()) {
+      call.sendMessage(frame);
+    }
+  }
+
+  /** Signals that no message follows. */
+  void halfClose() {
+    if (call != null && !halfClosed && !isOver()) {
+      halfClosed = true;
+      call.halfClose();
+    }
+  }
+
+  void cancel(String why) {
+    if (call != null && !isOver()) {
+      call.cancel(why, null);
+    }
+  }
+
+  /**
+   * Waits until a message may be sent.
+   *
+   * @return false if the call has ended
+   * @throws StoreException if the receiver accepts nothing within the timeout
+   */
+  boolean awaitReady(Duration timeout) throws InterruptedException {
+    long until = System.nanoTime() + timeout.toNanos();
+    synchronized (monitor) {
+      while (call != null && !closed && !halfClosed && !call.isReady()) {
+        if (isHeld()) {
+          until = System.nanoTime() + timeout.toNanos();
+        } else if (System.nanoTime() - until >= 0) {
+          throw stalled(timeout);
+        }
+        monitor.wait(POLL_MILLIS);
+      }
+      return !closed;
+    }
+  }
+
+  /** Returns false if the call has not ended after this time, in which it was not held. */
+  boolean awaitEnd(Duration timeout) throws InterruptedException {
+    long until = System.nanoTime() + timeout.toNanos();
+    synchronized (monitor) {
+      while (!closed) {
+        long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
+        if (isHeld()) {
+          until = System.nanoTime() + timeout.toNanos();
+          left = POLL_MILLIS;
+        } else if (left <= 0) {
+          return false;
+        }
+        monitor.wait(left);
+      }
+      return true;
+    }
+  }
+
+  /**
+   * @throws StoreException if the call fails, or does not end within the timeout
+   */
+  WriteResult result(Duration timeout) throws InterruptedException {
+    if (!awaitEnd(timeout)) {
+      throw stalled(timeout);
+    }
+    synchronized (monitor) {
+      if (failure != null) {
+        throw failure;
+      }
+      if (result == null) {
+        throw new UnknownOutcome(Failure.Code.INTERNAL, "the call ended without a result");
+      }
+      return result;
+    }
+  }
+
+  /**
+   * Returns the time from this moment to the reply, minus the node's own wait for later nodes; 0 if
+   * there is no reply.
+   */
+  long waitedMicros(long sinceNanos) {
+    synchronized (monitor) {
+      if (result == null || result.getReplicasCount() == 0) {
+        return 0;
+      }
+      long micros = TimeUnit.NANOSECONDS.toMicros(closedNanos - sinceNanos);
+      return Math.max(1, micros - result.getReplicas(0).getRestMicros());
+    }
+  }
+
+  static UnknownOutcome stalled(Duration timeout) {
+    return new UnknownOutcome(
+        Failure.Code.TIMEOUT, "no progress for " + timeout.toMillis() + " ms");
+  }
+}
