@@ -12,6 +12,14 @@ class NodeFlagsTest {
         .noneMatch(flag -> flag.contains("SharedArchive") || flag.contains("native-access"));
   }
 
+  /** The JVM accepts the second flag only after the first. */
+  @Test
+  void anIdleJvmDoesNotWakeEverySecond() {
+    assertThat(NodeFlags.of(17, "", ""))
+        .containsSubsequence(
+            "-XX:+UnlockDiagnosticVMOptions", "-XX:GuaranteedSafepointInterval=10000");
+  }
+
   @Test
   void theJarAndTheArchiveArePassedOn() {
     assertThat(NodeFlags.of(17, "/a.jar", "/a.jsa"))

@@ -30,6 +30,26 @@ public final class Start implements LabCommand {
           "member add " + named.get(0) + " makes it a voter");
     }
     targets.run(context, "start", NodeView.Process.EXITED, context.cluster()::start);
+    ClusterView view = context.view();
+    named.stream()
+        .filter(node -> isOutsideGroup(view, node))
+        .forEach(
+            node ->
+                context.note(
+                    node
+                        + " is outside Raft's group and gets no log; member add "
+                        + node
+                        + " adds it"));
+  }
+
+  /** This happens if the removal of a member stopped halfway. */
+  private static boolean isOutsideGroup(ClusterView view, NodeId node) {
+    return view.topology().equals("raft")
+        && view.hasNode(node, NodeView::alive)
+        && view.leader()
+            .filter(leader -> !leader.voters().isEmpty())
+            .filter(leader -> !leader.voters().contains(node) && !leader.learners().contains(node))
+            .isPresent();
   }
 
   /** Whether a running node is no voter, although the Raft group has room for one more. */
