@@ -220,7 +220,9 @@ public final class ChunkStore {
       return ChunkReader.open(this, chunk, path);
     } catch (IOException e) {
       if (!files.disk.exists(path)) {
-        inventory.missing(chunk);
+        synchronized (files.names) { // a chunk on its way to the trash is not missing
+          inventory.missing(chunk);
+        }
         throw new DefiniteFailure(Failure.Code.NOT_FOUND, key + " is gone from this disk", e);
       }
       throw failures.failed(path, "open", e);

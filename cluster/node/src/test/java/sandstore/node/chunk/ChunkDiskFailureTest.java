@@ -2,10 +2,12 @@ package sandstore.node.chunk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +91,26 @@ class ChunkDiskFailureTest {
     assertThat(bench.store.stored()).containsExactly(Bench.key(2));
     assertThat(bench.file(Bench.key(1))).doesNotExist();
     assertThat(bench.file(Bench.key(3))).doesNotExist();
+  }
+
+  @Test
+  void aReadDuringTheMoveToTheTrashReportsNoDamage() {
+    bench.put(Bench.KEY, bytes);
+    var read = new FutureTask<>(() -> bench.store.open(Bench.KEY));
+    Thread reader = new Thread(read, "reader");
+    bench.disk.beforeFolderForce =
+        () -> {
+          bench.disk.beforeFolderForce = () -> {};
+          reader.start();
+          await().until(() -> read.isDone() || reader.getState() == Thread.State.BLOCKED);
+        };
+
+    assertThat(bench.store.trash(Bench.KEY, "unused")).isTrue();
+
+    assertThatThrownBy(read::get).hasCauseInstanceOf(DefiniteFailure.class);
+    assertThat(bench.kinds())
+        .contains(KindCase.CHUNK_TRASHED)
+        .doesNotContain(KindCase.REPLICA_CORRUPT);
   }
 
   @Test

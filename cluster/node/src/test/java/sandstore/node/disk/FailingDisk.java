@@ -29,6 +29,9 @@ public final class FailingDisk extends ForwardingDisk {
   /** Returned instead of the real value, unless negative. */
   public volatile long usableBytes = -1;
 
+  /** Runs before a folder is forced. */
+  public volatile Runnable beforeFolderForce = () -> {};
+
   public FailingDisk() {
     super(new SystemDisk());
   }
@@ -132,6 +135,7 @@ public final class FailingDisk extends ForwardingDisk {
 
   @Override
   public void forceFolder(Path folder) throws IOException {
+    beforeFolderForce.run();
     happens("forceFolder " + folder.getFileName(), () -> disk.forceFolder(folder));
   }
 
