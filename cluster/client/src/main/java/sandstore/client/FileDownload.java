@@ -33,6 +33,9 @@ final class FileDownload {
   /** A larger file is hashed only on request. */
   private static final long HASHED_BYTES = 4 << 20;
 
+  /** How many manifests one read tries. */
+  private static final int MAX_MANIFESTS = 3;
+
   private final ClientResources client;
   private final Range range;
   private final OutputStream to;
@@ -57,9 +60,9 @@ final class FileDownload {
   record Read(FileInfo info, long appliedIndex, ByteString sha256) {}
 
   /**
-   * Reads the file. If no replica has a chunk any more, it reads the manifest once more. The same
-   * version may list other replicas by now. A new version is read from its start if nothing was
-   * written yet.
+   * Reads the file. If no replica has a sound chunk, it reads the manifest again. The same version
+   * may list other replicas by now. A new version is read from its start if nothing was written
+   * yet. The bytes are lost only if the manifest has not changed.
    */
   Read get(String path, Optional<NodeId> from, Progress progress) throws InterruptedException {
     return get(ManifestRequest.newBuilder().setPath(path).build(), from, progress);
@@ -73,24 +76,26 @@ final class FileDownload {
     FileInfo info = response.getManifest().getInfo();
     TransferMeter meter = new TransferMeter(progress, expected(info), "from");
     PieceReader reader = new PieceReader(client, from, call, meter);
-    boolean sameVersion = false;
-    for (boolean retried = false; ; retried = true) {
-      meter.chunks(response.getManifest().getChunksCount());
+    for (int attempt = 1; ; attempt++) {
+      Manifest tried = response.getManifest();
+      meter.chunks(tried.getChunksCount());
       try {
-        transfer(response.getManifest(), reader);
+        transfer(tried, reader);
         return finish(response);
       } catch (DefiniteFailure e) {
-        if (e.code() != Failure.Code.VERSION_GONE || from.isPresent()) {
+        if (!ReplicaReader.isMissing(e) || from.isPresent()) {
           throw e;
         }
-        if (retried) {
-          String message = String.valueOf(e.getMessage());
-          throw sameVersion ? new DefiniteFailure(Failure.Code.DATA_LOSS, message, e) : e;
-        }
         response = reloadManifest(file, e);
-        sameVersion = response.getManifest().getInfo().getEtag() == info.getEtag();
-        if (!sameVersion && written > 0) {
-          throw new DefiniteFailure(e.code(), path + " was overwritten while it was read", e);
+        Manifest now = response.getManifest();
+        if (now.getChunksList().equals(tried.getChunksList())) {
+          throw new DefiniteFailure(Failure.Code.DATA_LOSS, String.valueOf(e.getMessage()), e);
+        }
+        if (now.getInfo().getEtag() != tried.getInfo().getEtag() && written > 0) {
+          throw gone(path + " was overwritten while it was read", e);
+        }
+        if (attempt == MAX_MANIFESTS) {
+          throw gone(path + " kept changing while it was read", e);
         }
       }
     }
@@ -105,14 +110,18 @@ final class FileDownload {
     var unused = finish(ManifestResponse.newBuilder().setManifest(manifest).build());
   }
 
-  private ManifestResponse reloadManifest(ManifestRequest file, DefiniteFailure gone)
+  private static DefiniteFailure gone(String message, DefiniteFailure cause) {
+    return new DefiniteFailure(Failure.Code.VERSION_GONE, message, cause);
+  }
+
+  private ManifestResponse reloadManifest(ManifestRequest file, DefiniteFailure missing)
       throws InterruptedException {
     String path = file.getPath();
     try {
       return new MetadataReads(client.loop()).manifest(file, call);
     } catch (DefiniteFailure e) {
       if (e.code() == Failure.Code.NOT_FOUND) {
-        throw new DefiniteFailure(gone.code(), path + " was removed while it was read", gone);
+        throw gone(path + " was removed while it was read", missing);
       }
       throw e;
     }

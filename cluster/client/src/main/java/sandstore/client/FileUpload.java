@@ -91,7 +91,7 @@ record FileUpload(
         return appendTo(manifest, source);
       } catch (DefiniteFailure e) {
         if (tries == APPEND_TRIES
-            || !(e.code() == Failure.Code.ETAG_MISMATCH || wasConverted(manifest, e))
+            || !(e.code() == Failure.Code.ETAG_MISMATCH || hasOtherChunks(manifest, e))
             || !source.rewind()) {
           throw e;
         }
@@ -99,13 +99,19 @@ record FileUpload(
     }
   }
 
-  /** A conversion leaves the etag as it is, but an append cannot keep the old chunks. */
-  private boolean wasConverted(Manifest before, DefiniteFailure e) throws InterruptedException {
-    if (before.getChunksCount() == 0
-        || (e.code() != Failure.Code.BAD_REQUEST && e.code() != Failure.Code.VERSION_GONE)) {
+  /**
+   * Whether the append failed because the chunks have changed. Another writer may have replaced the
+   * last one. A conversion replaces all, and leaves the etag as it is.
+   */
+  private boolean hasOtherChunks(Manifest before, DefiniteFailure e) throws InterruptedException {
+    boolean missing = ReplicaReader.isMissing(e);
+    if (before.getChunksCount() == 0 || !(missing || e.code() == Failure.Code.BAD_REQUEST)) {
       return false;
     }
     Manifest now = new MetadataReads(client.loop()).manifest(path, call).getManifest();
+    if (missing) {
+      return !now.getChunksList().equals(before.getChunksList());
+    }
     return now.getChunksCount() == 0
         || !now.getChunks(0).getId().equals(before.getChunks(0).getId());
   }

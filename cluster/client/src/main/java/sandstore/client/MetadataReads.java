@@ -64,29 +64,29 @@ record MetadataReads(RetryLoop loop) {
    * Finds the chunks of a version again after a read has failed. Repair or a conversion may have
    * moved them.
    *
-   * @throws DefiniteFailure {@code gone}, if that is not the reason or the version is not kept
+   * @throws DefiniteFailure VERSION_GONE if the version is not kept; {@code failure} if it has
+   *     another reason, or the metadata does not answer
    */
-  Manifest relocate(FileInfo version, DefiniteFailure gone, CallContext call)
+  Manifest relocate(FileInfo version, DefiniteFailure failure, CallContext call)
       throws InterruptedException {
-    if (gone.code() != Failure.Code.VERSION_GONE) {
-      throw gone;
+    if (!ReplicaReader.isMissing(failure)) {
+      throw failure;
     }
+    var request =
+        ManifestRequest.newBuilder().setPath(version.getPath()).setEtag(version.getEtag());
     try {
-      Manifest now =
-          manifest(
-                  ManifestRequest.newBuilder()
-                      .setPath(version.getPath())
-                      .setEtag(version.getEtag())
-                      .build(),
-                  call)
-              .getManifest();
+      Manifest now = manifest(request.build(), call).getManifest();
       if (now.getInfo().getEtag() == version.getEtag()) {
         return now;
       }
     } catch (DefiniteFailure e) {
-      gone.addSuppressed(e);
+      failure.addSuppressed(e);
+      if (e.code() != Failure.Code.NOT_FOUND) {
+        throw failure;
+      }
     }
-    throw gone;
+    String message = String.valueOf(failure.getMessage());
+    throw new DefiniteFailure(Failure.Code.VERSION_GONE, message, failure);
   }
 
   ManifestResponse manifest(ManifestRequest file, CallContext call) throws InterruptedException {

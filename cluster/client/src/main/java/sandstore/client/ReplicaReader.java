@@ -158,6 +158,14 @@ final class ReplicaReader {
     };
   }
 
+  /**
+   * Whether the nodes of a manifest have no sound bytes. Only a newer manifest tells whether they
+   * are lost: the chunk may have moved, or become garbage.
+   */
+  static boolean isMissing(StoreException e) {
+    return e.code() == Failure.Code.VERSION_GONE || e.code() == Failure.Code.DATA_LOSS;
+  }
+
   static Failure.Code overallCode(Map<NodeId, StoreException> problems) {
     if (problems.values().stream().anyMatch(ReplicaReader::isTransient)) {
       return Failure.Code.UNREACHABLE;

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.Address;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
@@ -43,6 +45,7 @@ class FileDownloadTest {
   private static final ByteString CHUNK = ByteString.copyFromUtf8("abc");
   private static final String STORED = "stored";
   private static final String GONE = "gone";
+  private static final String DAMAGED = "damaged";
 
   private final Queue<Manifest> manifests = new ConcurrentLinkedQueue<>();
   private long hedgesWon;
@@ -82,6 +85,35 @@ class FileDownloadTest {
   @Test
   void aChunkThatStaysGoneIsDataLoss() {
     assertThatThrownBy(() -> get(manifest(1, GONE), manifest(1, GONE)))
+        .isInstanceOfSatisfying(
+            DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.DATA_LOSS));
+  }
+
+  @Test
+  void damageInAReplacedVersionIsNoDataLoss() throws Exception {
+    assertThat(get(manifest(1, DAMAGED), manifest(2, STORED))).isEqualTo("abc");
+  }
+
+  @Test
+  void damageInAReplacedVersionEndsAStreamAsGone() {
+    asStream = true;
+    assertThatThrownBy(() -> get(manifest(1, DAMAGED), manifest(2, STORED)))
+        .isInstanceOfSatisfying(
+            DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.VERSION_GONE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReadFindsTheReplicaThatReplacedADamagedOne(boolean stream) throws Exception {
+    asStream = stream;
+    assertThat(get(manifest(1, STORED, DAMAGED), manifest(1, STORED, STORED))).isEqualTo("abcabc");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void damageThatStaysIsDataLoss(boolean stream) {
+    asStream = stream;
+    assertThatThrownBy(() -> get(manifest(1, DAMAGED), manifest(1, DAMAGED)))
         .isInstanceOfSatisfying(
             DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.DATA_LOSS));
   }
@@ -169,11 +201,13 @@ class FileDownloadTest {
   private final class Chunks extends ChunkServiceGrpc.ChunkServiceImplBase {
     @Override
     public synchronized void read(ReadChunkRequest request, StreamObserver<DataFrame> to) {
-      if (request.getId().getUpload().equals(GONE)) {
+      String upload = request.getId().getUpload();
+      if (!upload.equals(STORED)) {
         if (manifests.size() > 1) {
           manifests.remove();
         }
-        to.onError(new DefiniteFailure(Failure.Code.NOT_FOUND, GONE).toStatus());
+        var code = upload.equals(GONE) ? Failure.Code.NOT_FOUND : Failure.Code.CHUNK_CORRUPT;
+        to.onError(new DefiniteFailure(code, upload).toStatus());
       } else {
         to.onNext(DataFrame.newBuilder().setData(CHUNK).setCrc32C(Crc32c.of(CHUNK)).build());
         to.onCompleted();
