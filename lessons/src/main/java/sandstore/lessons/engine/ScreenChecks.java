@@ -140,8 +140,8 @@ final class ScreenChecks {
   }
 
   /**
-   * The checks of the screen at this position. Empty if they do not run: the position and the
-   * checks change one after the other.
+   * The checks of the screen at this position. Empty while the screen changes, because the position
+   * changes before the checks.
    */
   Optional<CheckEvaluator> at(LessonPosition position) {
     return present().filter(evaluator -> evaluator.screen().equals(position.now()));

@@ -40,7 +40,7 @@ final class TrashFolder {
    * Moves distinct chunks here, with one force for all.
    *
    * @return how many of them were stored on this node
-   * @throws IOException the first failure. A failed rename does not keep the other chunks back
+   * @throws IOException the first failure. After a failed rename, the other chunks still move
    */
   int move(Collection<ChunkKey> keys, String reason) throws IOException {
     synchronized (files.names) {

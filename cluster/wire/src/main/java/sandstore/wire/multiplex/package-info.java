@@ -2,11 +2,11 @@
  * Sends the small calls of one process to one peer on one stream.
  *
  * <p><b>Why.</b> A gRPC call is an HTTP/2 stream. Both ends encode and decode headers, register the
- * stream, and track its window. For a Raft message or a small chunk, that is nearly all the work,
- * and one empty file needs four of them. While one client creates files, it takes nine tenths of
- * the time of a follower's network threads. A multiplexed stream ({@code TrunkService} in the
- * protocol) stays open. Each message on it is a request or a reply: a number, a method and the
- * bytes. Concurrent calls share a message ({@link MessageBatcher}).
+ * stream, and track its window. For a Raft message, that is nearly all the work, and one empty file
+ * needs four such messages. While one client creates files, this work takes nine tenths of the time
+ * of a follower's network threads. A multiplexed stream ({@code TrunkService} in the protocol)
+ * stays open. Each message on it is a request or a reply: a number, a method and the bytes.
+ * Concurrent calls share a message ({@link MessageBatcher}).
  *
  * <p><b>On loopback, the messages move to a data connection</b> after a few calls ({@link
  * MessageSocket}). That saves HTTP/2 for each message, and the caller can write to the socket

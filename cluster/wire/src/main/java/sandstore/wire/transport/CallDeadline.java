@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the caller of the current call gives up. A multiplexed call has no deadline in gRPC's
+ * The deadline of the call that this thread serves. A multiplexed call has no deadline in gRPC's
  * context, because that would need a timer; its caller cancels it.
  */
 public final class CallDeadline {
