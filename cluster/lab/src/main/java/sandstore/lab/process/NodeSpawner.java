@@ -45,6 +45,7 @@ public record NodeSpawner(
     builder.directory(home.folder(node).toFile());
     builder.redirectError(errors.toFile());
     useEnglishMessages(builder.environment());
+    useHugePages(builder.environment());
     Process process = builder.start();
     try {
       watchdog.add(process.pid());
@@ -69,6 +70,15 @@ public record NodeSpawner(
     }
     environment.remove("LC_ALL");
     environment.put("LC_MESSAGES", "C");
+  }
+
+  /**
+   * Asks glibc (2.35 or later) for transparent huge pages in large allocations. The JVM's own flag
+   * does not cover direct buffers. Other systems ignore the variable. The user's settings come
+   * last, so they win.
+   */
+  static void useHugePages(Map<String, String> environment) {
+    environment.merge("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1", (own, ours) -> ours + ":" + own);
   }
 
   /** Forgets a process that has ended. */

@@ -90,6 +90,15 @@ class NodeSpawnerTest {
   }
 
   @Test
+  void theUsersTunablesOverrideTheHugePages() {
+    Map<String, String> environment =
+        new HashMap<>(Map.of("GLIBC_TUNABLES", "glibc.malloc.hugetlb=0"));
+    NodeSpawner.useHugePages(environment);
+    assertThat(environment)
+        .containsEntry("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1:glibc.malloc.hugetlb=0");
+  }
+
+  @Test
   void whatTheTerminalSendsDoesNotReachIt() throws Exception {
     NodeProcess node = startOne();
     node.listening().join();

@@ -103,9 +103,10 @@ public final class ChunkWriter implements Closeable {
   }
 
   /**
-   * Writes a frame, as the second half of {@link #write}.
+   * Writes the accepted frames, as the second half of {@link #write}.
    *
-   * @throws DefiniteFailure and the writer is closed
+   * @param data all bytes that were accepted since the last write; direct if more than 1
+   *     MiB @throws DefiniteFailure and the writer is closed
    */
   public void writeAccepted(ByteBuffer data) {
     if (target == null) {

@@ -29,7 +29,7 @@ import sandstore.wire.transport.CallDeadline;
 /**
  * Receives one chunk. It verifies each frame, writes it here, sends it to the next node of the
  * chain, and only then requests another one. So the memory for a chunk is limited to {@link
- * #WINDOW_FRAMES} frames and the buffer of one connection.
+ * #WINDOW_FRAMES} frames and one of the {@link TransferBuffers}.
  *
  * <p>The data is in the frame, or comes on the data connection that the header names. In that case
  * it is read after the message that announces it. One message can announce several frames.
@@ -116,6 +116,9 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
     data.use(header.getConduit());
     dryRun = header.getDryRun();
     ChunkKey key = ChunkEndpoint.key(header.getId());
+    if (!dryRun && !isNearStartOfFile(key, length)) {
+      data.buffers().allocateLarge();
+    }
     try {
       chunkWriter = dryRun ? null : store.begin(key, header.getLength());
     } catch (DefiniteFailure e) {
@@ -137,12 +140,18 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
 
   /**
    * Readers ask the head of the chain first, so only its replica is worth the memory. The head
-   * caches only the beginning of a large file, because the rest would push other files out. The
-   * position is an estimate from the stored length: it is too low for a short last chunk, a
-   * compressed chunk or a fragment.
+   * caches only the beginning of a large file, because the rest would push other files out.
    */
   static boolean isWorthCaching(NodeId sender, ChunkKey key, long length) {
-    return !sender.isNode() && key.index() * length < CACHED_FILE_BYTES;
+    return !sender.isNode() && isNearStartOfFile(key, length);
+  }
+
+  /**
+   * The position is an estimate from the stored length: it is too low for a short last chunk, a
+   * compressed chunk or a fragment.
+   */
+  private static boolean isNearStartOfFile(ChunkKey key, long length) {
+    return key.index() * length < CACHED_FILE_BYTES;
   }
 
   private void receive(DataFrame frame) throws InterruptedException {
@@ -166,19 +175,58 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
       chain.announce(frame);
     }
     long end = received + size;
-    ByteBuffer buffer = data.buffers().take();
+    boolean large = size > part && chunkWriter != null && !isCached();
+    ByteBuffer buffer = large ? data.buffers().takeLarge() : data.buffers().take();
     try {
       for (int crc32c : crc32cs) {
-        buffer.clear().limit((int) Math.min(part, end - received));
-        data.read(buffer, () -> !caller.isCancelled());
-        store(buffer.flip(), crc32c);
+        ByteBuffer bytes = buffer.slice(buffer.position(), (int) Math.min(part, end - received));
+        data.read(bytes, () -> !caller.isCancelled());
+        if (large) {
+          collect(bytes.flip(), crc32c, buffer, end);
+        } else {
+          store(bytes.flip(), crc32c);
+        }
       }
     } finally {
       data.buffers().release(buffer);
     }
   }
 
+  /**
+   * Forwards a frame at once, but writes it together with the others in its buffer.
+   *
+   * @param bytes lie in the buffer, at its position
+   * @param end the offset after the last announced frame
+   */
+  private void collect(ByteBuffer bytes, int crc32c, ByteBuffer buffer, long end)
+      throws InterruptedException {
+    verify(bytes, crc32c);
+    forward(bytes, crc32c, null);
+    received += bytes.remaining();
+    buffer.position(buffer.position() + bytes.remaining());
+    if (!buffer.hasRemaining() || received == end) {
+      write(buffer.flip());
+      buffer.clear();
+    }
+  }
+
   private void store(ByteBuffer bytes, int crc32c) throws InterruptedException {
+    verify(bytes, crc32c);
+    if (isCached()) {
+      write(bytes);
+      forward(bytes, crc32c, written(received));
+    } else {
+      forward(bytes, crc32c, null); // first, because an uncached write waits for the device
+      write(bytes);
+    }
+    received += bytes.remaining();
+  }
+
+  private boolean isCached() {
+    return chunkWriter != null && chunkWriter.canSend();
+  }
+
+  private void verify(ByteBuffer bytes, int crc32c) {
     ChunkWriter writer = chunkWriter;
     boolean sound =
         writer == null ? Crc32c.of(bytes) == crc32c : writer.verifyAndAdd(received, bytes, crc32c);
@@ -187,21 +235,14 @@ final class IncomingChunk implements StreamObserver<WriteFrame> {
           Failure.Code.CHUNK_CORRUPT,
           "the frame at " + received + " was damaged on its way to " + self);
     }
-    if (writer != null && writer.canSend()) {
-      write(writer, bytes);
-      forward(bytes, crc32c, written(received));
-    } else {
-      forward(bytes, crc32c, null); // first, because an uncached write waits for the device
-      if (writer != null) {
-        write(writer, bytes);
-      }
-    }
-    received += bytes.remaining();
   }
 
-  private void write(ChunkWriter writer, ByteBuffer bytes) {
+  private void write(ByteBuffer bytes) {
+    if (chunkWriter == null) {
+      return;
+    }
     try {
-      writer.writeAccepted(bytes);
+      chunkWriter.writeAccepted(bytes);
     } catch (DefiniteFailure e) {
       problem = e;
       chunkWriter = null; // it has deleted what it had written

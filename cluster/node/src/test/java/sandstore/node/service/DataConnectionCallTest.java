@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ChunkState;
 import sandstore.proto.ConduitRequest;
@@ -212,6 +214,21 @@ final class DataConnectionCallTest {
     assertThat(id()).isEqualTo(first);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2 * FRAME, 4 * FRAME, 5 * FRAME + 17, 8 * FRAME})
+  @DisplayName("a late chunk of a large file is written several frames at a time, and is the same")
+  void severalFramesInOneWrite(int length) throws Exception {
+    ChunkKey late = new ChunkKey("0123456789abcdef", 100, 0);
+    byte[] bytes = random(length);
+    assertThat(writeAnnounced(late, bytes, checksums(bytes)).getReplicasList())
+        .extracting(ReplicaOutcome::getStored)
+        .containsExactly(true, true, true);
+    for (int node = 1; node <= 3; node++) {
+      assertThat(Files.readAllBytes(nodes.file(node, late))).endsWith(bytes);
+      nodes.store(node).check(late, length, Crc32c.of(bytes));
+    }
+  }
+
   @Test
   @DisplayName("a damaged frame among several is refused, and no node keeps the earlier ones")
   void damagedAmongSeveral() throws Exception {
@@ -242,9 +259,14 @@ final class DataConnectionCallTest {
 
   private WriteResult writeAnnounced(byte[] bytes, List<Integer> checksums)
       throws InterruptedException {
+    return writeAnnounced(KEY, bytes, checksums);
+  }
+
+  private WriteResult writeAnnounced(ChunkKey key, byte[] bytes, List<Integer> checksums)
+      throws InterruptedException {
     ChunkSender to = ChunkSender.open(nodes.client(), ONE, LIMIT);
     try {
-      to.send(header(KEY, bytes.length, "node2", "node3"));
+      to.send(header(key, bytes.length, "node2", "node3"));
       to.announce(0, bytes.length, checksums);
       for (int at = 0; at < bytes.length && to.awaitReady(LIMIT); at += FRAME) {
         to.send(at, ByteBuffer.wrap(bytes, at, Math.min(FRAME, bytes.length - at)), 0, LIMIT);
