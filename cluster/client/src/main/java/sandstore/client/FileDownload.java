@@ -89,7 +89,7 @@ final class FileDownload {
         response = reloadManifest(file, e);
         Manifest now = response.getManifest();
         if (now.getChunksList().equals(tried.getChunksList())) {
-          throw new DefiniteFailure(Failure.Code.DATA_LOSS, String.valueOf(e.getMessage()), e);
+          throw ReplicaReader.dataLoss(e);
         }
         if (now.getInfo().getEtag() != tried.getInfo().getEtag() && written > 0) {
           throw gone(path + " was overwritten while it was read", e);
@@ -102,12 +102,20 @@ final class FileDownload {
   }
 
   /**
-   * Reads exactly this version. It fails with VERSION_GONE if its chunks have been deleted or
-   * moved.
+   * Reads exactly this version, and follows its chunks if they move. It fails as {@link
+   * MetadataReads#relocate} does.
    */
-  void get(Manifest manifest) throws InterruptedException {
-    transfer(manifest, new PieceReader(client, call));
-    var unused = finish(ManifestResponse.newBuilder().setManifest(manifest).build());
+  void get(Manifest version) throws InterruptedException {
+    PieceReader reader = new PieceReader(client, call);
+    for (Manifest tried = version; ; ) {
+      try {
+        transfer(tried, reader);
+        var unused = finish(ManifestResponse.newBuilder().setManifest(tried).build());
+        return;
+      } catch (DefiniteFailure e) {
+        tried = new MetadataReads(client.loop()).relocate(tried, e, call);
+      }
+    }
   }
 
   private static DefiniteFailure gone(String message, DefiniteFailure cause) {

@@ -90,10 +90,12 @@ record FileUpload(
       try {
         return appendTo(manifest, source);
       } catch (DefiniteFailure e) {
-        if (tries == APPEND_TRIES
-            || !(e.code() == Failure.Code.ETAG_MISMATCH || hasOtherChunks(manifest, e))
-            || !source.rewind()) {
-          throw e;
+        boolean missing = ReplicaReader.isMissing(e);
+        if (e.code() != Failure.Code.ETAG_MISMATCH && !hasOtherChunks(manifest, e)) {
+          throw missing ? ReplicaReader.dataLoss(e) : e;
+        }
+        if (tries == APPEND_TRIES || !source.rewind()) {
+          throw missing ? ReplicaReader.versionGone(e) : e;
         }
       }
     }

@@ -62,31 +62,32 @@ record MetadataReads(RetryLoop loop) {
 
   /**
    * Finds the chunks of a version again after a read has failed. Repair or a conversion may have
-   * moved them.
+   * moved them. The result lists other chunks or replicas than {@code tried}.
    *
-   * @throws DefiniteFailure VERSION_GONE if the version is not kept; {@code failure} if it has
-   *     another reason, or the metadata does not answer
+   * @throws DefiniteFailure DATA_LOSS if the chunks have not changed; VERSION_GONE if the version
+   *     is not kept; {@code failure} if it has another reason
    */
-  Manifest relocate(FileInfo version, DefiniteFailure failure, CallContext call)
+  Manifest relocate(Manifest tried, DefiniteFailure failure, CallContext call)
       throws InterruptedException {
     if (!ReplicaReader.isMissing(failure)) {
       throw failure;
     }
+    FileInfo version = tried.getInfo();
     var request =
         ManifestRequest.newBuilder().setPath(version.getPath()).setEtag(version.getEtag());
+    Manifest now;
     try {
-      Manifest now = manifest(request.build(), call).getManifest();
-      if (now.getInfo().getEtag() == version.getEtag()) {
-        return now;
-      }
+      now = manifest(request.build(), call).getManifest();
     } catch (DefiniteFailure e) {
-      failure.addSuppressed(e);
-      if (e.code() != Failure.Code.NOT_FOUND) {
-        throw failure;
-      }
+      throw e.code() == Failure.Code.NOT_FOUND ? ReplicaReader.versionGone(failure) : e;
     }
-    String message = String.valueOf(failure.getMessage());
-    throw new DefiniteFailure(Failure.Code.VERSION_GONE, message, failure);
+    if (now.getInfo().getEtag() != version.getEtag()) {
+      throw ReplicaReader.versionGone(failure);
+    }
+    if (now.getChunksList().equals(tried.getChunksList())) {
+      throw ReplicaReader.dataLoss(failure);
+    }
+    return now;
   }
 
   ManifestResponse manifest(ManifestRequest file, CallContext call) throws InterruptedException {

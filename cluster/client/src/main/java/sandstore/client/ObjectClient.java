@@ -17,7 +17,6 @@ import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.Policy;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.StatRequest;
-import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 /**
@@ -80,19 +79,10 @@ public final class ObjectClient {
 
   /**
    * Writes verified bytes of exactly this version. It fails with VERSION_GONE if they were deleted
-   * meanwhile.
+   * meanwhile, and with DATA_LOSS if the version is kept but no replica has sound bytes.
    */
   public void read(Manifest version, Range range, OutputStream to) throws InterruptedException {
-    FileDownload download = new FileDownload(client, range, to, call());
-    try {
-      download.get(version);
-    } catch (DefiniteFailure e) {
-      download.get(relocate(version.getInfo(), e));
-    }
-  }
-
-  private Manifest relocate(FileInfo version, DefiniteFailure gone) throws InterruptedException {
-    return new MetadataReads(client.loop()).relocate(version, gone, call());
+    new FileDownload(client, range, to, call()).get(version);
   }
 
   /**
@@ -100,7 +90,7 @@ public final class ObjectClient {
    * StoreException}.
    */
   public InputStream stream(Manifest version, Range range) {
-    return new VersionStream(client, call(), version, range, e -> relocate(version.getInfo(), e));
+    return new VersionStream(client, call(), version, range);
   }
 
   /**

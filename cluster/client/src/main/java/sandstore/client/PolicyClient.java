@@ -72,15 +72,12 @@ public final class PolicyClient {
         path,
         call,
         (context, entry) -> {
-          MetadataReads reads = new MetadataReads(client.loop());
-          Manifest old = reads.manifest(path, context).getManifest();
+          Manifest old = new MetadataReads(client.loop()).manifest(path, context).getManifest();
           FileInfo info = old.getInfo();
           if (!differs(info, policy)) {
             return info;
           }
-          InputStream bytes =
-              new VersionStream(
-                  client, context, old, Range.WHOLE, e -> reads.relocate(info, e, context));
+          InputStream bytes = new VersionStream(client, context, old, Range.WHOLE);
           var upload = new ChunkedUpload(client, context, path, policy.toProto());
           CommitFile.Builder commit =
               upload.store(bytes, info.getLength(), 0, 0, progress).toCommit();

@@ -166,6 +166,18 @@ final class ReplicaReader {
     return e.code() == Failure.Code.VERSION_GONE || e.code() == Failure.Code.DATA_LOSS;
   }
 
+  /** The failure for missing bytes that the newest manifest still lists. */
+  static DefiniteFailure dataLoss(DefiniteFailure missing) {
+    return new DefiniteFailure(
+        Failure.Code.DATA_LOSS, String.valueOf(missing.getMessage()), missing);
+  }
+
+  /** The failure for missing bytes that the newest manifest does not list. */
+  static DefiniteFailure versionGone(DefiniteFailure missing) {
+    return new DefiniteFailure(
+        Failure.Code.VERSION_GONE, String.valueOf(missing.getMessage()), missing);
+  }
+
   static Failure.Code overallCode(Map<NodeId, StoreException> problems) {
     if (problems.values().stream().anyMatch(ReplicaReader::isTransient)) {
       return Failure.Code.UNREACHABLE;

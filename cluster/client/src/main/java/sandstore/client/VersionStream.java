@@ -11,30 +11,23 @@ import sandstore.wire.DefiniteFailure;
 /** The bytes of one version of a file. It fetches a piece when the reader needs it. */
 final class VersionStream extends InputStream {
   private final PieceReader reader;
-  private final Deadline deadline;
+  private final MetadataReads metadata;
+  private final CallContext call;
   private final Range range;
-  private final Relocation relocation;
+  private Manifest manifest;
   private Iterator<Piece> pieces;
   private long position;
   private final LargeChunkCheck largeChunks;
   private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-  /** Finds the chunks of the version again, or throws the failure. */
-  interface Relocation {
-    Manifest after(DefiniteFailure failure) throws InterruptedException;
-  }
-
-  VersionStream(
-      ClientResources client,
-      CallContext call,
-      Manifest version,
-      Range range,
-      Relocation relocation) {
+  VersionStream(ClientResources client, CallContext call, Manifest version, Range range) {
+    this.call = call;
     this.range = range;
-    this.relocation = relocation;
+    manifest = version;
+    metadata = new MetadataReads(client.loop());
     largeChunks = new LargeChunkCheck(client);
     reader = new PieceReader(client, call);
-    deadline = call.deadline();
+
     position = range.from(version.getInfo().getLength());
     pieces = rest(version);
   }
@@ -68,11 +61,14 @@ final class VersionStream extends InputStream {
   }
 
   private void fetchNext() throws InterruptedException {
-    try {
-      fetch(pieces.next());
-    } catch (DefiniteFailure e) {
-      pieces = rest(relocation.after(e));
-      fetch(pieces.next());
+    while (true) {
+      try {
+        fetch(pieces.next());
+        return;
+      } catch (DefiniteFailure e) {
+        manifest = metadata.relocate(manifest, e, call);
+        pieces = rest(manifest);
+      }
     }
   }
 
@@ -86,7 +82,7 @@ final class VersionStream extends InputStream {
       return false;
     }
 
-    deadline.progressed();
+    call.deadline().progressed();
     try {
       fetchNext();
     } catch (InterruptedException e) {

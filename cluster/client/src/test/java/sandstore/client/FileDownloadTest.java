@@ -6,16 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.grpc.Server;
 import io.grpc.stub.StreamObserver;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import sandstore.proto.Address;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
@@ -49,7 +51,15 @@ class FileDownloadTest {
 
   private final Queue<Manifest> manifests = new ConcurrentLinkedQueue<>();
   private long hedgesWon;
-  private boolean asStream;
+  private Reader reader = Reader.GET;
+
+  /** The operations that read chunks. An append reads the last one. */
+  private enum Reader {
+    GET,
+    OBJECT,
+    STREAM,
+    APPEND
+  }
 
   @Test
   void theSameVersionResumesAndPassesItsSha256() throws Exception {
@@ -58,14 +68,14 @@ class FileDownloadTest {
 
   @Test
   void aStreamFollowsMovedChunks() throws Exception {
-    asStream = true;
+    reader = Reader.STREAM;
     assertThat(get(manifest(1, STORED, GONE, GONE), manifest(1, STORED, STORED, STORED)))
         .isEqualTo("abcabcabc");
   }
 
   @Test
   void aStreamNeverContinuesInANewVersion() {
-    asStream = true;
+    reader = Reader.STREAM;
     assertThatThrownBy(() -> get(manifest(1, STORED, GONE), manifest(2, STORED, STORED)))
         .isInstanceOfSatisfying(
             DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.VERSION_GONE));
@@ -82,8 +92,10 @@ class FileDownloadTest {
         .hasMessage("/f was overwritten while it was read");
   }
 
-  @Test
-  void aChunkThatStaysGoneIsDataLoss() {
+  @ParameterizedTest
+  @EnumSource
+  void aChunkThatStaysGoneIsDataLoss(Reader how) {
+    reader = how;
     assertThatThrownBy(() -> get(manifest(1, GONE), manifest(1, GONE)))
         .isInstanceOfSatisfying(
             DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.DATA_LOSS));
@@ -96,23 +108,39 @@ class FileDownloadTest {
 
   @Test
   void damageInAReplacedVersionEndsAStreamAsGone() {
-    asStream = true;
+    reader = Reader.STREAM;
     assertThatThrownBy(() -> get(manifest(1, DAMAGED), manifest(2, STORED)))
         .isInstanceOfSatisfying(
             DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.VERSION_GONE));
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aReadFindsTheReplicaThatReplacedADamagedOne(boolean stream) throws Exception {
-    asStream = stream;
-    assertThat(get(manifest(1, STORED, DAMAGED), manifest(1, STORED, STORED))).isEqualTo("abcabc");
+  @EnumSource(names = {"GET", "OBJECT", "STREAM"})
+  void aReadFollowsAChunkThatMovesTwice(Reader how) throws Exception {
+    reader = how;
+    assertThat(
+            get(
+                manifest(1, STORED, GONE),
+                manifest(1, STORED, DAMAGED),
+                manifest(1, STORED, STORED)))
+        .isEqualTo("abcabc");
+  }
+
+  @Test
+  void anAppendThatLosesEveryRaceReportsNoDataLoss() {
+    reader = Reader.APPEND;
+    Manifest[] versions = new Manifest[6];
+    Arrays.setAll(versions, i -> manifest(i + 1, DAMAGED + i));
+    assertThatThrownBy(() -> get(versions))
+        .isInstanceOfSatisfying(
+            DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.VERSION_GONE));
+    assertThat(manifests).hasSize(1);
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void damageThatStaysIsDataLoss(boolean stream) {
-    asStream = stream;
+  @EnumSource
+  void damageThatStaysIsDataLoss(Reader how) {
+    reader = how;
     assertThatThrownBy(() -> get(manifest(1, DAMAGED), manifest(1, DAMAGED)))
         .isInstanceOfSatisfying(
             DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.DATA_LOSS));
@@ -142,12 +170,14 @@ class FileDownloadTest {
         FileInfo.newBuilder()
             .setPath("/f")
             .setEtag(etag)
+            .setChunkSize(uploads.length == 1 ? 2 * CHUNK.size() : CHUNK.size())
             .setLength((long) uploads.length * CHUNK.size());
     return manifest.setInfo(info.setSha256(ByteString.copyFrom(sha.digest()))).build();
   }
 
-  private String get(Manifest first, Manifest second) throws Exception {
-    manifests.addAll(List.of(first, second));
+  /** The metadata goes to the next manifest whenever a read of a chunk fails. */
+  private String get(Manifest... inOrder) throws Exception {
+    manifests.addAll(List.of(inOrder));
     Token token = Token.random();
     Server server =
         GrpcServers.open(NODE, 0, token, new LinkGate(), RpcTap.SILENT, Runnable::run)
@@ -164,10 +194,13 @@ class FileDownloadTest {
         StoreClient store = new StoreClient("test", channels, () -> List.of(NODE), Listener.NONE)) {
       channels.follow(AddressBook.of(List.of(address(NODE, server), address(SILENT, silent))));
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      if (asStream) {
-        store.objects(Duration.ofMinutes(1)).stream(first, Range.WHOLE).transferTo(out);
-      } else {
-        store.get("/f", out, Optional.empty(), Call.DEFAULT, Progress.NONE);
+      ObjectClient objects = store.objects(Duration.ofMinutes(1));
+      switch (reader) {
+        case GET -> store.get("/f", out, Optional.empty(), Call.DEFAULT, Progress.NONE);
+        case OBJECT -> objects.read(inOrder[0], Range.WHOLE, out);
+        case STREAM -> objects.stream(inOrder[0], Range.WHOLE).transferTo(out);
+        case APPEND ->
+            store.append(new ByteArrayInputStream(new byte[1]), "/f", Call.DEFAULT, Progress.NONE);
       }
       hedgesWon = store.hedged().won();
       return out.toString(StandardCharsets.UTF_8);
