@@ -35,6 +35,9 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
   /** Chunks stay in the trash for this time. */
   private static final long TRASH_MILLIS = 60_000;
 
+  /** Without this limit, a minute of overwrites would keep tens of gigabytes on each node. */
+  private static final long TRASH_BYTES = 256 << 20;
+
   private static final String UNREFERENCED = "no version refers to it";
   private static final long EMPTY_EVERY_MILLIS = 10_000;
 
@@ -57,7 +60,7 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
     this.differences = differences;
     var unused =
         janitor.scheduleWithFixedDelay(
-            () -> run("empty the trash", () -> chunks.emptyTrash(TRASH_MILLIS)),
+            () -> run("empty the trash", () -> chunks.emptyTrash(TRASH_MILLIS, TRASH_BYTES)),
             EMPTY_EVERY_MILLIS,
             EMPTY_EVERY_MILLIS,
             TimeUnit.MILLISECONDS);

@@ -36,10 +36,8 @@ public final class ChunkStore {
   private final EventReporter reporter;
   private final ChunkInventory inventory;
   private final TrashFolder trashFolder;
+  private final Quarantine quarantine;
   private final Set<ChunkKey> writing = ConcurrentHashMap.newKeySet();
-
-  /** Chunks with a damaged copy. It stays in quarantine until a sound copy exists. */
-  private final Set<ChunkKey> quarantined = ConcurrentHashMap.newKeySet();
 
   private volatile boolean skipsChecksums;
 
@@ -51,6 +49,7 @@ public final class ChunkStore {
     this.failures = new DiskFailureReporter(reporter);
     this.inventory = new ChunkInventory(reporter);
     this.trashFolder = new TrashFolder(files, inventory, reporter, nanos);
+    this.quarantine = new Quarantine(files, inventory);
   }
 
   /**
@@ -73,24 +72,14 @@ public final class ChunkStore {
   }
 
   private void listFiles() throws IOException {
-    for (ChunkKey key : files.quarantined()) {
-      quarantined.add(key);
-      inventory.foundCorrupt();
-    }
     for (ChunkKey key : files.stored()) {
       long length = ChunkHeader.lengthInFile(files.disk.size(files.path(key)));
       if (length >= 0) {
         inventory.found(new StoredChunk(key, length));
       } else {
-        inventory.foundDamaged(key, "no chunk has a file of this size");
-        quarantine(key);
+        quarantine.addUnlisted(key, "no chunk has a file of this size");
       }
     }
-  }
-
-  private void quarantine(ChunkKey key) throws IOException {
-    quarantined.add(key);
-    files.moveToQuarantine(key);
   }
 
   /**
@@ -142,7 +131,7 @@ public final class ChunkStore {
 
   private ChunkWriter beginNew(ChunkKey key, long length) throws IOException {
     long bytes = length + ChunkHeader.dataStart(length);
-    diskSpace.reserve(bytes);
+    reserve(bytes);
     boolean begun = false;
     try {
       ChunkWriter writer = new ChunkWriter(this, key, length, files.temporaryPath(key));
@@ -155,6 +144,16 @@ public final class ChunkStore {
       if (!begun) {
         diskSpace.release(bytes);
       }
+    }
+  }
+
+  /** A new chunk matters more than the grace period of garbage. */
+  private void reserve(long bytes) throws IOException {
+    try {
+      diskSpace.reserve(bytes);
+    } catch (DefiniteFailure noSpace) {
+      var unused = trashFolder.empty(0, 0);
+      diskSpace.reserve(bytes);
     }
   }
 
@@ -211,7 +210,7 @@ public final class ChunkStore {
   public ChunkReader open(ChunkKey key) {
     StoredChunk chunk = inventory.find(key);
     if (chunk == null) {
-      throw quarantined.contains(key)
+      throw quarantine.keys().contains(key)
           ? new DefiniteFailure(Failure.Code.CHUNK_CORRUPT, key + " is damaged here")
           : new DefiniteFailure(Failure.Code.NOT_FOUND, key + " is not here");
     }
@@ -235,11 +234,7 @@ public final class ChunkStore {
     DefiniteFailure failure =
         new DefiniteFailure(Failure.Code.CHUNK_CORRUPT, key + " is damaged here: " + reason);
     try {
-      synchronized (files.names) {
-        if (inventory.damaged(chunk, reason)) {
-          quarantine(key);
-        }
-      }
+      quarantine.add(chunk, reason);
     } catch (IOException e) {
       failure.addSuppressed(failures.failed(files.path(key), "quarantine", e));
     }
@@ -284,13 +279,7 @@ public final class ChunkStore {
   /** The keys of the whole chunk, and of its fragments that are stored or in quarantine here. */
   public Set<ChunkKey> parts(ChunkKey key) {
     Set<ChunkKey> parts = new TreeSet<>(inventory.parts(key));
-    for (int fragment = 1;
-        !quarantined.isEmpty() && fragment <= ChunkKey.MAX_FRAGMENT;
-        fragment++) {
-      if (quarantined.contains(key.withFragment(fragment))) {
-        parts.add(key.withFragment(fragment));
-      }
-    }
+    parts.addAll(quarantine.fragments(key));
     parts.add(key.whole());
     return parts;
   }
@@ -302,7 +291,7 @@ public final class ChunkStore {
 
   /** Chunks with a damaged copy in quarantine. */
   public Stream<ChunkKey> quarantined() {
-    return quarantined.stream();
+    return quarantine.keys().stream();
   }
 
   /** Whether the chunk is stored here and no damage is known. */
@@ -328,13 +317,8 @@ public final class ChunkStore {
   }
 
   private int clearQuarantine(ChunkKey key) {
-    if (!quarantined.contains(key)) {
-      return 0;
-    }
     try {
-      int deleted = files.deleteQuarantined(key);
-      quarantined.remove(key);
-      return deleted;
+      return quarantine.delete(key);
     } catch (IOException e) {
       throw failures.failed(files.folder, "delete", e);
     }
@@ -358,7 +342,7 @@ public final class ChunkStore {
     if (writing.contains(key)) {
       return ChunkState.Condition.WRITING;
     }
-    if (quarantined.contains(key)) {
+    if (quarantine.keys().contains(key)) {
       return ChunkState.Condition.CORRUPT;
     }
     return trashFolder.keys().contains(key)
@@ -390,7 +374,7 @@ public final class ChunkStore {
    * The states of all chunks on the disk, sorted by key. Each is read when the stream gets to it.
    */
   public Stream<ChunkState> list() {
-    Set<ChunkKey> keys = new TreeSet<>(quarantined);
+    Set<ChunkKey> keys = new TreeSet<>(quarantine.keys());
     inventory.all().forEach(chunk -> keys.add(chunk.key()));
     keys.addAll(trashFolder.keys());
     keys.addAll(writing);
@@ -421,13 +405,14 @@ public final class ChunkStore {
   }
 
   /**
-   * Deletes the chunks that have been in the trash for at least this time.
+   * Deletes the chunks that have been in the trash for at least this time. Then deletes the oldest
+   * others, until at most {@code maxBytes} remain.
    *
    * @return how many
    */
-  public int emptyTrash(long graceMillis) {
+  public int emptyTrash(long graceMillis, long maxBytes) {
     try {
-      return trashFolder.empty(TimeUnit.MILLISECONDS.toNanos(graceMillis));
+      return trashFolder.empty(TimeUnit.MILLISECONDS.toNanos(graceMillis), maxBytes);
     } catch (IOException e) {
       throw failures.failed(files.folder, "delete", e);
     }

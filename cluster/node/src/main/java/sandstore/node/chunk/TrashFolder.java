@@ -1,9 +1,9 @@
 package sandstore.node.chunk;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,13 +13,18 @@ import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.wire.chunk.ChunkKey;
 
-/** Chunks that no file needs. They stay on the disk for a grace period. Thread-safe. */
+/**
+ * Chunks that no file needs. They stay on the disk for a grace period, or until the trash is too
+ * large. Thread-safe.
+ */
 final class TrashFolder {
   private final ChunkFiles files;
   private final ChunkInventory inventory;
   private final EventReporter reporter;
   private final LongSupplier nanos;
-  private final Map<ChunkKey, Long> since = new ConcurrentHashMap<>();
+  private final Map<ChunkKey, Entry> entries = new ConcurrentHashMap<>();
+
+  private record Entry(ChunkKey key, long length, long sinceNanos) {}
 
   /** The grace period of chunks that are already in the trash starts again. */
   TrashFolder(
@@ -29,11 +34,13 @@ final class TrashFolder {
     this.inventory = inventory;
     this.reporter = reporter;
     this.nanos = nanos;
-    files.trashed().forEach(this::add);
+    for (ChunkKey key : files.trashed()) {
+      add(key, Math.max(0, ChunkHeader.lengthInFile(files.disk.size(files.trashPath(key)))));
+    }
   }
 
   Set<ChunkKey> keys() {
-    return since.keySet();
+    return entries.keySet();
   }
 
   /**
@@ -66,7 +73,7 @@ final class TrashFolder {
       }
       int trashed = 0;
       for (StoredChunk chunk : moved) {
-        add(chunk.key());
+        add(chunk.key(), chunk.length());
         trashed += inventory.trashed(chunk, reason) ? 1 : 0;
       }
       if (!failures.isEmpty()) {
@@ -76,34 +83,39 @@ final class TrashFolder {
     }
   }
 
-  private void add(ChunkKey key) {
-    since.put(key, nanos.getAsLong());
+  private void add(ChunkKey key, long length) {
+    entries.put(key, new Entry(key, length, nanos.getAsLong()));
   }
 
   /**
-   * Deletes the chunks whose grace period is over.
+   * Deletes the chunks whose grace period is over. Then deletes the oldest others, until at most
+   * {@code maxBytes} remain. A second caller waits, so that it too returns with the space free.
    *
    * @return how many
    */
-  int empty(long graceNanos) throws IOException {
+  synchronized int empty(long graceNanos, long maxBytes) throws IOException {
+    List<Entry> oldestFirst = new ArrayList<>(entries.values());
+    long now = nanos.getAsLong();
+    oldestFirst.sort(Comparator.comparingLong(entry -> entry.sinceNanos() - now));
+    long bytes = oldestFirst.stream().mapToLong(Entry::length).sum();
     int deleted = 0;
-    for (Map.Entry<ChunkKey, Long> entry : since.entrySet()) {
-      ChunkKey key = entry.getKey();
-      if (nanos.getAsLong() - entry.getValue() >= graceNanos
-          && since.remove(key, entry.getValue())) {
-        delete(key);
+    for (Entry entry : oldestFirst) {
+      if (now - entry.sinceNanos() < graceNanos && bytes <= maxBytes) {
+        break;
+      }
+      bytes -= entry.length();
+      if (entries.remove(entry.key(), entry)) {
+        delete(entry);
         deleted++;
       }
     }
     return deleted;
   }
 
-  private void delete(ChunkKey key) throws IOException {
-    Path file = files.trashPath(key);
-    long length = Math.max(0, ChunkHeader.lengthInFile(files.disk.size(file)));
-    if (files.disk.delete(file)) {
+  private void delete(Entry entry) throws IOException {
+    if (files.disk.delete(files.trashPath(entry.key()))) {
       Event.Builder event = Event.newBuilder();
-      event.getChunkDeletedBuilder().setId(key.toProto()).setLength(length);
+      event.getChunkDeletedBuilder().setId(entry.key().toProto()).setLength(entry.length());
       reporter.report(event);
     }
   }

@@ -77,7 +77,7 @@ final class ChunkCrashPointsTest {
         assertThat(store.trash(key(i - 1), "test")).isTrue();
         stored.remove(key(i - 1));
         promises.made(Map.copyOf(stored));
-        store.emptyTrash(0);
+        store.emptyTrash(0, Long.MAX_VALUE);
       }
     }
     put(store, key(1), length(1));

@@ -123,6 +123,19 @@ class ChunkDiskFailureTest {
   }
 
   @Test
+  void aNewChunkTakesTheSpaceOfTheTrash() {
+    bench.put(Bench.key(1), bytes);
+    assertThat(bench.store.trash(Bench.key(1), "unused")).isTrue();
+    bench.disk.usableBytes = DiskSpace.WATERMARK_BYTES;
+    bench.disk.afterDelete = () -> bench.disk.usableBytes = Long.MAX_VALUE;
+
+    bench.put(Bench.KEY, bytes);
+
+    assertThat(bench.store.list().map(state -> ChunkKey.of(state.getId())))
+        .containsExactly(Bench.KEY);
+  }
+
+  @Test
   void whatIsFreeIsReportedThoughChunksMayNotTakeIt() {
     bench.disk.usableBytes = 31L << 20;
     assertThatThrownBy(() -> bench.put(Bench.KEY, bytes))

@@ -203,13 +203,28 @@ class ChunkStoreTest {
     assertThat(bench.store.stat(Bench.KEY).getCondition()).isEqualTo(ChunkState.Condition.TRASHED);
     assertThat(bench.state().getChunks()).isZero();
 
-    assertThat(bench.store.emptyTrash(1000)).isZero();
+    assertThat(bench.store.emptyTrash(1000, Long.MAX_VALUE)).isZero();
     bench.restart();
     bench.now += TimeUnit.MILLISECONDS.toNanos(1000);
-    assertThat(bench.store.emptyTrash(1000)).isEqualTo(1);
+    assertThat(bench.store.emptyTrash(1000, Long.MAX_VALUE)).isEqualTo(1);
     assertThat(bench.store.stat(Bench.KEY).getCondition()).isEqualTo(ChunkState.Condition.MISSING);
     assertThat(bench.events.get(0).getChunkDeleted().getLength()).isEqualTo(1000);
     assertThat(Files.exists(bench.folder.resolve("trash").resolve(Bench.KEY.toString()))).isFalse();
+  }
+
+  @Test
+  void aTrashAboveItsLimitLosesItsOldestChunksEarly() throws IOException {
+    for (int index : List.of(2, 0, 3, 1)) {
+      bench.put(Bench.key(index), Bench.bytes(1000, index));
+      assertThat(bench.store.trash(Bench.key(index), "unused")).isTrue();
+      bench.now++;
+    }
+    assertThat(bench.store.emptyTrash(60_000, 4000)).isZero();
+    assertThat(bench.store.emptyTrash(60_000, 2999)).isEqualTo(2);
+    assertThat(bench.store.list().map(state -> state.getId().getIndex())).containsExactly(1, 3);
+
+    bench.restart();
+    assertThat(bench.store.emptyTrash(60_000, 1000)).isOne();
   }
 
   private static void refused(Runnable what, Failure.Code code) {

@@ -32,6 +32,9 @@ public final class FailingDisk extends ForwardingDisk {
   /** Runs before a folder is forced. */
   public volatile Runnable beforeFolderForce = () -> {};
 
+  /** Runs after a file was deleted. */
+  public volatile Runnable afterDelete = () -> {};
+
   public FailingDisk() {
     super(new SystemDisk());
   }
@@ -141,7 +144,9 @@ public final class FailingDisk extends ForwardingDisk {
 
   @Override
   public boolean delete(Path file) throws IOException {
-    return gives("delete " + name(file), () -> disk.delete(file));
+    boolean deleted = gives("delete " + name(file), () -> disk.delete(file));
+    afterDelete.run();
+    return deleted;
   }
 
   @Override

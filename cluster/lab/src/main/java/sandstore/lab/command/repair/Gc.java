@@ -21,7 +21,8 @@ import sandstore.proto.Collect;
     description = "Deletes orphans: chunks of failed uploads, which belong to no file.",
     footer = {
       "An entry in the log marks them. When a node applies it, it moves them to its trash, and",
-      "deletes them a minute later. The leader also starts this every ten minutes.",
+      "deletes them a minute later; sooner if the trash exceeds 256 MiB or the disk is full.",
+      "The leader also starts this every ten minutes.",
       "",
       "  gc now",
       "  gc now --older 5s"
