@@ -179,9 +179,14 @@ final class SandstoreSide implements StoreSide {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     clients.shutdownNow();
     connection.close();
-    lab.close();
+    try (lab) {
+      lab.lifecycle().down();
+      lab.lifecycle().reset(); // the replicas take gigabytes
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }
