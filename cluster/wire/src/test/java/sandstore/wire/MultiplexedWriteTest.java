@@ -7,7 +7,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.Context;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.net.InetSocketAddress;
@@ -28,6 +34,8 @@ import sandstore.proto.Address;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ConduitRequest;
 import sandstore.proto.ConduitResponse;
+import sandstore.proto.StatChunksRequest;
+import sandstore.proto.StatChunksResponse;
 import sandstore.proto.WriteFrame;
 import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
@@ -35,6 +43,7 @@ import sandstore.wire.chunk.ChunkSender;
 import sandstore.wire.server.DataConnectionListener;
 import sandstore.wire.server.GrpcServers;
 import sandstore.wire.transport.CallDeadline;
+import sandstore.wire.transport.Headers;
 
 /** A chunk with one announcement needs no gRPC stream of its own. */
 class MultiplexedWriteTest {
@@ -49,6 +58,8 @@ class MultiplexedWriteTest {
   private final BlockingQueue<Arrived> arrived = new LinkedBlockingQueue<>();
   private final DataConnectionListener dataListener;
   private final Server server;
+  private volatile boolean offersStreams = true;
+  private volatile boolean statMultiplexed;
 
   /** A call after its half-close. The server reads no chunk bytes. */
   private record Arrived(
@@ -68,12 +79,36 @@ class MultiplexedWriteTest {
     server =
         GrpcServers.open(NODE, at, Tls.NONE, token, gate, RpcTap.SILENT, handlers, Set.of())
             .addService(chunks)
-            .addService(multiplexed.definition())
+            .addService(ServerInterceptors.intercept(multiplexed.definition(), new Offers()))
             .build()
             .start();
   }
 
+  /** Can make the server look like one that multiplexes only calls with one request. */
+  private final class Offers implements ServerInterceptor {
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+        ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+      var withoutOffer =
+          new SimpleForwardingServerCall<>(call) {
+            @Override
+            public void sendHeaders(Metadata offers) {
+              offers.discardAll(Headers.STREAMS);
+              super.sendHeaders(offers);
+            }
+          };
+      return next.startCall(offersStreams ? call : withoutOffer, headers);
+    }
+  }
+
   private final class Chunks extends ChunkServiceGrpc.ChunkServiceImplBase {
+    @Override
+    public void stat(StatChunksRequest request, StreamObserver<StatChunksResponse> to) {
+      statMultiplexed = Context.current().getDeadline() == null;
+      to.onNext(StatChunksResponse.getDefaultInstance());
+      to.onCompleted();
+    }
+
     @Override
     public void conduit(ConduitRequest request, StreamObserver<ConduitResponse> to) {
       to.onNext(ConduitResponse.newBuilder().setPort(dataListener.port()).build());
@@ -106,8 +141,7 @@ class MultiplexedWriteTest {
   /** The first calls open the shared stream and a data connection. */
   @BeforeEach
   void connect() {
-    var address = Address.newBuilder().setNode(NODE.name()).setHost("127.0.0.1");
-    channels.follow(AddressBook.of(List.of(address.setPort(server.getPort()).build())));
+    channels.follow(addresses());
     await()
         .atMost(LIMIT)
         .until(
@@ -118,6 +152,11 @@ class MultiplexedWriteTest {
               to.cancel("only a probe");
               return multiplexed;
             });
+  }
+
+  private AddressBook addresses() {
+    var address = Address.newBuilder().setNode(NODE.name()).setHost("127.0.0.1");
+    return AddressBook.of(List.of(address.setPort(server.getPort()).build()));
   }
 
   @AfterEach
@@ -178,6 +217,26 @@ class MultiplexedWriteTest {
 
     assertThat(call.multiplexed()).isFalse();
     assertThat(call.frames()).hasSize(3);
+  }
+
+  @Test
+  void aServerWithoutTheOfferGetsAStreamOfItsOwn() throws Exception {
+    offersStreams = false;
+    try (Channels fresh = new Channels(NodeId.CLIENT, token, new LinkGate(), RpcTap.SILENT)) {
+      fresh.follow(addresses());
+      var stub = ChunkServiceGrpc.newBlockingStub(fresh.to(NODE)).withDeadlineAfter(LIMIT);
+      await()
+          .atMost(LIMIT)
+          .until(() -> stub.stat(StatChunksRequest.getDefaultInstance()), done -> statMultiplexed);
+      await().atMost(LIMIT).until(() -> fresh.conduit(NODE), c -> c != null).release(true);
+      ChunkSender to = ChunkSender.open(fresh, NODE, LIMIT);
+      to.send(WriteHeader.newBuilder().setLength(5).build());
+      to.send(0, ByteBuffer.allocate(5), 0, LIMIT);
+      Arrived call = next();
+      assertThat(call.multiplexed()).isFalse();
+      assertThat(call.frames()).hasSize(2);
+      assertThat(call.frames().get(1).getData().getLength()).isEqualTo(5);
+    }
   }
 
   @Test
