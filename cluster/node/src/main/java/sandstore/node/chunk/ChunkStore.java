@@ -29,6 +29,12 @@ public final class ChunkStore {
   private static final int BUFFERS = 4;
   private static final int PROBE_BYTES = 4096;
 
+  /**
+   * On a busy disk, one thread deletes more slowly than several write. So if the trash has more
+   * than this, each new chunk first deletes an old one.
+   */
+  static final long TRASH_BACKLOG_BYTES = 1L << 30;
+
   final ChunkFiles files;
   final DiskSpace diskSpace;
   final DiskFailureReporter failures;
@@ -149,11 +155,16 @@ public final class ChunkStore {
 
   /** A new chunk matters more than the grace period of garbage. */
   private void reserve(long bytes) throws IOException {
-    try {
-      diskSpace.reserve(bytes);
-    } catch (DefiniteFailure noSpace) {
-      var unused = trashFolder.empty(0, 0);
-      diskSpace.reserve(bytes);
+    var unused = trashFolder.deleteOldest(Long.MAX_VALUE, TRASH_BACKLOG_BYTES);
+    while (true) {
+      try {
+        diskSpace.reserve(bytes);
+        return;
+      } catch (DefiniteFailure noSpace) {
+        if (!trashFolder.deleteOldest(0, 0)) {
+          throw noSpace;
+        }
+      }
     }
   }
 
@@ -345,9 +356,7 @@ public final class ChunkStore {
     if (quarantine.keys().contains(key)) {
       return ChunkState.Condition.CORRUPT;
     }
-    return trashFolder.keys().contains(key)
-        ? ChunkState.Condition.TRASHED
-        : ChunkState.Condition.MISSING;
+    return trashFolder.contains(key) ? ChunkState.Condition.TRASHED : ChunkState.Condition.MISSING;
   }
 
   /**
@@ -412,7 +421,11 @@ public final class ChunkStore {
    */
   public int emptyTrash(long graceMillis, long maxBytes) {
     try {
-      return trashFolder.empty(TimeUnit.MILLISECONDS.toNanos(graceMillis), maxBytes);
+      int deleted = 0;
+      while (trashFolder.deleteOldest(TimeUnit.MILLISECONDS.toNanos(graceMillis), maxBytes)) {
+        deleted++;
+      }
+      return deleted;
     } catch (IOException e) {
       throw failures.failed(files.folder, "delete", e);
     }

@@ -3,11 +3,9 @@ package sandstore.node.chunk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
@@ -22,7 +20,11 @@ final class TrashFolder {
   private final ChunkInventory inventory;
   private final EventReporter reporter;
   private final LongSupplier nanos;
-  private final Map<ChunkKey, Entry> entries = new ConcurrentHashMap<>();
+
+  /** The oldest first. Guarded by this. */
+  private final Map<ChunkKey, Entry> entries = new LinkedHashMap<>();
+
+  private long bytes; // guarded by this
 
   private record Entry(ChunkKey key, long length, long sinceNanos) {}
 
@@ -39,8 +41,12 @@ final class TrashFolder {
     }
   }
 
-  Set<ChunkKey> keys() {
-    return entries.keySet();
+  synchronized List<ChunkKey> keys() {
+    return List.copyOf(entries.keySet());
+  }
+
+  synchronized boolean contains(ChunkKey key) {
+    return entries.containsKey(key);
   }
 
   /**
@@ -83,33 +89,33 @@ final class TrashFolder {
     }
   }
 
-  private void add(ChunkKey key, long length) {
+  private synchronized void add(ChunkKey key, long length) {
+    Entry replaced = entries.remove(key);
     entries.put(key, new Entry(key, length, nanos.getAsLong()));
+    bytes += length - (replaced == null ? 0 : replaced.length());
   }
 
   /**
-   * Deletes the chunks whose grace period is over. Then deletes the oldest others, until at most
-   * {@code maxBytes} remain. A second caller waits, so that it too returns with the space free.
+   * Deletes the oldest chunk, if its grace period is over or the trash has more than {@code
+   * maxBytes}.
    *
-   * @return how many
+   * @return whether it deleted one
    */
-  synchronized int empty(long graceNanos, long maxBytes) throws IOException {
-    List<Entry> oldestFirst = new ArrayList<>(entries.values());
-    long now = nanos.getAsLong();
-    oldestFirst.sort(Comparator.comparingLong(entry -> entry.sinceNanos() - now));
-    long bytes = oldestFirst.stream().mapToLong(Entry::length).sum();
-    int deleted = 0;
-    for (Entry entry : oldestFirst) {
-      if (now - entry.sinceNanos() < graceNanos && bytes <= maxBytes) {
-        break;
+  boolean deleteOldest(long graceNanos, long maxBytes) throws IOException {
+    Entry oldest;
+    synchronized (this) {
+      if (entries.isEmpty()) {
+        return false;
       }
-      bytes -= entry.length();
-      if (entries.remove(entry.key(), entry)) {
-        delete(entry);
-        deleted++;
+      oldest = entries.values().iterator().next();
+      if (nanos.getAsLong() - oldest.sinceNanos() < graceNanos && bytes <= maxBytes) {
+        return false;
       }
+      entries.remove(oldest.key());
+      bytes -= oldest.length();
     }
-    return deleted;
+    delete(oldest);
+    return true;
   }
 
   private void delete(Entry entry) throws IOException {

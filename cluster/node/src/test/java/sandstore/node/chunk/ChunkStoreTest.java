@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -225,6 +226,25 @@ class ChunkStoreTest {
 
     bench.restart();
     assertThat(bench.store.emptyTrash(60_000, 1000)).isOne();
+  }
+
+  @Test
+  void aNewChunkDeletesAnOldOneWhileTheTrashIsFarTooLarge() throws IOException {
+    long length = ChunkHeader.MAX_LENGTH;
+    long fitting = ChunkStore.TRASH_BACKLOG_BYTES / length;
+    for (int i = 0; i <= fitting; i++) {
+      Path file = bench.folder.resolve("trash").resolve(Bench.key(100 + i).toString());
+      try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+        sparse.setLength(ChunkHeader.dataStart(length) + length);
+      }
+    }
+    bench.restart();
+
+    bench.put(Bench.key(1), Bench.bytes(1000, 1));
+    bench.put(Bench.key(2), Bench.bytes(1000, 2));
+
+    assertThat(bench.kinds()).containsOnlyOnce(KindCase.CHUNK_DELETED);
+    assertThat(bench.store.list().count()).isEqualTo(fitting + 2);
   }
 
   private static void refused(Runnable what, Failure.Code code) {
