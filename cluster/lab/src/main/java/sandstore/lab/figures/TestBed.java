@@ -42,6 +42,13 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
     }
   }
 
+  /** Deletes the data of the last cluster, which can take gigabytes. */
+  public void deleteCluster() throws IOException, InterruptedException {
+    try (Lab lab = new LocalLab(settings)) {
+      lab.lifecycle().reset();
+    }
+  }
+
   /** Runs the body, and passes each event to the listener until the body returns. */
   public static <T> T withListener(
       Lab lab, BiConsumer<LabEvent, ClusterView> listener, Action<T> body)

@@ -69,7 +69,11 @@ public final class Figures implements LabCommand {
     TestBed bed = new TestBed(settings, Math.max(1, times), context::note);
     List<MeasuredFigure> figures = new ArrayList<>();
     for (BenchmarkSuite suite : suites) {
-      figures.addAll(suite.measure(bed));
+      try {
+        figures.addAll(suite.measure(bed));
+      } finally {
+        bed.deleteCluster();
+      }
     }
     context.result(
         "figures",
