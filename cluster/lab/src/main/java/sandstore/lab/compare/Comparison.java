@@ -1,5 +1,7 @@
 package sandstore.lab.compare;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,11 +54,21 @@ public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<St
       ComparisonRound round = new ComparisonRound(ours, theirs, limits, times, progress);
       results = coded ? round.runCoded() : round.run(tasks);
     }
+    delete(folder);
     List<String> text = new ArrayList<>();
     text.add(TaskResult.HEADER);
     results.forEach(result -> text.add(result.describe()));
     String guarantees = coded ? CODED_GUARANTEES : GUARANTEES;
     text.add(guarantees);
     return new Table(text, results.stream().map(TaskResult::fields).toList(), guarantees);
+  }
+
+  /** Deletes the blocks and logs of HDFS. A failure must not cost the results. */
+  private void delete(Path folder) {
+    try {
+      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+    } catch (IOException e) {
+      progress.accept("some files of HDFS stay in " + folder);
+    }
   }
 }
