@@ -4,8 +4,9 @@
  * <p><b>Folders.</b> Each chunk is one file, named by its {@link sandstore.wire.chunk.ChunkKey}.
  * All chunks are in one folder, so one force makes the names of many chunks durable. The folder has
  * three subfolders: {@code tmp/} has chunks that are being written, and is cleared at every start.
- * {@code trash/} has chunks that no file needs, and deletes them after a grace period. {@code
- * quarantine/} has damaged copies, which are kept until an intact copy exists.
+ * {@code trash/} has chunks that no file needs, and deletes them after a grace period, or sooner if
+ * they take too much space. {@code quarantine/} has damaged copies, which are kept until an intact
+ * copy exists.
  *
  * <p><b>File format.</b> A file is a header, padded to whole pages, and the data. The header has
  * the chunk's id, its length, its CRC-32C, a CRC-32C for each block of 64 KiB, and a CRC-32C of the
