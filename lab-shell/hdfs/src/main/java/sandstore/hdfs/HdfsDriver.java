@@ -23,7 +23,7 @@ import org.apache.hadoop.fs.FileSystem;
 /**
  * Starts an HDFS cluster, and runs commands from standard input as its client.
  *
- * <p>The commands are {@code put N BYTES} and {@code get N BYTES} (N files at once), and {@code
+ * <p>The commands are {@code put N BYTES}, {@code get N BYTES} and {@code remove N BYTES} (N files at once), and {@code
  * create N MILLIS} and {@code stat N MILLIS} (N clients for that time). Each gets one line on
  * standard output: {@code ok OPERATIONS NANOSECONDS} with the total time, or {@code failed WHY}.
  * The first line of output is {@code ready PID..}, with the processes of the cluster. The driver
@@ -89,6 +89,7 @@ out.println("ready " + cluster.pids());
       return switch (words[0]) {
         case "put" -> timed(clients, number -> put(number, amount));
         case "get" -> timed(clients, number -> get(number, amount));
+        case "remove" -> timed(clients, number -> fs.delete(file(number, amount), false) ? 1 : 0);
         case "create" -> timed(clients, number -> repeatFor(amount, this::create));
         case "stat" -> {
           fs.create(path("statted")).close();

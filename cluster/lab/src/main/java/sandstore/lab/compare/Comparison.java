@@ -51,7 +51,9 @@ public record Comparison(LabSettings settings, Path hdfs, int times, Consumer<St
       BareFiles files = new BareFiles(settings.home());
       List<BareTask> limits =
           List.of(new DiskAlone(files), new BareChain(files), new BareGet(files));
-      ComparisonRound round = new ComparisonRound(ours, theirs, limits, times, progress);
+      ComparisonRound round =
+          new ComparisonRound(
+              ours, theirs, limits, PendingDeletions.below(settings.home()), times, progress);
       results = coded ? round.runCoded() : round.run(tasks);
     }
     delete(folder);

@@ -10,7 +10,12 @@ import sandstore.lab.bench.ResourceUsage;
 
 /** Warms both sides up, then runs each task on them in turn. */
 record ComparisonRound(
-    StoreSide ours, StoreSide theirs, List<BareTask> limits, int times, Consumer<String> progress) {
+    StoreSide ours,
+    StoreSide theirs,
+    List<BareTask> limits,
+    PendingDeletions deletions,
+    int times,
+    Consumer<String> progress) {
   /** The shortest warm-up of each side before each task. */
   private static final double WARM_UP_SECONDS = 20;
 
@@ -76,6 +81,13 @@ record ComparisonRound(
     List<Trial> ourTrials = new ArrayList<>();
     List<Trial> theirTrials = new ArrayList<>();
     for (int i = 0; i <= times; i++) {
+      if (task.kind() == OperationKind.PUT) {
+        ours.removeFiles(task);
+        theirs.removeFiles(task);
+      }
+      if (i == 0 || task.kind() == OperationKind.PUT) {
+        awaitDeletions();
+      }
       Trial our = trial(ours, task);
       Trial their = trial(theirs, task);
       if (i > 0) {
@@ -95,6 +107,10 @@ record ComparisonRound(
     List<Trial> theirTrials = new ArrayList<>();
     for (int i = 0; i <= times; i++) {
       limit.deleteFiles();
+      if (whole.kind() == OperationKind.PUT) {
+        theirs.removeFiles(whole);
+        awaitDeletions();
+      }
       limit.prepare(whole.amount());
       ResourceUsage usage = new ResourceUsage(Map.of("lab", ProcessHandle.current().pid()));
       Trial bare = trial(whole, new TaskRun(1, limit.seconds(whole.amount())), usage);
@@ -108,6 +124,12 @@ record ComparisonRound(
     TaskResult result = new TaskResult(task, bareTrials, theirTrials);
     progress.accept(result.describe());
     return result;
+  }
+
+  private void awaitDeletions() throws InterruptedException {
+    if (!deletions.await()) {
+      progress.accept("the stores still delete files, so the next passes may be too slow");
+    }
   }
 
   private void warmUp(ComparisonTask task, double seconds)

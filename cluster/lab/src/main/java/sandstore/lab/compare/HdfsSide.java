@@ -92,7 +92,16 @@ final class HdfsSide implements StoreSide {
 
   @Override
   public TaskRun run(ComparisonTask task) throws IOException {
-    to.write(task.kind().word() + " " + task.clients() + " " + task.amount() + "\n");
+    return send(task.kind().word(), task);
+  }
+
+  @Override
+  public void removeFiles(ComparisonTask put) throws IOException {
+    var unused = send("remove", put);
+  }
+
+  private TaskRun send(String command, ComparisonTask task) throws IOException {
+    to.write(command + " " + task.clients() + " " + task.amount() + "\n");
     to.flush();
     String answer = from.readLine();
     if (answer == null || !answer.startsWith("ok ")) {

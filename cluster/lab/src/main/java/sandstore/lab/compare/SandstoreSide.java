@@ -91,6 +91,13 @@ final class SandstoreSide implements StoreSide {
   }
 
   @Override
+  public void removeFiles(ComparisonTask put) throws InterruptedException {
+    for (int number = 0; number < put.clients(); number++) {
+      client().remove(file(number, put.amount()), false, CALL);
+    }
+  }
+
+  @Override
   public void killTwoNodes() throws IOException {
     var followers =
         cluster.view().nodeIds(node -> !node.leads()).stream().limit(2).map(NodeId::name);

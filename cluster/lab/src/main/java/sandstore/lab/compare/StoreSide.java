@@ -7,6 +7,9 @@ import java.util.Map;
 interface StoreSide extends AutoCloseable {
   TaskRun run(ComparisonTask task) throws IOException, InterruptedException;
 
+  /** Removes the files that a put has written. The store deletes their replicas later. */
+  void removeFiles(ComparisonTask put) throws IOException, InterruptedException;
+
   /** Kills two nodes that store data, and that the metadata does not need. */
   void killTwoNodes() throws IOException, InterruptedException;
 

@@ -26,6 +26,9 @@ class SideWarmUpTest {
     }
 
     @Override
+    public void removeFiles(ComparisonTask put) {}
+
+    @Override
     public void killTwoNodes() {}
 
     @Override

@@ -45,6 +45,7 @@ final class TaskResultTest {
             new Canned("a", 8, order),
             new Canned("b", 4, order),
             List.of(new DiskAlone(new BareFiles(folder))),
+            noted(order),
             2,
             s -> {});
     List<TaskResult> scores = round.run(List.of(task));
@@ -64,6 +65,7 @@ final class TaskResultTest {
             new Canned("a", 1, order),
             new Canned("b", 1, order),
             List.of(new DiskAlone(new BareFiles(folder))),
+            noted(order),
             2,
             s -> {});
     List<TaskResult> results = round.run(List.of(put));
@@ -74,12 +76,42 @@ final class TaskResultTest {
     assertThat(folder).isEmptyDirectory();
   }
 
+  @Test
+  void eachPairOfPutsWaitsUntilTheOldFilesAreDeleted() throws Exception {
+    List<String> order = new ArrayList<>();
+    var put = new ComparisonTask("put", OperationKind.PUT, 1, 1, 2);
+    StoreSide ours = new Canned("a", 1, order);
+    StoreSide theirs = new Canned("b", 1, order);
+
+    var unused =
+        new ComparisonRound(ours, theirs, List.of(), noted(order), 1, s -> {}).run(List.of(put));
+
+    assertThat(String.join(", ", order))
+        .endsWith("remove a, remove b, wait, a, b, remove a, remove b, wait, a, b");
+  }
+
+  /** Deletions that take no time. Each wait for them is one entry of {@code order}. */
+  private static PendingDeletions noted(List<String> order) {
+    return new PendingDeletions(
+        () -> 0,
+        () -> {
+          if (!order.get(order.size() - 1).equals("wait")) {
+            order.add("wait");
+          }
+        });
+  }
+
   /** A side that says how fast it was. */
   private record Canned(String name, long operations, List<String> order) implements StoreSide {
     @Override
     public TaskRun run(ComparisonTask task) throws IOException {
       order.add(name);
       return new TaskRun(operations, 15);
+    }
+
+    @Override
+    public void removeFiles(ComparisonTask put) {
+      order.add("remove " + name);
     }
 
     @Override
