@@ -1,9 +1,7 @@
 package sandstore.node;
 
 import com.google.common.collect.Lists;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,6 +14,7 @@ import sandstore.node.journal.Journal;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.Namespace.Effect;
 import sandstore.node.observe.EventReporter;
+import sandstore.node.repair.GarbageDisposal;
 import sandstore.node.repair.ReplicaDifferences;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
@@ -38,7 +37,6 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
   /** Without this limit, a minute of overwrites would keep tens of gigabytes on each node. */
   private static final long TRASH_BYTES = 256 << 20;
 
-  private static final String UNREFERENCED = "no version refers to it";
   private static final long EMPTY_EVERY_MILLIS = 10_000;
 
   /** New chunks wait while a group goes to the trash, so a group is small. */
@@ -76,7 +74,7 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
     reporter.report(event(effect)); // before the events of the chunks
     if (effect instanceof Effect.Garbage garbage) {
       for (List<ChunkId> ids : Lists.partition(garbage.chunks(), CHUNKS_PER_FORCE)) {
-        janitor.execute(() -> run("move chunks to the trash", () -> trash(ids)));
+        janitor.execute(() -> trash(ids));
       }
     } else if (effect instanceof Effect.Placed placed) {
       ChunkKey chunk = ChunkKey.of(placed.chunk());
@@ -170,19 +168,10 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
     Namespace namespace = journal.join().readLocal().namespace();
     List<ChunkKey> garbage =
         ids.stream().filter(id -> !namespace.isReferenced(id)).map(ChunkKey::of).toList();
-    Set<ChunkKey> parts = new LinkedHashSet<>();
-    garbage.forEach(chunk -> parts.addAll(chunks.parts(chunk)));
-    run("move chunks to the trash", () -> chunks.trash(parts, UNREFERENCED));
-    for (ChunkKey part : parts) {
-      run("clear the quarantine", () -> chunks.dropQuarantined(part, UNREFERENCED));
-    }
-    parts.stream().filter(part -> !chunks.has(part)).forEach(differences::removed);
-    garbage.stream()
-        .filter(chunk -> chunks.parts(chunk).stream().noneMatch(chunks::has))
-        .forEach(differences::forget);
+    new GarbageDisposal(chunks, differences).dispose(garbage);
   }
 
-  /** After a failure the files stay. The garbage collector finds the chunks again. */
+  /** A failure must not end the janitor's schedule. */
   private static void run(String what, Runnable action) {
     try {
       action.run();

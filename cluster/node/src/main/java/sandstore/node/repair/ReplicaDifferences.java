@@ -71,8 +71,8 @@ public final class ReplicaDifferences {
     uploadNanos.put(chunk.upload(), System.nanoTime());
   }
 
-  /** The node has an intact replica. The next sweep looks for it in the namespace. */
-  private synchronized void compareAgain(ChunkKey chunk) {
+  /** The node has a file of the chunk. The next sweep looks for it in the namespace. */
+  synchronized void compareAgain(ChunkKey chunk) {
     faulty.remove(chunk);
     unclaimed.add(chunk);
   }
@@ -92,7 +92,7 @@ public final class ReplicaDifferences {
   }
 
   /** No file has the chunk any more, so none of its fragments is missing. */
-  public synchronized void forget(ChunkKey chunk) {
+  synchronized void forget(ChunkKey chunk) {
     for (int fragment = 1;
         !(faulty.isEmpty() && unclaimed.isEmpty()) && fragment <= ChunkKey.MAX_FRAGMENT;
         fragment++) {
@@ -102,7 +102,7 @@ public final class ReplicaDifferences {
   }
 
   /** The chunk is no longer on the disk, and need not be there. */
-  public synchronized void removed(ChunkKey chunk) {
+  synchronized void removed(ChunkKey chunk) {
     unclaimed.remove(chunk);
     unlisted.remove(chunk);
   }
