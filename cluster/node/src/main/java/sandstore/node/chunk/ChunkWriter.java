@@ -105,8 +105,8 @@ public final class ChunkWriter implements Closeable {
   /**
    * Writes the accepted frames, as the second half of {@link #write}.
    *
-   * @param data all bytes that were accepted since the last write; direct if more than 1
-   *     MiB @throws DefiniteFailure and the writer is closed
+   * @param data all bytes that were accepted since the last write; direct if more than 1 MiB
+   * @throws DefiniteFailure and the writer is closed
    */
   public void writeAccepted(ByteBuffer data) {
     if (target == null) {
