@@ -131,8 +131,7 @@ public final class ClusterLifecycle {
     Optional<StoredCluster> before = storedCluster();
     before.ifPresent(other -> other.requireCompatible(spec, settings.home()));
     StoredCluster stored = before.orElseGet(() -> StoredCluster.fresh(spec)).withSpec(spec);
-    List<String> flags = new ArrayList<>(settings.nodeFlags());
-    flags.addAll(compiler.flags());
+    List<String> flags = new ArrayList<>(compiler.addTo(settings.nodeFlags(), spec.nodes()));
     flags.add("-D" + NodeSettings.LAB_ELECTS_FIRST + "=true");
     if (endpoints.certificates().isPresent()) {
       flags.add(LARGE_NETTY_BUFFERS);

@@ -1,5 +1,6 @@
 package sandstore.lab;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Selects the JIT compilers of a node. */
@@ -16,14 +17,28 @@ public enum CompilerFlags {
    */
   BOTH(List.of("-XX:TieredStopAtLevel=4", "-XX:Tier3LoadFeedback=5", "-Xmn64m"));
 
+  /** From this size on, the processors limit the start, and a quarter of it would be compiling. */
+  private static final int MANY_NODES = 10;
+
   private final List<String> flags;
 
   CompilerFlags(List<String> flags) {
     this.flags = flags;
   }
 
-  /** These must follow the default flags: if two flags conflict, the JVM uses the later one. */
-  List<String> flags() {
-    return flags;
+  /**
+   * Returns the lab's flags with these. If two flags conflict, the JVM uses the later one.
+   *
+   * @param nodes the size of the cluster. Many nodes compile a method only after four times the
+   *     usual calls, unless the lab's flags say otherwise
+   */
+  List<String> addTo(List<String> labFlags, int nodes) {
+    List<String> all = new ArrayList<>();
+    if (this == DEFAULT && nodes >= MANY_NODES) {
+      all.add("-XX:CompileThresholdScaling=4");
+    }
+    all.addAll(labFlags);
+    all.addAll(flags);
+    return all;
   }
 }

@@ -25,6 +25,16 @@ class CompilerFlagsTest {
     assertThat(started("up basic")).isEqualTo("-XX:TieredStopAtLevel=1");
   }
 
+  @Test
+  void onlyManyNodesCompileLaterAndTheLabsFlagsStillWin() {
+    List<String> own = List.of("-XX:CompileThresholdScaling=0.1");
+
+    assertThat(CompilerFlags.DEFAULT.addTo(own, 9)).isEqualTo(own);
+    assertThat(CompilerFlags.DEFAULT.addTo(own, 10))
+        .containsExactly("-XX:CompileThresholdScaling=4", own.get(0));
+    assertThat(CompilerFlags.BOTH.addTo(List.of(), 15)).noneMatch(f -> f.contains("Scaling"));
+  }
+
   /** The flag that decides, of a node that this line starts. */
   private String started(String line) throws IOException {
     LabSettings usual = TestNodes.settings(folder);
