@@ -104,6 +104,9 @@ public final class CommandCatalog {
    * The error for an unknown name. Its hint suggests up to three of the known names, best first.
    */
   public static UsageException noSuchCommand(String typed, List<String> names) {
+    if (typed.equalsIgnoreCase("clear") || typed.equalsIgnoreCase("cls")) {
+      return new UsageException("there is no command " + typed, "Ctrl-L clears the screen");
+    }
     String synonym = SYNONYMS.get(typed.toLowerCase(Locale.ROOT));
     List<String> near = synonym != null ? List.of(synonym) : SpellingSuggestion.to(typed, names);
     String hint = near.isEmpty() ? "help lists all commands" : UsageMessage.didYouMean(near);
