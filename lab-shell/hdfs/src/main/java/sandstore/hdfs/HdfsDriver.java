@@ -23,9 +23,10 @@ import org.apache.hadoop.fs.FileSystem;
 /**
  * Starts an HDFS cluster, and runs commands from standard input as its client.
  *
- * <p>The commands are {@code put N BYTES}, {@code get N BYTES} and {@code remove N BYTES} (N files at once), and {@code
- * create N MILLIS} and {@code stat N MILLIS} (N clients for that time). Each gets one line on
- * standard output: {@code ok OPERATIONS NANOSECONDS} with the total time, or {@code failed WHY}.
+ * <p>The commands are {@code put N BYTES}, {@code get N BYTES} and {@code remove N BYTES} (N files
+ * at once), and {@code create N MILLIS} and {@code stat N MILLIS} (N clients for that time). Each
+ * gets one line on standard output:
+ * {@code ok OPERATIONS NANOSECONDS} with the total time, or {@code failed WHY}.
  * The first line of output is {@code ready PID..}, with the processes of the cluster. The driver
  * stops the cluster and exits when the input ends.
  */
