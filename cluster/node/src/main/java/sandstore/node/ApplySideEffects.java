@@ -1,6 +1,7 @@
 package sandstore.node;
 
 import com.google.common.collect.Lists;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -58,10 +59,7 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
     this.differences = differences;
     var unused =
         janitor.scheduleWithFixedDelay(
-            () -> run("empty the trash", () -> chunks.emptyTrash(TRASH_MILLIS, TRASH_BYTES)),
-            EMPTY_EVERY_MILLIS,
-            EMPTY_EVERY_MILLIS,
-            TimeUnit.MILLISECONDS);
+            this::deleteOldFiles, EMPTY_EVERY_MILLIS, EMPTY_EVERY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Sets the journal that decides which chunks are garbage. Until then none is deleted. */
@@ -169,6 +167,15 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
     List<ChunkKey> garbage =
         ids.stream().filter(id -> !namespace.isReferenced(id)).map(ChunkKey::of).toList();
     new GarbageDisposal(chunks, differences).dispose(garbage);
+  }
+
+  private void deleteOldFiles() {
+    run("empty the trash", () -> chunks.emptyTrash(TRASH_MILLIS, TRASH_BYTES));
+    try {
+      chunks.retryDeletions();
+    } catch (IOException e) {
+      LOG.warn("failed again to delete a chunk file: {}", e.getMessage());
+    }
   }
 
   /** A failure must not end the janitor's schedule. */

@@ -87,19 +87,11 @@ final class ChunkFiles {
         .toList();
   }
 
-  /**
-   * Deletes every file of the chunk in quarantine.
-   *
-   * @return how many files
-   */
-  int deleteQuarantined(ChunkKey key) throws IOException {
-    int deleted = 0;
-    for (String name : disk.list(quarantine)) {
-      if (name.equals(key.toString()) || name.startsWith(key + "~")) {
-        deleted += disk.delete(quarantine.resolve(name)) ? 1 : 0;
-      }
-    }
-    return deleted;
+  List<Path> quarantinedCopies(ChunkKey key) throws IOException {
+    return disk.list(quarantine).stream()
+        .filter(name -> name.equals(key.toString()) || name.startsWith(key + "~"))
+        .map(quarantine::resolve)
+        .toList();
   }
 
   /** Moves the chunk's file to quarantine. Replaces no file there. */

@@ -50,6 +50,11 @@ final class ChunkInventory {
     corrupt++;
   }
 
+  /** Subtracts the files that a deletion removed before it failed. Reports no event. */
+  synchronized void deletedCorrupt(int deleted) {
+    corrupt -= deleted;
+  }
+
   synchronized void stored(StoredChunk chunk) {
     put(chunk);
     Event.Builder event = Event.newBuilder();
@@ -102,8 +107,10 @@ final class ChunkInventory {
 
   /** Damaged files were deleted, because the node does not need the chunk. */
   synchronized void cleared(ChunkKey key, String reason, int deleted) {
-    corrupt -= deleted;
-    reportTrashed(key, reason);
+    if (deleted > 0) {
+      corrupt -= deleted;
+      reportTrashed(key, reason);
+    }
   }
 
   /** Counts a damaged file that is not in the list. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import sandstore.node.disk.Disk;
@@ -316,20 +317,17 @@ public final class ChunkStore {
    * @param from the node that sent the sound copy
    */
   public void repaired(ChunkKey key, String from) {
-    inventory.repaired(key, from, clearQuarantine(key));
+    clearQuarantine(key, deleted -> inventory.repaired(key, from, deleted));
   }
 
   /** Deletes damaged copies of a chunk that this node does not need. */
   public void dropQuarantined(ChunkKey key, String reason) {
-    int deleted = clearQuarantine(key);
-    if (deleted > 0) {
-      inventory.cleared(key, reason, deleted);
-    }
+    clearQuarantine(key, deleted -> inventory.cleared(key, reason, deleted));
   }
 
-  private int clearQuarantine(ChunkKey key) {
+  private void clearQuarantine(ChunkKey key, IntConsumer report) {
     try {
-      return quarantine.delete(key);
+      quarantine.delete(key, report);
     } catch (IOException e) {
       throw failures.failed(files.folder, "delete", e);
     }
@@ -428,6 +426,19 @@ public final class ChunkStore {
       return deleted;
     } catch (IOException e) {
       throw failures.failed(files.folder, "delete", e);
+    }
+  }
+
+  /**
+   * Repeats the failed deletions of damaged copies and of chunks in the trash.
+   *
+   * @throws IOException if one fails again. Only its first failure is an event
+   */
+  public void retryDeletions() throws IOException {
+    try {
+      quarantine.retryDeletions();
+    } finally {
+      trashFolder.retryDeletions();
     }
   }
 

@@ -2,11 +2,17 @@
 package sandstore.node.chunk;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import sandstore.wire.chunk.ChunkKey;
 
 /** The damaged copies on one node's disk. Each stays until a sound copy exists. Thread-safe. */
@@ -14,6 +20,15 @@ final class Quarantine {
   private final ChunkFiles files;
   private final ChunkInventory inventory;
   private final Set<ChunkKey> keys = ConcurrentHashMap.newKeySet();
+
+  /** Deletions that the disk failed, the oldest first. Guarded by {@code files.names}. */
+  private final Map<ChunkKey, Deletion> failed = new LinkedHashMap<>();
+
+  /**
+   * @param replica what the node had of the chunk when the deletion was requested
+   * @param report gets the number of deleted files
+   */
+  private record Deletion(@Nullable StoredChunk replica, IntConsumer report) {}
 
   /** Lists the copies that are in quarantine already. */
   Quarantine(ChunkFiles files, ChunkInventory inventory) throws IOException {
@@ -35,6 +50,7 @@ final class Quarantine {
   void add(StoredChunk chunk, String reason) throws IOException {
     synchronized (files.names) {
       if (inventory.damaged(chunk, reason)) {
+        failed.remove(chunk.key()); // the copies may be needed again
         move(chunk.key());
       }
     }
@@ -60,13 +76,47 @@ final class Quarantine {
             .toList();
   }
 
-  /** Deletes the damaged copies of a chunk, and returns their number. */
-  int delete(ChunkKey key) throws IOException {
+  /**
+   * Deletes the damaged copies of a chunk. If that fails, {@link #retryDeletions} repeats it.
+   *
+   * @param report gets their number, when all are gone
+   */
+  void delete(ChunkKey key, IntConsumer report) throws IOException {
     if (!keys.contains(key)) {
-      return 0;
+      report.accept(0);
+      return;
     }
-    int deleted = files.deleteQuarantined(key);
-    keys.remove(key);
-    return deleted;
+    synchronized (files.names) {
+      failed.remove(key);
+      int deleted = 0;
+      try {
+        for (Path copy : files.quarantinedCopies(key)) {
+          deleted += files.disk.delete(copy) ? 1 : 0;
+        }
+      } catch (IOException e) {
+        inventory.deletedCorrupt(deleted);
+        failed.put(key, new Deletion(inventory.find(key), report));
+        throw e;
+      }
+      keys.remove(key);
+      report.accept(deleted);
+    }
+  }
+
+  /**
+   * Repeats the deletions that failed. It skips a chunk whose replica has changed since then,
+   * because the reason for the deletion may no longer hold.
+   *
+   * @throws IOException the first failure. That chunk comes last in the next call
+   */
+  void retryDeletions() throws IOException {
+    synchronized (files.names) {
+      for (ChunkKey key : List.copyOf(failed.keySet())) {
+        Deletion deletion = Objects.requireNonNull(failed.remove(key));
+        if (Objects.equals(deletion.replica(), inventory.find(key))) {
+          delete(key, deletion.report());
+        }
+      }
+    }
   }
 }

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.wire.chunk.ChunkKey;
@@ -26,6 +28,12 @@ final class TrashFolder {
 
   private long bytes; // guarded by this
 
+  /**
+   * Files that the disk failed to delete. They are not among the entries, so they block neither
+   * other deletions nor new chunks. Guarded by this.
+   */
+  private final Map<ChunkKey, Entry> undeleted = new LinkedHashMap<>();
+
   private record Entry(ChunkKey key, long length, long sinceNanos) {}
 
   /** The grace period of chunks that are already in the trash starts again. */
@@ -42,11 +50,11 @@ final class TrashFolder {
   }
 
   synchronized List<ChunkKey> keys() {
-    return List.copyOf(entries.keySet());
+    return Stream.concat(entries.keySet().stream(), undeleted.keySet().stream()).toList();
   }
 
   synchronized boolean contains(ChunkKey key) {
-    return entries.containsKey(key);
+    return entries.containsKey(key) || undeleted.containsKey(key);
   }
 
   /**
@@ -90,6 +98,7 @@ final class TrashFolder {
   }
 
   private synchronized void add(ChunkKey key, long length) {
+    undeleted.remove(key);
     Entry replaced = entries.remove(key);
     entries.put(key, new Entry(key, length, nanos.getAsLong()));
     bytes += length - (replaced == null ? 0 : replaced.length());
@@ -118,8 +127,32 @@ final class TrashFolder {
     return true;
   }
 
+  /**
+   * Repeats the deletions that failed.
+   *
+   * @throws IOException the first failure. That file comes last in the next call
+   */
+  void retryDeletions() throws IOException {
+    for (Entry entry = takeUndeleted(); entry != null; entry = takeUndeleted()) {
+      delete(entry);
+    }
+  }
+
+  private synchronized @Nullable Entry takeUndeleted() {
+    return undeleted.isEmpty() ? null : undeleted.remove(undeleted.keySet().iterator().next());
+  }
+
   private void delete(Entry entry) throws IOException {
-    if (files.disk.delete(files.trashPath(entry.key()))) {
+    boolean existed;
+    try {
+      existed = files.disk.delete(files.trashPath(entry.key()));
+    } catch (IOException e) {
+      synchronized (this) {
+        undeleted.put(entry.key(), entry);
+      }
+      throw e;
+    }
+    if (existed) {
       Event.Builder event = Event.newBuilder();
       event.getChunkDeletedBuilder().setId(entry.key().toProto()).setLength(entry.length());
       reporter.report(event);
