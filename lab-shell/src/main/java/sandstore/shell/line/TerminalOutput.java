@@ -90,9 +90,7 @@ final class TerminalOutput {
   }
 
   void printAbove(List<String> texts) {
-    reader.locked(
-        () ->
-            print(texts.stream().flatMap(t -> WrappedLines.lines(t, columns()).stream()).toList()));
+    reader.locked(() -> print(WrappedLines.lines(texts, columns())));
   }
 
   /** Returns the number of lines that were printed since the last call. */

@@ -22,11 +22,43 @@ public final class WrappedLines {
    * @param text one line, which may have styles
    */
   public static List<String> lines(String text, int columns) {
+    return lines(List.of(text), columns);
+  }
+
+  /** Wraps each line. The rows of an indented table continue in the same column. */
+  public static List<String> lines(List<String> texts, int columns) {
+    List<String> plain = texts.stream().map(Style::strip).toList();
+    int[] starts = plain.stream().mapToInt(line -> secondColumn(line, columns)).toArray();
+    for (int i = 1; i < starts.length; i++) {
+      shareColumn(plain, starts, i - 1, i);
+    }
+    for (int i = starts.length - 1; i > 0; i--) {
+      shareColumn(plain, starts, i, i - 1);
+    }
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < starts.length; i++) {
+      int indent = starts[i] > 0 ? starts[i] : Math.min(INDENT, columns / 3);
+      lines.addAll(wrap(texts.get(i), " ".repeat(indent), columns));
+    }
+    return lines;
+  }
+
+  /** A row that fills its first column has no wide gap, so its neighbour shows the column. */
+  private static void shareColumn(List<String> rows, int[] starts, int from, int to) {
+    String row = rows.get(to);
+    if (starts[to] == 0
+        && row.startsWith(" ")
+        && rows.get(from).startsWith(" ")
+        && row.startsWith(" ", starts[from] - 1)) {
+      starts[to] = starts[from];
+    }
+  }
+
+  private static List<String> wrap(String text, String indent, int columns) {
     AttributedString rest = AttributedString.fromAnsi(text);
     if (rest.columnLength() <= columns) {
       return List.of(text);
     }
-    String indent = " ".repeat(indent(Style.strip(text), columns));
     List<String> lines = new ArrayList<>();
     while (rest.columnLength() > freeColumns(lines, indent, columns)) {
       AttributedString fitting = rest.columnSubSequence(0, freeColumns(lines, indent, columns));
@@ -69,9 +101,9 @@ public final class WrappedLines {
                 && !text.startsWith("-", space + 1)));
   }
 
-  private static int indent(String plain, int columns) {
-    Matcher column = COLUMN.matcher(plain);
-    boolean found = column.lookingAt() && column.end() <= columns / 3;
-    return found ? column.end() : Math.min(INDENT, columns / 3);
+  /** Where the second column starts; 0 if there is none in the first third of the width. */
+  private static int secondColumn(String plain, int columns) {
+    Matcher column = COLUMN.matcher(plain).region(0, Math.min(plain.length(), columns / 3 + 1));
+    return column.lookingAt() && column.end() <= columns / 3 ? column.end() : 0;
   }
 }

@@ -45,4 +45,29 @@ class WrappedLinesTest {
     List<String> lines = WrappedLines.lines(Style.DIM.of("one two"), 5);
     assertThat(lines).hasSize(2).allMatch(l -> l.contains("\u001b[2m"));
   }
+
+  @Test
+  void theRowsOfATableContinueInOneColumn() {
+    List<String> table =
+        List.of(
+            "  a follower term 1 committed 12 applied 12",
+            "  b leader   term 1 committed 12 applied 12",
+            "  c follower term 1 committed 12 applied 12",
+            "faults: none on links and disks; not running: d");
+    assertThat(WrappedLines.lines(table, 39))
+        .containsExactly(
+            "  a follower term 1 committed 12",
+            "             applied 12",
+            "  b leader   term 1 committed 12",
+            "             applied 12",
+            "  c follower term 1 committed 12",
+            "             applied 12",
+            "faults: none on links and disks; not",
+            "  running: d");
+  }
+
+  @Test
+  void aLineWithThousandsOfWordsIsWrapped() {
+    assertThat(lines("word ".repeat(10_000).strip(), 52)).hasSize(1_000);
+  }
 }

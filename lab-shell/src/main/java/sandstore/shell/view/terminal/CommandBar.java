@@ -363,8 +363,8 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   Canvas draw(int width, int mostRows) {
     followSuggestion();
     Iterables.consumingIterable(notes).forEach(note -> answer.add(Style.strip(note)));
-    List<String> lines = new ArrayList<>();
-    List.copyOf(answer).forEach(l -> lines.addAll(WrappedLines.lines(l, Math.max(8, width - 2))));
+    List<String> lines =
+        new ArrayList<>(WrappedLines.lines(List.copyOf(answer), Math.max(8, width - 2)));
     String now = running;
     if (!now.isEmpty()) {
       lines.add("… " + (progress.isEmpty() ? now : progress) + "  (Ctrl-C stops it)");
