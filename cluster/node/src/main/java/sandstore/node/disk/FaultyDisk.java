@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A disk with faults that the lab sets: it is full, slow, or fails. The fault can change at any
@@ -27,6 +29,20 @@ public final class FaultyDisk extends ForwardingDisk {
    */
   public record Fault(long leftBytes, long slowMillis, boolean fails) {
     public static final Fault NONE = new Fault(NO_LIMIT, 0, false);
+
+    // Written out, because a record links its generated methods at their first call, which is slow.
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Fault that
+          && leftBytes == that.leftBytes
+          && slowMillis == that.slowMillis
+          && fails == that.fails;
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(leftBytes, slowMillis, fails);
+    }
   }
 
   private Fault fault = Fault.NONE;

@@ -24,7 +24,18 @@ final class OpenFileBytes {
    *
    * @param length of a write: its position; of a force: how long the durable part will be
    */
-  record Moment(long sequence, long length) {}
+  record Moment(long sequence, long length) {
+    // Written out, because a record links its generated methods at their first call, which is slow.
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Moment that && sequence == that.sequence && length == that.length;
+    }
+
+    @Override
+    public int hashCode() {
+      return Long.hashCode(31 * sequence + length);
+    }
+  }
 
   private final UnsyncedWriteRecorder unsyncedWriteRecorder;
   private final int file;

@@ -3,7 +3,10 @@ package sandstore.node.observe;
 import java.util.Locale;
 import sandstore.proto.Event;
 
-/** Writes the most frequent events of a node's log as short sentences. */
+/**
+ * Writes the most frequent events of a node's log as short sentences. It covers all events of a
+ * start, because the general form needs protobuf's descriptors, which take long to load.
+ */
 final class EventLogLine {
   private EventLogLine() {}
 
@@ -58,6 +61,31 @@ final class EventLogLine {
       case PEER_DEAD ->
           silent(e.getPeerDead().getPeer(), e.getPeerDead().getSilentMillis())
               + ": considered dead";
+      case ORDERS_OBEYED -> "applied fault configuration " + e.getOrdersObeyed().getVersion();
+      case CONFIGURATION_CHANGED -> {
+        var group = e.getConfigurationChanged();
+        String learners = String.join(" ", group.getLearnersList());
+        yield "the voters are "
+            + String.join(" ", group.getVotersList())
+            + (learners.isEmpty() ? "" : ", the learners are " + learners)
+            + ", at entry "
+            + group.getIndex();
+      }
+      case MEMBER_REGISTERED -> {
+        var member = e.getMemberRegistered();
+        yield member.getNode()
+            + " is registered with generation "
+            + member.getGeneration()
+            + " and incarnation "
+            + member.getIncarnation()
+            + ", at entry "
+            + member.getIndex();
+      }
+      case NODE_STALLED ->
+          "did not run for "
+              + e.getNodeStalled().getMillis()
+              + " ms"
+              + (e.getNodeStalled().getBusy() ? ": the machine was busy" : "");
       default -> "";
     };
   }

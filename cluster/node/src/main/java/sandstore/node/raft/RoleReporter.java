@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,21 @@ import sandstore.wire.NodeId;
 final class RoleReporter {
   private static final long RESET_SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private record Observation(Role role, long term, String leader) {}
+  private record Observation(Role role, long term, String leader) {
+    // Written out, because a record links its generated methods at their first call, which is slow.
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Observation that
+          && role == that.role
+          && term == that.term
+          && leader.equals(that.leader);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(role, term, leader);
+    }
+  }
 
   private final PeerId self;
   private final JournalEvents events;

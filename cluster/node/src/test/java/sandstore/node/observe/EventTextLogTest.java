@@ -72,6 +72,35 @@ final class EventTextLogTest {
   }
 
   @Test
+  void theEventsOfAStartHaveSentences() {
+    Event.Builder event = event();
+    event.getOrdersObeyedBuilder().setVersion(2);
+    log.report(event);
+    event = event();
+    event.getConfigurationChangedBuilder().setIndex(1).addVoters("node1").addLearners("node2");
+    log.report(event);
+    event = event();
+    event
+        .getMemberRegisteredBuilder()
+        .setIndex(3)
+        .setNode("node1")
+        .setGeneration(1)
+        .setIncarnation(4);
+    log.report(event);
+    event = event();
+    event.getNodeStalledBuilder().setMillis(900).setBusy(true);
+    log.report(event);
+
+    assertThat(lines.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .containsExactly(
+            "applied fault configuration 2",
+            "the voters are node1, the learners are node2, at entry 1",
+            "node1 is registered with generation 1 and incarnation 4, at entry 3",
+            "did not run for 900 ms: the machine was busy");
+  }
+
+  @Test
   void aLevelDecidesAtRunTime() {
     logger.setLevel(Level.WARN);
     log.report(event().setVoteCast(VoteCast.newBuilder().setTerm(2).setCandidate("node1")));

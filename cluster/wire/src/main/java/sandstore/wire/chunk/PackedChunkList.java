@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
@@ -165,7 +166,19 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
 
   /** Packs chunks in file order. It numbers uploads and replica lists as they first occur. */
   public static final class Packer {
-    private record Source(long upload, int attempt) {}
+    private record Source(long upload, int attempt) {
+      // Written out, because a record links its generated methods at their first call, which is
+      // slow.
+      @Override
+      public boolean equals(@Nullable Object other) {
+        return other instanceof Source that && upload == that.upload && attempt == that.attempt;
+      }
+
+      @Override
+      public int hashCode() {
+        return 31 * Long.hashCode(upload) + attempt;
+      }
+    }
 
     private final Map<Source, Integer> sources = new LinkedHashMap<>();
     private final Map<Places, Integer> places = new LinkedHashMap<>();
