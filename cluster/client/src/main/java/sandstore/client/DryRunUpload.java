@@ -17,12 +17,13 @@ import sandstore.wire.chunk.StoragePolicy;
  */
 record DryRunUpload(ClientResources client, CallContext call) {
   private static final String UPLOAD = "0000000000000000";
-  private static final int CHUNKS = 16;
 
-  /**
-   * The JVM compiles a method after 256 calls, and later while its compiler is busy. So all chunks
-   * together have four times as many frames.
-   */
+  /** Chunks of one frame. Their calls use the multiplexed stream, as those of a usual put do. */
+  private static final int CHUNKS = 48;
+
+  /** Chunks of many frames. The JVM compiles the code of a frame after 256 calls. */
+  private static final int LONG_CHUNKS = 6;
+
   private static final int FRAMES = 64;
 
   private static final int FRAME_BYTES = 4 << 10;
@@ -34,8 +35,10 @@ record DryRunUpload(ClientResources client, CallContext call) {
     UploadPlan plan =
         new UploadPlan(client.loop(), "/", UPLOAD, StoragePolicy.DEFAULT.toProto(), call);
     for (int index = 0; index < CHUNKS && wanted.getAsBoolean(); index++) {
-      send(index, plan.chain(index), FRAMES);
-      send(index, plan.chain(index), 1); // one announcement takes another path
+      if (index < LONG_CHUNKS) {
+        send(index, plan.chain(index), FRAMES);
+      }
+      send(index, plan.chain(index), 1);
     }
   }
 
