@@ -17,15 +17,15 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.TransportWarmUp;
 
 /**
  * Starts all nodes and waits until they form a cluster: each has reported its state, and a leader
  * has applied an entry of its own term and considers the others alive.
  *
- * <p>A Raft group needs only a majority. With fewer processors than nodes, a majority starts first,
- * and the others start after its first entry is applied. The total time is the same, and the
- * election does not compete for processors. They start a few at a time, so that the leader keeps
- * running.
+ * <p>A Raft group needs only a majority. With few processors, a majority starts first, and the
+ * others start after its first entry is applied. So the election does not compete for processors.
+ * They start a few at a time, so that the leader keeps running.
  */
 final class ClusterStartup {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterStartup.class);
@@ -42,6 +42,11 @@ final class ClusterStartup {
 
   /** A node that has used this much processor time without starting is stuck. */
   private static final Duration MAX_CPU_TIME = Duration.ofMinutes(2);
+
+  /**
+   * One more than the processors, because a starting node also waits for its disk and its peers.
+   */
+  private static final int PARALLEL_STARTS = Runtime.getRuntime().availableProcessors() + 1;
 
   private static final int REFUSED = 2;
 
@@ -81,13 +86,13 @@ final class ClusterStartup {
           "so many nodes were wiped that no majority has its data", "reset removes the rest");
     }
     processes.reservePorts();
-    int processors = Runtime.getRuntime().availableProcessors();
-    spawn(spec.isRaft() ? Math.min(nodes.size(), Math.max(quorum, processors)) : nodes.size());
+    spawn(spec.isRaft() ? Math.min(nodes.size(), Math.max(quorum, PARALLEL_STARTS)) : nodes.size());
     Thread electing = new DaemonThreads("first-election").newThread(() -> elect(election));
     if (spec.isRaft()) {
       electing.start();
     }
     try {
+      TransportWarmUp.runOnce(); // while the nodes start
       awaitAll();
       awaitHeartbeats();
     } finally {
@@ -133,10 +138,7 @@ final class ClusterStartup {
         restMayStart = true;
       }
       if (restMayStart) {
-        spawn(
-            Math.min(
-                nodes.size(),
-                Math.max(up, quorum) + Runtime.getRuntime().availableProcessors() + 1));
+        spawn(Math.min(nodes.size(), Math.max(up, quorum) + PARALLEL_STARTS));
       }
       if (up != shown) {
         shown = up;

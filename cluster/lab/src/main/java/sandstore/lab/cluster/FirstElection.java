@@ -2,6 +2,7 @@ package sandstore.lab.cluster;
 
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.slf4j.Logger;
@@ -69,6 +70,10 @@ final class FirstElection {
                 view -> hasLeader(view) || areConnected(candidates(view)),
                 Duration.ofNanos(2 * (System.nanoTime() - createdNanos)));
       }
+      if (ready && tries == 0) {
+        var unused =
+            feed.await(view -> hasLeader(view) || !isFirstVoterLate(view), spec.electionTimeout());
+      }
       List<NodeView> candidates = candidates(feed.view());
       if (ready && !hasLeader(feed.view()) && !candidates.isEmpty()) {
         campaign(candidates.get(tries++ % candidates.size()).id());
@@ -79,6 +84,20 @@ final class FirstElection {
       }
     }
     return hasLeader(feed.view());
+  }
+
+  /**
+   * Nodes that start together are ready in any order, but each start should elect the same node.
+   */
+  private boolean isFirstVoterLate(ClusterView view) {
+    NodeId first = Collections.min(voters);
+    return view.node(first)
+            .map(NodeView::process)
+            .filter(
+                process ->
+                    process == NodeView.Process.STARTING || process == NodeView.Process.RUNNING)
+            .isPresent()
+        && candidates(view).stream().noneMatch(node -> node.id().equals(first));
   }
 
   private boolean areConnected(List<NodeView> nodes) {

@@ -26,8 +26,8 @@ public final class StartSuite implements BenchmarkSuite {
   public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
     List<MeasuredFigure> figures = new ArrayList<>();
     figures.add(prompt(bed));
-    figures.addAll(up(bed, 3, 1.5));
-    figures.addAll(up(bed, 5, 2.5));
+    figures.addAll(up(bed, 3, 1.3));
+    figures.addAll(up(bed, 5, 1.7));
     figures.addAll(up(bed, 15, 12));
     return figures;
   }
@@ -44,14 +44,14 @@ public final class StartSuite implements BenchmarkSuite {
         }
       }
     }
-    return new MeasuredFigure("lab: prompt usable", samples, "s", 1.0);
+    return new MeasuredFigure("lab: prompt usable", samples, "s", 0.66);
   }
 
   /**
    * Measures {@code up} twice: until the view shows the first applied entry, and until all nodes
    * run and the command returns.
    *
-   * @param goalSeconds the goal for the first of these times
+   * @param goalSeconds the goal for both times
    */
   private static List<MeasuredFigure> up(TestBed bed, int nodes, double goalSeconds)
       throws IOException, InterruptedException {
@@ -79,6 +79,6 @@ public final class StartSuite implements BenchmarkSuite {
     }
     return List.of(
         new MeasuredFigure("up raft, " + nodes + " nodes: first entry", applied, "s", goalSeconds),
-        new MeasuredFigure("up raft, " + nodes + " nodes: all there", all, "s", Double.NaN));
+        new MeasuredFigure("up raft, " + nodes + " nodes: all there", all, "s", goalSeconds));
   }
 }
