@@ -1,5 +1,6 @@
 package sandstore.lab.explain;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -90,8 +91,14 @@ final class EventStory {
     return event;
   }
 
+  /**
+   * A vote can reach the lab after the win that it caused. So the chain follows the monotonic
+   * clock, which all processes of a machine share.
+   */
   Explanation answer(String says) {
-    return new Explanation(says, List.copyOf(chain.values()));
+    Comparator<Explanation.Citation> byTime =
+        Comparator.comparingLong(citation -> citation.event().event().getNanos());
+    return new Explanation(says, chain.values().stream().sorted(byTime).toList());
   }
 
   /**

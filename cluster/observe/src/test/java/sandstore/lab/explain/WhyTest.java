@@ -97,6 +97,26 @@ class WhyTest {
   }
 
   @Test
+  void aVoteThatArrivesLateStandsBeforeTheWin() {
+    List<Event> events = new ArrayList<>();
+    for (Event event : eventsOf(WhyTest::aLeaderIsKilled)) {
+      events.add(event.toBuilder().setNanos(events.size()).build());
+    }
+    String inOrder = sentences(ask(new LeaderQuestion(), "node2", events));
+    Event vote =
+        events.stream()
+            .filter(e -> e.getNode().equals("node3") && e.getVoteCast().getTerm() == 2)
+            .findFirst()
+            .orElseThrow();
+    events.remove(vote);
+    events.add(vote);
+
+    assertThat(sentences(ask(new LeaderQuestion(), "node2", events)))
+        .isEqualTo(inOrder)
+        .containsSubsequence("node3 voted for node2", "node2 won");
+  }
+
+  @Test
   void unnamedItIsTheOneThatLeadsNow() {
     List<Event> events = eventsOf(WhyTest::aLeaderIsKilled);
     assertThat(ask(new LeaderQuestion(), "", events))
