@@ -26,8 +26,11 @@ import sandstore.wire.NodeId;
 final class FirstElection {
   private static final Logger LOG = LoggerFactory.getLogger(FirstElection.class);
 
-  /** If a majority needs longer than this to start, the machine is busy. */
-  private static final Duration SLOW_START = Duration.ofSeconds(5);
+  /**
+   * If a majority needs longer than this to start, the machine is busy. The other nodes then start
+   * too, and would take the processors from an election.
+   */
+  private static final Duration SLOW_START = ClusterStartup.MAJORITY_TIMEOUT;
 
   private final long createdNanos = System.nanoTime();
   private final ClusterSpec spec;
@@ -68,7 +71,7 @@ final class FirstElection {
         var unused =
             feed.await(
                 view -> hasLeader(view) || areConnected(candidates(view)),
-                Duration.ofNanos(2 * (System.nanoTime() - createdNanos)));
+                Duration.ofNanos(3 * (System.nanoTime() - createdNanos)));
       }
       if (ready && tries == 0) {
         var unused =
