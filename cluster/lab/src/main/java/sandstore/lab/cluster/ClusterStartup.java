@@ -32,7 +32,7 @@ final class ClusterStartup {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** If the majority has no leader after this time, the other nodes start too. */
-  static final Duration MAJORITY_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration MAJORITY_TIMEOUT = FirstElection.SLOW_START;
 
   /** After this time, {@code up} reports nodes without a heartbeat and stops waiting for them. */
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);

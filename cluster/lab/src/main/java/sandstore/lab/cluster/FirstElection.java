@@ -30,7 +30,7 @@ final class FirstElection {
    * If a majority needs longer than this to start, the machine is busy. The other nodes then start
    * too, and would take the processors from an election.
    */
-  private static final Duration SLOW_START = ClusterStartup.MAJORITY_TIMEOUT;
+  static final Duration SLOW_START = Duration.ofSeconds(3);
 
   private final long createdNanos = System.nanoTime();
   private final ClusterSpec spec;
