@@ -30,7 +30,7 @@ public final class FaultyDisk extends ForwardingDisk {
   public record Fault(long leftBytes, long slowMillis, boolean fails) {
     public static final Fault NONE = new Fault(NO_LIMIT, 0, false);
 
-    // Written out, because a record links its generated methods at their first call, which is slow.
+    // The generated equals and hashCode of a record are slow at their first call.
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Fault that

@@ -25,7 +25,7 @@ final class OpenFileBytes {
    * @param length of a write: its position; of a force: how long the durable part will be
    */
   record Moment(long sequence, long length) {
-    // Written out, because a record links its generated methods at their first call, which is slow.
+    // The generated equals and hashCode of a record are slow at their first call.
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Moment that && sequence == that.sequence && length == that.length;

@@ -28,7 +28,7 @@ final class RoleReporter {
   private static final long RESET_SAMPLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private record Observation(Role role, long term, String leader) {
-    // Written out, because a record links its generated methods at their first call, which is slow.
+    // The generated equals and hashCode of a record are slow at their first call.
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Observation that

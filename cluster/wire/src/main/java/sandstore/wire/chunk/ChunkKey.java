@@ -96,7 +96,7 @@ public record ChunkKey(String upload, int index, int attempt, int fragment)
     return c != 0 ? c : Integer.compare(fragment, other.fragment);
   }
 
-  // Written out, because a record links its generated methods at their first call, which is slow.
+  // The generated equals and hashCode of a record are slow at their first call.
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof ChunkKey that && compareTo(that) == 0;

@@ -167,8 +167,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
   /** Packs chunks in file order. It numbers uploads and replica lists as they first occur. */
   public static final class Packer {
     private record Source(long upload, int attempt) {
-      // Written out, because a record links its generated methods at their first call, which is
-      // slow.
+      // The generated equals and hashCode of a record are slow at their first call.
       @Override
       public boolean equals(@Nullable Object other) {
         return other instanceof Source that && upload == that.upload && attempt == that.attempt;
