@@ -1,5 +1,7 @@
 package sandstore.node.chunk;
 
+import com.google.common.io.Closer;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ public final class ChunkStore {
   static final long TRASH_BACKLOG_BYTES = 1L << 30;
 
   final ChunkFiles files;
+  final AbandonedFiles abandoned;
   final DiskSpace diskSpace;
   final DiskFailureReporter failures;
   final DirectBuffers directBuffers = new DirectBuffers(BUFFERS);
@@ -51,6 +54,7 @@ public final class ChunkStore {
   private ChunkStore(Disk disk, ChunkFiles files, EventReporter reporter, LongSupplier nanos)
       throws IOException {
     this.files = files;
+    this.abandoned = new AbandonedFiles(disk);
     this.diskSpace = new DiskSpace(disk, files.folder);
     this.reporter = reporter;
     this.failures = new DiskFailureReporter(reporter);
@@ -189,9 +193,9 @@ public final class ChunkStore {
     } catch (IOException e) {
       DefiniteFailure failure = failures.forceFailed(files.folder, e);
       try {
-        files.disk.delete(path);
+        abandoned.delete(path); // no write follows a failed force
       } catch (IOException notDeleted) {
-        failure.addSuppressed(notDeleted); // the file stays, as a chunk without an acknowledgement
+        failure.addSuppressed(notDeleted);
       }
       throw failure;
     }
@@ -430,15 +434,15 @@ public final class ChunkStore {
   }
 
   /**
-   * Repeats the failed deletions of damaged copies and of chunks in the trash.
+   * Repeats the failed deletions of damaged copies, of chunks in the trash, and of abandoned files.
    *
    * @throws IOException if one fails again. Only its first failure is an event
    */
   public void retryDeletions() throws IOException {
-    try {
-      quarantine.retryDeletions();
-    } finally {
-      trashFolder.retryDeletions();
+    try (Closer each = Closer.create()) { // runs all three, also if one fails
+      each.register(abandoned::retryDeletions);
+      each.register(trashFolder::retryDeletions);
+      each.register(quarantine::retryDeletions);
     }
   }
 
@@ -450,12 +454,10 @@ public final class ChunkStore {
   public void probe() {
     failures.refuseAfterFailedForce();
     Path file = files.temporaryPath("probe");
-    try {
-      try (DiskFile probe = files.disk.open(file, Disk.Mode.CREATE)) {
-        probe.writeFully(ByteBuffer.allocate(PROBE_BYTES), 0);
-        probe.force();
-      }
-      files.disk.delete(file);
+    try (Closeable deletion = () -> abandoned.delete(file);
+        DiskFile probe = files.disk.open(file, Disk.Mode.CREATE)) {
+      probe.writeFully(ByteBuffer.allocate(PROBE_BYTES), 0);
+      probe.force();
     } catch (IOException e) {
       throw failures.failed(file, "probe", e);
     }

@@ -227,10 +227,12 @@ public final class ChunkWriter implements Closeable {
       return;
     }
     try {
-      target.file().close();
-      store.files.disk.delete(target.path());
+      try {
+        target.file().close();
+      } finally {
+        store.abandoned.delete(target.path());
+      }
     } catch (IOException e) {
-      // The next start deletes the file.
       var unused = store.failures.report(target.path(), "delete", e);
     } finally {
       store.finished(key);

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.ChunkState;
 import sandstore.proto.Event.KindCase;
 import sandstore.wire.DefiniteFailure;
@@ -89,5 +91,31 @@ final class FailedDeletionsTest {
     bench.store.retryDeletions();
     assertThat(bench.store.quarantined()).containsExactly(KEY);
     assertThat(bench.kinds()).doesNotContain(KindCase.REPLICA_REPAIRED);
+  }
+
+  @Test
+  void theFileOfACancelledWriteGoesLater() throws IOException {
+    ChunkWriter writer = bench.store.begin(Bench.key(8), 100);
+    bench.disk.failing = "delete";
+    writer.close();
+    assertThatThrownBy(bench.store::retryDeletions).isInstanceOf(IOException.class);
+    assertThat(bench.folder.resolve("tmp")).isNotEmptyDirectory();
+
+    bench.disk.failing = "";
+    bench.put(Bench.key(8), bytes);
+    bench.store.retryDeletions();
+    assertThat(bench.folder.resolve("tmp")).isEmptyDirectory();
+    assertThat(bench.file(Bench.key(8))).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"write", "force", "delete"})
+  void aFailedProbeLeavesNoFile(String operation) throws IOException {
+    bench.disk.failing = operation;
+    assertThatThrownBy(bench.store::probe).isInstanceOf(DefiniteFailure.class);
+
+    bench.disk.failing = "";
+    bench.store.retryDeletions();
+    assertThat(bench.folder.resolve("tmp")).isEmptyDirectory();
   }
 }
