@@ -1,24 +1,15 @@
 package sandstore.shell.view.terminal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Queues;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.googlecode.lanterna.TerminalPosition;
 import java.io.IOError;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -27,11 +18,7 @@ import java.util.function.Predicate;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
 import org.jline.reader.UserInterruptException;
-import org.jline.terminal.Attributes;
-import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
-import org.jline.terminal.impl.LineDisciplineTerminal;
-import org.jline.utils.ScreenTerminal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,35 +39,21 @@ import sandstore.shell.view.draw.Canvas;
  */
 public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private static final Logger LOG = LoggerFactory.getLogger(CommandBar.class);
-  private static final int ROWS = 6;
-
   private static final int KEPT = 400;
-
-  /** Smallest width of the terminal in memory. */
-  private static final int LEAST_COLUMNS = 2;
-
   private static final int MOST_FAILURES = 3;
-  private static final int MOST_TYPED_AHEAD = 1 << 20;
   private static final int CONTROL_C = 3;
 
-  /** Ctrl-L: the reader clears its screen and draws the line again. */
-  private static final int REDRAW = 'L' - '@';
-
-  private static final String CLEAR = "\033[H\033[2J";
-
   private final LabSession lab;
-  private final String type;
+  private final MemoryTerminal terminal;
   private final Function<Terminal, LineReader> readers;
   private final Consumer<String> scrollback;
   private final Queue<String> answer = Queues.synchronizedQueue(EvictingQueue.create(KEPT));
   private final AtomicReference<@Nullable String> requestedView = new AtomicReference<>();
   private final AtomicReference<@Nullable String> requestedNode = new AtomicReference<>();
-  private ScreenTerminal.@Nullable VirtualTerminal virtual;
   private @Nullable Thread thread;
   private Queue<String> notes = new ArrayDeque<>();
   private final JobReplies jobReplies = new JobReplies(this);
   private Runnable beforeLessonText = () -> {};
-  private int columns = 80;
   private String suggested = "";
   private TerminalPosition cursor = TerminalPosition.TOP_LEFT_CORNER;
   private volatile String running = "";
@@ -93,16 +66,6 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
 
   /** Ctrl-C was pressed since a line was entered. */
   private volatile boolean stopped;
-
-  private final ExecutorService keys =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          0,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(MOST_TYPED_AHEAD),
-          new ThreadFactoryBuilder().setNameFormat("keys of a view").setDaemon(true).build(),
-          new ThreadPoolExecutor.DiscardPolicy());
 
   private volatile String progress = "";
   private volatile long frozenAt;
@@ -123,7 +86,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
       Function<Terminal, LineReader> readers,
       Consumer<String> scrollback) {
     this.lab = lab;
-    this.type = type;
+    this.terminal = new MemoryTerminal(type);
     this.readers = readers;
     this.scrollback = scrollback;
   }
@@ -142,15 +105,8 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   void open() {
     closed.set(false);
     answer.clear();
-    if (virtual == null) {
-      try {
-        virtual = ScreenTerminal.withTerminal("command line", type, columns, ROWS);
-        virtual.terminal().setSize(Size.of(columns, ROWS));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      Terminal inner = virtual.terminal();
-      turnOffEcho(inner);
+    if (thread == null) {
+      Terminal inner = terminal.open();
       Thread reading = new Thread(() -> readAndRun(inner), "command line");
       reading.setDaemon(true);
       thread = reading;
@@ -159,17 +115,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   }
 
   void resize(int terminalWidth) {
-    int width = Math.max(LEAST_COLUMNS, terminalWidth);
-    if (width == columns) {
-      return;
-    }
-    columns = width;
-    if (virtual != null) {
-      virtual.screen().setSize(Size.of(width, ROWS));
-      virtual.terminal().setSize(Size.of(width, ROWS));
-      virtual.terminal().raise(Terminal.Signal.WINCH);
-      type(REDRAW); // the old lines were wrapped for another width
-    }
+    terminal.resize(terminalWidth);
   }
 
   /** Ctrl-C: stops the running command, or clears the line. */
@@ -178,8 +124,8 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     stopped = true;
     if (!running.isEmpty() && reading != null) {
       reading.interrupt();
-    } else if (virtual != null) {
-      virtual.terminal().raise(Terminal.Signal.INT); // clears the input
+    } else {
+      terminal.interrupt();
     }
   }
 
@@ -190,24 +136,11 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     }
   }
 
-  /**
-   * Types a character. Another thread passes it on, because the terminal in memory has a small
-   * buffer that fills while a command runs.
-   */
   void type(int c) {
     if (c == CONTROL_C) {
       interrupt();
-    } else if (virtual != null) {
-      LineDisciplineTerminal inner = virtual.terminal();
-      keys.execute(() -> type(inner, c));
-    }
-  }
-
-  private static void type(LineDisciplineTerminal inner, int c) {
-    try {
-      inner.processInputBytes(Character.toString(c).getBytes(UTF_8));
-    } catch (IOException e) {
-      LOG.debug("the command line is closed", e);
+    } else {
+      terminal.type(c);
     }
   }
 
@@ -219,9 +152,9 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     int failures = 0;
     while (!closing && failures < MOST_FAILURES) {
       try {
-        clear(inner);
+        MemoryTerminal.clear(inner);
         String line = withoutColon(reader.readLine(": "));
-        clear(inner);
+        MemoryTerminal.clear(inner);
         answer.clear();
         stopped = false;
         shownInLesson = false;
@@ -252,14 +185,6 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     return typed.strip().replaceFirst("^:\\s*", "");
   }
 
-  /** Keys that are typed while a command runs are not shown, and stay for the next line. */
-  private static void turnOffEcho(Terminal inner) {
-    Attributes attributes = inner.getAttributes();
-    attributes.setLocalFlag(Attributes.LocalFlag.ECHO, false);
-    attributes.setLocalFlag(Attributes.LocalFlag.ICANON, false);
-    inner.setAttributes(attributes);
-  }
-
   /**
    * Order of the event at which the view is frozen; 0 = live. {@code why} then asks about that
    * event.
@@ -271,11 +196,6 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   static String asOf(String line, long order) {
     boolean asks = line.matches("why\\s[^;&]*") && !line.contains(" --at");
     return asks && order > 0 ? line + " --at e" + order : line;
-  }
-
-  private static void clear(Terminal inner) {
-    inner.writer().print(CLEAR);
-    inner.flush();
   }
 
   private CommandResult run(String line) {
@@ -369,8 +289,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     if (!now.isEmpty()) {
       lines.add("… " + (progress.isEmpty() ? now : progress) + "  (Ctrl-C stops it)");
     }
-    TerminalCells typed =
-        new TerminalCells(virtual == null ? null : virtual.screen(), columns, ROWS);
+    TerminalCells typed = terminal.cells();
     Canvas canvas = ReplyPane.draw(lines, width, mostRows, typed.rowsUsed());
     int top = canvas.height() - typed.rowsUsed();
     typed.draw(canvas, top);
@@ -385,7 +304,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     String now = lab.sidePanel().suggestion();
     if (!now.equals(suggested)) {
       suggested = now;
-      type(REDRAW);
+      terminal.redraw();
     }
   }
 
@@ -398,14 +317,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   public void close() {
     Thread reading = thread;
     closing = true;
-    try {
-      if (virtual != null) {
-        virtual.terminal().close();
-      }
-    } catch (IOException e) {
-      LOG.warn("failed to close the terminal in memory", e);
-    }
-    keys.shutdownNow();
+    terminal.close();
     if (reading != null) {
       reading.interrupt();
     }
