@@ -26,8 +26,8 @@ import sandstore.wire.transport.DaemonThreads;
 
 /**
  * Reports the latency of each node, a few times a second, to the node that plans uploads. The reply
- * lists the slow nodes. They get no new chunks and so no new samples, so the client probes them
- * until they recover. It is idle while it has nothing to report. Thread-safe.
+ * lists the slow nodes. They get no new chunks and few reads, so the client probes them until they
+ * recover. It is idle while it has nothing to report. Thread-safe.
  */
 final class NodeLatencyReporter implements AutoCloseable {
   private static final long INTERVAL_MILLIS = 250;
@@ -69,6 +69,11 @@ final class NodeLatencyReporter implements AutoCloseable {
       samples.remove();
     }
     scheduleReport();
+  }
+
+  /** Whether the last reply listed the node as slow. */
+  synchronized boolean isSlow(NodeId node) {
+    return slow.contains(node);
   }
 
   private void scheduleReport() {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import sandstore.client.ChunkDownload.Race;
 import sandstore.proto.Failure;
@@ -18,7 +19,8 @@ import sandstore.wire.StoreException;
 /**
  * Fetches each piece from its first replica that works. That one is the most likely to be in
  * memory, and it differs from chunk to chunk, so all nodes share the load. After a replica has
- * failed, it is tried last. Thread-safe.
+ * failed, it is tried last. Slow nodes come just before those: {@link Hedging} covers only one read
+ * in twenty, and a slow node can hold a third of the first replicas. Thread-safe.
  */
 final class ReplicaReader {
   static final int ROUNDS = 3;
@@ -144,10 +146,15 @@ final class ReplicaReader {
     }
     List<NodeId> order = new ArrayList<>();
     piece.chunk().getReplicasList().forEach(name -> order.add(new NodeId(name)));
-    List<NodeId> last = order.stream().filter(failed::contains).toList();
+    moveToEnd(order, client.latencies()::isSlow);
+    moveToEnd(order, failed::contains);
+    return order;
+  }
+
+  private static void moveToEnd(List<NodeId> order, Predicate<NodeId> which) {
+    List<NodeId> last = order.stream().filter(which).toList();
     order.removeAll(last);
     order.addAll(last);
-    return order;
   }
 
   /** Whether a retry may succeed. */

@@ -3,12 +3,17 @@ package sandstore.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.client.Call;
+import sandstore.client.Progress;
 import sandstore.wire.NodeId;
 
 /**
@@ -20,7 +25,7 @@ final class SlowNodeTest {
   @TempDir Path folder;
 
   @Test
-  void aNodeThatClientsWaitForLeavesTheWriteSetAndReturns() throws Exception {
+  void aSlowNodeGetsNoChunksAndNoReadsUntilItRecovers() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft");
       String leader = lab.leader();
@@ -29,26 +34,20 @@ final class SlowNodeTest {
               .filter(n -> !n.name().equals(leader))
               .findFirst()
               .orElseThrow();
+      List<String> files;
       try (BackgroundWriter storing = new BackgroundWriter(lab)) {
         storing.more(25);
+        files = storing.acknowledged();
         lab.ok("slow client <-> " + slow + " 800ms");
         assertThat(lab.cluster().await(v -> v.slow(slow), BOUND)).isTrue();
       }
       lab.ok("put --text quick /quick");
       assertThat(replicas(lab)).hasSize(2).doesNotContain(slow.name());
 
-      // What it has already is read, too: from others, when it does not answer.
-      // Whom a read asks first is chance, and so is whether the first hedges are lost.
+      // The client learns the verdict with its next report, so the first reads can still be slow.
       await()
           .atMost(BOUND)
-          .untilAsserted(
-              () -> {
-                for (int i = 1; i <= 25; i++) {
-                  lab.ok("get /f" + i + " COPY");
-                }
-                assertThat(lab.cluster().client().hedged().won()).isPositive();
-              });
-      assertThat(lab.cluster().client().hedged().hedges()).isPositive();
+          .untilAsserted(() -> assertThat(sources(lab, files)).doesNotContain(slow.name()));
 
       lab.ok("heal");
       assertThat(lab.cluster().await(v -> !v.slow(slow), BOUND)).isTrue();
@@ -60,6 +59,20 @@ final class SlowNodeTest {
                 assertThat(replicas(lab)).hasSize(3);
               });
     }
+  }
+
+  /** Reads files of one chunk, and returns the node that sent each. */
+  private static List<String> sources(TestLab lab, List<String> files) throws Exception {
+    List<String> nodes = new CopyOnWriteArrayList<>();
+    Progress progress =
+        (bytes, total, detail) -> nodes.add(detail.substring(detail.lastIndexOf(' ') + 1));
+    for (String file : files) {
+      lab.cluster()
+          .client()
+          .get(file, OutputStream.nullOutputStream(), Optional.empty(), Call.DEFAULT, progress);
+    }
+    assertThat(nodes).hasSameSizeAs(files).allMatch(name -> name.startsWith("node"));
+    return nodes;
   }
 
   /** Of the one chunk of /quick. */
