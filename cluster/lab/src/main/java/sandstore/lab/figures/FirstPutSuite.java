@@ -8,8 +8,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import sandstore.lab.Lab;
-import sandstore.lab.LocalLab;
 
 /** Measures the first puts of a new lab at its prompt. */
 @AutoService(BenchmarkSuite.class)
@@ -53,9 +51,7 @@ public final class FirstPutSuite implements BenchmarkSuite {
     List<Double> samples = new ArrayList<>();
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("a first put, " + (i + 1) + " of " + bed.times());
-      try (Lab lab = new LocalLab(bed.settings())) {
-        lab.lifecycle().reset();
-      }
+      bed.deleteCluster();
       try (PromptProcess prompt =
           PromptProcess.start(bed.settings().home(), "--json").orElse(null)) {
         if (prompt != null) {

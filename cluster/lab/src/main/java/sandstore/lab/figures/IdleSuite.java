@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
@@ -44,35 +43,44 @@ public final class IdleSuite implements BenchmarkSuite {
     return figures;
   }
 
+  /** A prompt costs more than a script: it has a status line, and it prepares the first write. */
   private static List<MeasuredFigure> cost(TestBed bed, int nodes, double goalPercent)
       throws IOException, InterruptedException {
+    long seconds = SETTLE.plus(COMPILE).plus(IDLE.multipliedBy(2L * bed.times())).toSeconds();
+    bed.progress().accept("leaving " + nodes + " nodes idle for " + seconds + " s");
+    bed.deleteCluster();
+    try (PromptProcess prompt = PromptProcess.start(bed.settings().home()).orElse(null)) {
+      if (prompt != null) {
+        prompt.up(nodes);
+        return cost(bed, nodes, goalPercent, prompt.pids());
+      }
+    }
+    bed.progress().accept("no prompt could be started, so these figures leave out its cost");
     return bed.onRaftCluster(
-        nodes,
-        (lab, cluster) -> {
-          long seconds = SETTLE.plus(COMPILE).plus(IDLE.multipliedBy(2L * bed.times())).toSeconds();
-          bed.progress().accept("leaving " + nodes + " nodes idle for " + seconds + " s");
-          cluster.await(view -> false, SETTLE);
-          List<Double> early = percent(bed, cluster);
-          cluster.await(view -> false, COMPILE);
-          List<Double> later = percent(bed, cluster);
-          double memory = 0;
-          for (long pid : TestBed.pids(cluster)) {
-            memory += ProcessMeter.proportionalMiB(pid);
-          }
-          String name = nodes + " idle nodes and the lab: ";
-          return List.of(
-              new MeasuredFigure(name + "of one core", early, "%", goalPercent),
-              new MeasuredFigure(name + "a minute later", later, "%", goalPercent),
-              MeasuredFigure.of(name + "memory (PSS)", "MiB", Double.NaN, memory));
-        });
+        nodes, (lab, cluster) -> cost(bed, nodes, goalPercent, TestBed.pids(cluster)));
   }
 
-  private static List<Double> percent(TestBed bed, Cluster cluster) throws InterruptedException {
+  private static List<MeasuredFigure> cost(
+      TestBed bed, int nodes, double goalPercent, List<Long> pids)
+      throws IOException, InterruptedException {
+    Thread.sleep(SETTLE.toMillis());
+    List<Double> early = percent(bed, pids);
+    Thread.sleep(COMPILE.toMillis());
+    List<Double> later = percent(bed, pids);
+    String name = nodes + " idle nodes and the lab: ";
+    return List.of(
+        new MeasuredFigure(name + "of one core", early, "%", goalPercent),
+        new MeasuredFigure(name + "a minute later", later, "%", goalPercent),
+        MeasuredFigure.of(
+            name + "memory (PSS)", "MiB", Double.NaN, ProcessMeter.proportionalMiB(pids)));
+  }
+
+  private static List<Double> percent(TestBed bed, List<Long> pids) throws InterruptedException {
     List<Double> percent = new ArrayList<>();
     for (int i = 0; i < bed.times(); i++) {
-      double before = TestBed.cpuSeconds(cluster);
-      cluster.await(view -> false, IDLE);
-      percent.add(100 * (TestBed.cpuSeconds(cluster) - before) / IDLE.toSeconds());
+      double before = ProcessMeter.cpuSeconds(pids);
+      Thread.sleep(IDLE.toMillis());
+      percent.add(100 * (ProcessMeter.cpuSeconds(pids) - before) / IDLE.toSeconds());
     }
     return percent;
   }

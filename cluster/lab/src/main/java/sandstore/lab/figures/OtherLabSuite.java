@@ -138,17 +138,13 @@ public final class OtherLabSuite implements BenchmarkSuite {
         for (int i = 0; i < labs.size(); i++) {
           ListMultimap<String, Double> samples = sides.get(i).samples();
           samples.put("idle processor time", cpuSeconds(labs.get(i)) - before.get(i));
-          double memory = 0;
-          for (long pid : labs.get(i).pids()) {
-            memory += ProcessMeter.proportionalMiB(pid);
-          }
-          samples.put("idle memory (PSS)", memory);
+          samples.put("idle memory (PSS)", ProcessMeter.proportionalMiB(labs.get(i).pids()));
         }
       }
     }
   }
 
   private static double cpuSeconds(PromptProcess lab) {
-    return lab.pids().stream().mapToDouble(ProcessMeter::cpuSeconds).sum();
+    return ProcessMeter.cpuSeconds(lab.pids());
   }
 }

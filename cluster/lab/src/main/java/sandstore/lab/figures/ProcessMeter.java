@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads the memory and processor time of a process from the operating system. */
@@ -23,11 +24,20 @@ public final class ProcessMeter {
     return kib.isEmpty() ? Double.NaN : Long.parseLong(kib) / 1024.0;
   }
 
+  /** The sum of the proportional set sizes, in MiB. */
+  static double proportionalMiB(List<Long> pids) throws IOException, InterruptedException {
+    double sum = 0;
+    for (long pid : pids) {
+      sum += proportionalMiB(pid);
+    }
+    return sum;
+  }
+
   /**
    * Proportional set size in MiB: a page that n processes share counts 1/n. Resident memory if the
    * system does not report it.
    */
-  static double proportionalMiB(long pid) throws IOException, InterruptedException {
+  private static double proportionalMiB(long pid) throws IOException, InterruptedException {
     Path rollup = Path.of("/proc", Long.toString(pid), "smaps_rollup");
     return Files.exists(rollup) ? number(rollup, "Pss:") / 1024 : residentMiB(pid);
   }
@@ -80,6 +90,11 @@ public final class ProcessMeter {
     } catch (IOException ended) {
       return 0;
     }
+  }
+
+  /** Processor seconds of all these processes; NaN if one has ended. */
+  static double cpuSeconds(List<Long> pids) {
+    return pids.stream().mapToDouble(pid -> cpuSeconds(pid)).sum();
   }
 
   /** Processor seconds of a process, user and system; NaN if it has ended. */

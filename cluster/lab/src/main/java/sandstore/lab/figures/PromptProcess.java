@@ -54,11 +54,15 @@ final class PromptProcess implements AutoCloseable {
     }
   }
 
-  /** {@code script} takes its command differently on Linux and on BSD. */
+  /**
+   * {@code script} takes its command differently on Linux and on BSD. Its terminal has no size, and
+   * so no status line, unless the command sets one.
+   */
   private static List<String> onTerminal(List<String> command) {
     if (System.getProperty("os.name", "").startsWith("Linux")) {
       List<String> words = command.stream().map(word -> word.replace("'", "'\\''")).toList();
-      return List.of("script", "-q", "-c", "exec '" + String.join("' '", words) + "'", "/dev/null");
+      String line = "stty cols 120 rows 40; exec '" + String.join("' '", words) + "'";
+      return List.of("script", "-q", "-c", line, "/dev/null");
     }
     return Stream.concat(Stream.of("script", "-q", "/dev/null"), command.stream()).toList();
   }
@@ -68,13 +72,27 @@ final class PromptProcess implements AutoCloseable {
    * --json}.
    */
   double seconds(String line) throws IOException {
-    process.getOutputStream().write((line + "\r").getBytes(StandardCharsets.UTF_8));
-    process.getOutputStream().flush();
+    type(line);
     Matcher result = await("\"seconds\":([0-9.E-]+)[,}]|\"kind\":\"failure\".*\r");
     if (result.group(1) == null) {
       throw new IOException(line + " failed: " + result.group().strip());
     }
     return Double.parseDouble(result.group(1));
+  }
+
+  /** Starts a Raft cluster, and waits until it is up. The lab must run without {@code --json}. */
+  void up(int nodes) throws IOException {
+    String line = "up raft --nodes " + nodes;
+    type(line);
+    Matcher result = await("(is up in)|(?:failed|refused|unknown).*\r");
+    if (result.group(1) == null) {
+      throw new IOException(line + ": " + result.group().strip());
+    }
+  }
+
+  private void type(String line) throws IOException {
+    process.getOutputStream().write((line + "\r").getBytes(StandardCharsets.UTF_8));
+    process.getOutputStream().flush();
   }
 
   /** The lab and all processes that it has started. */

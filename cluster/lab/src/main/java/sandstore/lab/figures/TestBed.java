@@ -64,7 +64,7 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
 
   /** Processor time of this process and of all nodes, in seconds. */
   public static double cpuSeconds(Cluster cluster) {
-    return pids(cluster).stream().mapToDouble(ProcessMeter::cpuSeconds).sum();
+    return ProcessMeter.cpuSeconds(pids(cluster));
   }
 
   /** The process ids of this process and of all running nodes. */
