@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.zip.CRC32C;
+import sandstore.lab.event.EventLog;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
@@ -39,8 +40,9 @@ public final class RecordingWriter implements Closeable {
     frame(order, nowNanos, ViewCodec.of(start).toByteArray());
   }
 
-  /** Writes all events of a timeline, and returns their number. */
-  public static long save(Path file, EventTimeline timeline) throws IOException {
+  /** Writes the events that the log keeps now, and returns their number. */
+  public static long save(Path file, EventLog log) throws IOException {
+    EventTimeline timeline = log.snapshot();
     long last = timeline.last();
     long first = timeline.first();
     // Find the oldest event whose view is still available.
@@ -52,10 +54,7 @@ public final class RecordingWriter implements Closeable {
     ClusterView start = begin == 0 ? ClusterView.EMPTY : timeline.viewAt(begin);
     try (RecordingWriter writer = new RecordingWriter(file, start, begin, nanos)) {
       for (long i = begin + 1; i <= last; i++) {
-        var event = timeline.event(i);
-        if (event.isPresent()) {
-          writer.add(event.get());
-        }
+        writer.add(timeline.event(i).orElseThrow());
       }
       return writer.events;
     }

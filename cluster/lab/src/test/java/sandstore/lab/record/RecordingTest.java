@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,22 +26,27 @@ import sandstore.proto.TermAdvanced;
 /** A recording is what was recorded, or is refused. */
 class RecordingTest {
   private static final int EVENTS = 2_500;
+  private static final int CAPACITY = 10_000;
 
   @TempDir Path folder;
 
-  private final EventLog log = new EventLog(10_000, ClusterView.EMPTY);
+  private final EventLog log = new EventLog(CAPACITY, ClusterView.EMPTY);
   private Path file;
 
   @BeforeEach
   void record() throws IOException {
-    ClusterView view = ClusterView.EMPTY;
-    for (int i = 1; i <= EVENTS; i++) {
-      Event event = event(i);
-      view = EventFold.fold(view, event);
-      log.add(new LabEvent(i, i * 1_000_000L, event), view);
+    while (log.last() < EVENTS) {
+      addEvent();
     }
     file = folder.resolve("a.rec");
     assertThat(RecordingWriter.save(file, log)).isEqualTo(EVENTS);
+  }
+
+  private void addEvent() {
+    int order = (int) log.last() + 1;
+    Event event = event(order);
+    ClusterView view = EventFold.fold(log.viewAt(log.last()), event);
+    log.add(new LabEvent(order, order * 1_000_000L, event), view);
   }
 
   private static Event event(int i) {
@@ -71,6 +77,33 @@ class RecordingTest {
     }
     assertThat(recording.orderAt(1_000_000L * 300)).isEqualTo(300);
     assertThat(recording.orderAt(1_000_000L * 300 + 1)).isEqualTo(300);
+  }
+
+  @Test
+  void aFullLogIsSavedWithoutGapsWhileEventsArrive() throws Exception {
+    while (log.last() <= CAPACITY) {
+      addEvent();
+    }
+    AtomicBoolean stop = new AtomicBoolean();
+    Thread load =
+        new Thread(
+            () -> {
+              while (!stop.get()) {
+                addEvent();
+              }
+            });
+    load.start();
+    try {
+      for (int i = 0; i < 5; i++) {
+        long newest = log.last();
+        // A recording starts at a stored view, and the log stores every 256th one.
+        assertThat(RecordingWriter.save(file, log)).isGreaterThanOrEqualTo(CAPACITY - 256);
+        assertThat(Recording.read(file).last()).isGreaterThanOrEqualTo(newest);
+      }
+    } finally {
+      stop.set(true);
+      load.join();
+    }
   }
 
   @Test

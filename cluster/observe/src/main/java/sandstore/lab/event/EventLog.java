@@ -61,6 +61,22 @@ public final class EventLog implements EventTimeline {
     notifyAll();
   }
 
+  /**
+   * Returns the events that are kept now. Later events do not change the result. A long read needs
+   * this, because each new event in a full ring replaces the oldest one.
+   */
+  public synchronized EventTimeline snapshot() {
+    EventLog copy = new EventLog(ring.length, start);
+    System.arraycopy(ring, 0, copy.ring, 0, ring.length);
+    System.arraycopy(views, 0, copy.views, 0, views.length);
+    copy.newest = newest;
+    copy.begin = begin;
+    copy.last = last;
+    copy.originNanos = originNanos;
+    copy.retained = retained == null ? null : retained.copy();
+    return copy;
+  }
+
   @Override
   public synchronized List<LabEvent> retained() {
     return retained == null ? List.of() : retained.all();

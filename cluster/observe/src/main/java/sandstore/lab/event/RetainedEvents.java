@@ -61,6 +61,15 @@ public final class RetainedEvents {
     }
   }
 
+  RetainedEvents copy() {
+    RetainedEvents copy = new RetainedEvents();
+    copy.causes.addAll(causes);
+    copy.faults.addAll(faults);
+    copy.refused.addAll(refused);
+    copy.slowOrFailed.addAll(slowOrFailed);
+    return copy;
+  }
+
   List<LabEvent> all() {
     return Stream.of(faults, causes, refused, slowOrFailed)
         .flatMap(Queue::stream)

@@ -13,12 +13,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
 import sandstore.proto.Event;
+import sandstore.proto.NodePaused;
 import sandstore.proto.OperationInvoked;
 import sandstore.wire.NodeId;
 
@@ -182,6 +184,22 @@ class EventFeedTest {
     assertThat(log.after(3, 1)).extracting(LabEvent::order).containsExactly(4L);
     assertThat(log.event(2)).isEmpty();
     assertThat(log.event(5)).isPresent();
+  }
+
+  @Test
+  void laterEventsDoNotChangeASnapshot() {
+    EventLog log = new EventLog(3, ClusterView.EMPTY);
+    Event pause = Event.newBuilder().setNodePaused(NodePaused.getDefaultInstance()).build();
+    LongConsumer add = order -> log.add(new LabEvent(order, order, pause), ClusterView.EMPTY);
+    LongStream.rangeClosed(1, 4).forEach(add);
+    EventTimeline snapshot = log.snapshot();
+    LongStream.rangeClosed(5, 9).forEach(add);
+
+    assertThat(snapshot.first()).isEqualTo(2);
+    assertThat(snapshot.last()).isEqualTo(4);
+    assertThat(snapshot.originNanos()).isEqualTo(1);
+    assertThat(snapshot.event(2)).map(LabEvent::order).contains(2L);
+    assertThat(snapshot.retained()).extracting(LabEvent::order).containsExactly(1L);
   }
 
   @Test

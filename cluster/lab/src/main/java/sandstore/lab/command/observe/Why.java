@@ -60,7 +60,7 @@ public final class Why implements LabCommand {
 
   @Override
   public void run(CommandContext context) {
-    EventTimeline events = context.cluster().events();
+    EventTimeline events = context.cluster().events().snapshot();
     Explanation explanation =
         Questions.ask(words, at.isEmpty() ? events : Questions.upTo(events, order(events)));
     List<String> text = new ArrayList<>();
