@@ -135,6 +135,9 @@ final class RoleReporter {
   }
 
   synchronized void onStopFollowing(LeaderChangeContext context) {
+    if (StepDownReason.isRequestedElection(context.getStatus())) {
+      return; // onCandidate reports the change
+    }
     if (context.getTerm() == term && role == follower()) {
       become(role, term, "", StepDownReason.of(context.getStatus()));
     }

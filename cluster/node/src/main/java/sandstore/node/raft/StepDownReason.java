@@ -26,6 +26,14 @@ final class StepDownReason {
     };
   }
 
+  /**
+   * Whether a follower leaves its leader to start an election on request. JRaft gives that the
+   * error code of a timeout, although no timeout has passed.
+   */
+  static boolean isRequestedElection(Status why) {
+    return String.valueOf(why.getErrorMsg()).contains("begins to request_vote");
+  }
+
   private static String silence(String text) {
     Matcher lost = LOST_MAJORITY.matcher(text);
     return lost.matches()

@@ -99,6 +99,20 @@ class RoleReporterTest {
             "FOLLOWER in 2 node2");
   }
 
+  /** After `elect` and `transfer`, the node has heard its leader a moment ago. */
+  @Test
+  void aRequestedElectionIsNotReportedAsATimeout() {
+    roles.onStartFollowing(context(OTHER, 1));
+    reported.clear();
+    Status status =
+        new Status(
+            RaftError.ERAFTTIMEDOUT,
+            "A follower's leader_id is reset to NULL as it begins to request_vote.");
+    roles.onStopFollowing(new LeaderChangeContext(Peers.of(OTHER), 1, status));
+    roles.onCandidate(2);
+    assertThat(reported).containsExactly("election 2", "CANDIDATE in 2");
+  }
+
   @Test
   void noEventQuotesALogLineOfJRaft() {
     for (RaftError code : RaftError.values()) {
