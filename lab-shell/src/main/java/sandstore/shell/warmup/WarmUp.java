@@ -40,8 +40,9 @@ public final class WarmUp {
   private static final String COMMANDS =
       """
       up raft --nodes 3
-      elect node1
+      transfer node1
       expect leader == 'node1' within 10s
+      elect node1
       status
       status --json
       put --text warm-up /warm-up
@@ -53,7 +54,7 @@ public final class WarmUp {
       mkdir /folder
       stat /large
       ls /
-      elect node2
+      transfer node2
       expect leader == 'node2' within 10s
       put --text again /warm-up
       cut node1 -> node2

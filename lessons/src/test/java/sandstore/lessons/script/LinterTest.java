@@ -67,7 +67,7 @@ class LinterTest {
         "prerequisites: [first-hour] | prerequisites: [second-hour] | 1:1: there is no lesson second-hour",
         "sources: [where one can read on, with the section] | sources: [] | 1:1: it names no sources",
         "hint for=do-it | hint for=do-it2 | ",
-        "elect node1 | elct node1 | 19:1: `elct node1`: there is no command elct; did you mean elect?",
+        "transfer node1 | elct node1 | 19:1: `elct node1`: there is no command elct; did you mean elect?",
         "kill all | kill | 54:1: `kill`: ",
         "kill all | lesson start elections | 54:1: `lesson start elections`: a lesson does not play itself",
         "kill all | next | 54:1: `next`: a lesson does not play itself",

@@ -103,7 +103,7 @@ final class RunningScene implements AutoCloseable {
     }
     converge(context);
     if (context.view().leader().filter(n -> n.id().name().equals(FIRST_LEADER)).isEmpty()) {
-      runLine(context, "elect " + FIRST_LEADER);
+      runLine(context, "transfer " + FIRST_LEADER);
       runLine(context, "wait leader == '" + FIRST_LEADER + "' within 10s");
       converge(context);
     }
