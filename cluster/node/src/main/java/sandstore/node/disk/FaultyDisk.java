@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  * time. Thread-safe.
  *
  * <p>A full disk still accepts the number of bytes that the fault says. Deleting or truncating a
- * file frees its bytes, as on a real disk. The error messages are those of the operating system, so
- * callers handle them in the same way.
+ * file frees its bytes, as on a real disk. A fault of 0 bytes is the exception: the disk stays
+ * full. Otherwise chance would decide whether a deletion in the background comes before the next
+ * write, and so cancels the fault.
+ *
+ * <p>The error messages are those of the operating system, so callers handle them in the same way.
  */
 public final class FaultyDisk extends ForwardingDisk {
   /** Free bytes of a disk that is not full. */
@@ -97,7 +100,7 @@ public final class FaultyDisk extends ForwardingDisk {
   }
 
   private synchronized void free(long bytes) {
-    if (isLimited()) {
+    if (isLimited() && fault.leftBytes() > 0) {
       left += bytes;
     }
   }

@@ -38,6 +38,19 @@ class FaultyDiskTest {
   }
 
   @Test
+  void aDiskWithNoBytesLeftStaysFull() throws IOException {
+    write("deleted", 100);
+    write("truncated", 100);
+    disk.setFault(new FaultyDisk.Fault(0, 0, false));
+    disk.delete(folder.resolve("deleted"));
+    try (DiskFile file = disk.open(folder.resolve("truncated"), Disk.Mode.CREATE_OR_WRITE)) {
+      file.truncate(0);
+    }
+    assertThat(disk.usableBytes(folder)).isZero();
+    assertThatThrownBy(() -> write("a", 1)).hasMessage("No space left on device");
+  }
+
+  @Test
   void whatFailsFailsUntilItIsInOrderAgain() throws IOException {
     write("a", 1);
     DiskFile open = disk.open(folder.resolve("a"), Disk.Mode.READ);

@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import sandstore.proto.Event;
 
 /**
- * Fills a disk completely. Its node accepts no more chunks. The node exits when it cannot write its
- * log, unless deletions have freed space by then.
+ * Fills a disk completely. Its node accepts no more chunks. The node exits at the next write of its
+ * log.
  */
 @AutoService(Nemesis.class)
 public final class FullDisks extends Nemesis {

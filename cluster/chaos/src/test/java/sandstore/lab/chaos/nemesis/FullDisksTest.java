@@ -10,8 +10,8 @@ import sandstore.proto.Event;
 import sandstore.proto.NodeExited;
 
 /**
- * Deletions on a full disk can free space for the log, so its node may keep running. The fault then
- * shows in the chunks that the node does not get.
+ * A node with a full disk keeps running while it gets no log entries. The fault then shows in the
+ * chunks that the node does not get.
  */
 final class FullDisksTest {
   private final ScheduleStep full =

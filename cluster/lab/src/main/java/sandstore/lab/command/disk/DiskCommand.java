@@ -23,6 +23,7 @@ import sandstore.wire.NodeId;
       "full: the node refuses chunks; LEFT bytes remain for its log (64 MiB). slow: each write and",
       "each force takes this much longer. fail: each access is an I/O error. ok, or heal: healthy",
       "again. A node that cannot write its log ends itself; start starts it again.",
+      "On a full disk, deleted files free their space, unless LEFT is 0B.",
       "",
       "  disk node2 full",
       "  disk leader full 0B",
