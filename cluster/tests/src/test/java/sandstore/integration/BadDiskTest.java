@@ -33,6 +33,10 @@ final class BadDiskTest {
       String follower = follower(lab);
       lab.ok("disk " + follower + " full 0B; mkdir /majority");
       assertThat(ending(lab, follower)).contains("No space left on device");
+      assertThat(lab.cluster().events().after(0, Integer.MAX_VALUE))
+          .map(e -> e.event().getDiskFailed().getProblem())
+          .as("the event names no Java class")
+          .contains("No space left on device");
       lab.ok("disk " + follower + " ok; start " + follower);
       reads(lab, "/before", "before");
       reads(lab, "/after", "after");

@@ -20,6 +20,7 @@ import sandstore.proto.RoleChanged;
 import sandstore.proto.SnapshotSaved;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
+import sandstore.wire.error.ErrorText;
 
 /** Builds and reports the events of a journal. In {@code replicated}, a term is a view number. */
 public record JournalEvents(EventReporter reporter) {
@@ -113,7 +114,8 @@ public record JournalEvents(EventReporter reporter) {
   }
 
   public static Event.Builder diskFailed(String file, Exception e) {
-    var failed = DiskFailed.newBuilder().setFile(file).setProblem(e.toString());
+    String problem = ErrorText.withoutClassNames(e.getMessage());
+    var failed = DiskFailed.newBuilder().setFile(file).setProblem(problem);
     return Event.newBuilder().setDiskFailed(failed);
   }
 

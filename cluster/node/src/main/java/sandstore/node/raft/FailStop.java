@@ -9,6 +9,7 @@ import sandstore.node.journal.JournalEvents;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
+import sandstore.wire.error.ErrorText;
 
 /**
  * Halts the node when it cannot keep its state durable. Raft tolerates a crashed node. It does not
@@ -32,12 +33,12 @@ final class FailStop {
   }
 
   void damaged(QuarantinedException e) {
-    halt("damage in the " + e.what(), e, JournalEvents.quarantined(e.what(), e.toString()));
+    halt("damage in the " + e.what(), e, JournalEvents.quarantined(e.what(), ErrorText.of(e)));
   }
 
   /** The state machine or JRaft failed. */
   void broken(String what, Throwable e) {
-    halt(what, e, JournalEvents.quarantined(what, e.toString()));
+    halt(what, e, JournalEvents.quarantined(what, ErrorText.of(e)));
   }
 
   private void halt(String what, Throwable e, Event.Builder event) {
