@@ -98,7 +98,8 @@ public final class RepairSuite implements BenchmarkSuite {
   }
 
   private List<MeasuredFigure> figures(double cpuSeconds) {
-    double begun = (begunNanos.get() - killedNanos.get()) / 1e9;
+    double begun =
+        begunNanos.get() == 0 ? Double.NaN : (begunNanos.get() - killedNanos.get()) / 1e9;
     double took =
         repairedNanos.get() == 0 ? Double.NaN : (repairedNanos.get() - begunNanos.get()) / 1e9;
     return List.of(

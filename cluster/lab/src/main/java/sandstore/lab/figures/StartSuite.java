@@ -4,7 +4,9 @@ import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.ClusterSpec;
@@ -12,6 +14,8 @@ import sandstore.lab.cluster.ClusterSpec;
 /** Measures the start of the prompt and of clusters. */
 @AutoService(BenchmarkSuite.class)
 public final class StartSuite implements BenchmarkSuite {
+  private static final long TIMEOUT_SECONDS = 60;
+
   @Override
   public String name() {
     return "start";
@@ -61,20 +65,27 @@ public final class StartSuite implements BenchmarkSuite {
       bed.progress().accept("starting " + nodes + " nodes, " + (i + 1) + " of " + bed.times());
       try (Lab lab = new LocalLab(bed.settings())) {
         lab.lifecycle().reset();
-        AtomicLong firstApplied = new AtomicLong();
+        BlockingQueue<Long> firstApplied = new ArrayBlockingQueue<>(1);
         long started = System.nanoTime();
-        TestBed.withListener(
-            lab,
-            (event, view) -> {
-              if (event.event().hasApplied()) {
-                firstApplied.compareAndSet(0, System.nanoTime());
-              }
-            },
-            () ->
-                lab.lifecycle()
-                    .up(ClusterSpec.withDefaults("raft", nodes), (done, total, what) -> {}));
-        all.add(TestBed.secondsSince(started));
-        applied.add((firstApplied.get() - started) / 1e9);
+        Long appliedNanos =
+            TestBed.withListener(
+                lab,
+                (event, view) -> {
+                  if (event.event().hasApplied()) {
+                    var unused = firstApplied.offer(System.nanoTime());
+                  }
+                },
+                () -> {
+                  lab.lifecycle()
+                      .up(ClusterSpec.withDefaults("raft", nodes), (done, total, what) -> {});
+                  all.add(TestBed.secondsSince(started));
+                  // The command can return before the event arrives.
+                  return firstApplied.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                });
+        if (appliedNanos == null) {
+          throw new IOException("no node applied an entry within " + TIMEOUT_SECONDS + " s");
+        }
+        applied.add((appliedNanos - started) / 1e9);
       }
     }
     return List.of(
