@@ -23,6 +23,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.Role;
 import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
+import sandstore.wire.error.ErrorText;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -209,7 +210,7 @@ public final class LocalJournal implements Journal {
     LOG.error("the journal stops", e);
     events.report(JournalEvents.diskFailed("journal", e));
     queue.close(Failure.Code.DISK_FAILED, "the node's disk failed: " + e.getMessage());
-    String problem = "the disk failed while this was written: " + e;
+    String problem = "the disk failed while this was written: " + ErrorText.of(e);
     var unknown = new UnknownOutcome(Failure.Code.DISK_FAILED, problem, e);
     batch.forEach(p -> p.outcome().completeExceptionally(unknown));
     context.fatal().run();

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
+import sandstore.wire.error.ErrorText;
 
 /**
  * Fetches the leader's snapshot in pieces, verifies it, and installs it.
@@ -84,7 +85,7 @@ final class SnapshotCopy extends SnapshotCopier {
             fail(RaftError.ECANCELED, "the copying was interrupted");
             Thread.currentThread().interrupt();
           } catch (IOException e) {
-            fail(RaftError.EIO, "the copy could not be kept: " + e);
+            fail(RaftError.EIO, "the copy could not be kept: " + ErrorText.of(e));
           } finally {
             copied.complete(null);
           }
