@@ -101,6 +101,8 @@ final class ErasureCodingTest {
   private void fragmentsMoveToANewNode(TestLab lab, byte[] bytes) throws Exception {
     lab.ok("member add; wait nodes.size() == 6 within 60s");
     lab.awaitHeartbeats();
+    // A put leaves orphans if it fails before the leader knows of the dead nodes.
+    lab.ok("gc now --older 1ms");
     lab.ok("drain node2; wait 'node2' in drained && node('node2').chunks <= 1 within 60s");
     assertThat(chunks(lab).subList(0, 5))
         .allSatisfy(c -> assertThat(c.getReplicasList()).contains("node6").doesNotContain("node2"));
