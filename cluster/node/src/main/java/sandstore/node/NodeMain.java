@@ -9,6 +9,7 @@ import java.util.Map;
 import org.slf4j.LoggerFactory;
 import sandstore.log.LogFile;
 import sandstore.node.disk.SystemDisk;
+import sandstore.wire.error.ErrorText;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.settings.NodeSettings;
 
@@ -44,7 +45,7 @@ public final class NodeMain {
       refuse(FileErrors.describe(named));
     } catch (IllegalArgumentException e) {
       LoggerFactory.getLogger(NodeMain.class).error("refused to start", e);
-      refuse(e.getMessage() == null ? e.toString() : e.getMessage());
+      refuse(ErrorText.of(e));
     }
     haltAtEndOf(System.in);
   }

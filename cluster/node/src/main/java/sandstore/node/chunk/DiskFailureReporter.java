@@ -7,6 +7,7 @@ import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.error.ErrorText;
 import sandstore.wire.error.FileErrors;
 
 /**
@@ -50,7 +51,7 @@ final class DiskFailureReporter {
 
   /** Only reports the failure; for one that does not change the answer to a caller. */
   String report(Path file, String doing, IOException e) {
-    String problem = doing + ": " + e.getMessage();
+    String problem = doing + ": " + ErrorText.withoutClassNames(e.getMessage());
     Event.Builder event = Event.newBuilder();
     event.getDiskFailedBuilder().setFile(file.toString()).setProblem(problem);
     reporter.report(event);

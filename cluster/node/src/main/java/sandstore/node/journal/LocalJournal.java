@@ -209,7 +209,7 @@ public final class LocalJournal implements Journal {
   private void fail(IOException e, List<ProposalQueue.Proposal> batch) {
     LOG.error("the journal stops", e);
     events.report(JournalEvents.diskFailed("journal", e));
-    queue.close(Failure.Code.DISK_FAILED, "the node's disk failed: " + e.getMessage());
+    queue.close(Failure.Code.DISK_FAILED, "the node's disk failed: " + ErrorText.of(e));
     String problem = "the disk failed while this was written: " + ErrorText.of(e);
     var unknown = new UnknownOutcome(Failure.Code.DISK_FAILED, problem, e);
     batch.forEach(p -> p.outcome().completeExceptionally(unknown));

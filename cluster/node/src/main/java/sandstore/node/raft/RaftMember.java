@@ -32,6 +32,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.NodeState;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.error.ErrorText;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -309,7 +310,7 @@ final class RaftMember {
         entry = log.entry(index);
       } catch (IOException e) {
         throw new DefiniteFailure(
-            Failure.Code.INTERNAL, id + " cannot read its log: " + e.getMessage(), e);
+            Failure.Code.INTERNAL, id + " cannot read its log: " + ErrorText.of(e), e);
       }
       if (entry == null && machine.state().index() >= index) {
         return membersInLog(); // a snapshot has taken its place

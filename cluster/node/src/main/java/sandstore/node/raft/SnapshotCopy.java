@@ -80,7 +80,7 @@ final class SnapshotCopy extends SnapshotCopier {
           try {
             copied.complete(fetch());
           } catch (CopyFailedException | RuntimeException e) {
-            fail(RaftError.EINTERNAL, "the snapshot could not be copied: " + e.getMessage());
+            fail(RaftError.EINTERNAL, "the snapshot could not be copied: " + ErrorText.of(e));
           } catch (InterruptedException e) {
             fail(RaftError.ECANCELED, "the copying was interrupted");
             Thread.currentThread().interrupt();

@@ -19,6 +19,7 @@ import sandstore.node.journal.LocaleDigits;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.metadata.Namespace;
 import sandstore.wire.NodeId;
+import sandstore.wire.error.ErrorText;
 
 /**
  * Keeps the newest snapshot. A replacement has this order: force the new file, rename it, force the
@@ -72,7 +73,7 @@ final class Snapshots implements SnapshotStorage {
         snapshots.newest = read.file();
         snapshots.loaded = read.namespace();
       } catch (IOException e) {
-        String reason = "the newest snapshot cannot be read: " + e.getMessage();
+        String reason = "the newest snapshot cannot be read: " + ErrorText.of(e);
         throw new QuarantinedException("snapshot", reason, e);
       }
       snapshots.deleteAllBut(path);

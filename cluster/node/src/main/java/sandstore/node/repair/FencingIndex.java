@@ -11,6 +11,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.Fence;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.error.ErrorText;
 
 /**
  * The newest fence that this node has accepted, kept on its disk. Each repair command carries a
@@ -78,7 +79,7 @@ public final class FencingIndex {
       highest = order;
     } catch (IOException e) {
       throw new DefiniteFailure(
-          Failure.Code.DISK_FAILED, "cannot store the newest fence: " + e.getMessage(), e);
+          Failure.Code.DISK_FAILED, "cannot store the newest fence: " + ErrorText.of(e), e);
     }
   }
 

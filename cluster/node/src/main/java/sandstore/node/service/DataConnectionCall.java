@@ -8,6 +8,7 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.data.DataConnection;
+import sandstore.wire.error.ErrorText;
 import sandstore.wire.server.DataConnectionListener;
 
 /** The data connection of one gRPC call, on the server's side. Not thread-safe. */
@@ -93,7 +94,7 @@ final class DataConnectionCall {
 
   private static DefiniteFailure broken(IOException e) {
     return new DefiniteFailure(
-        Failure.Code.UNREACHABLE, "the data connection broke: " + e.getMessage(), e);
+        Failure.Code.UNREACHABLE, "the data connection broke: " + ErrorText.of(e), e);
   }
 
   /**
