@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import sandstore.node.disk.Disk;
 import sandstore.node.disk.DiskFile;
 import sandstore.node.observe.EventReporter;
-import sandstore.proto.ChunkState;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.proto.NodeState;
@@ -48,6 +47,8 @@ public final class ChunkStore {
   private final TrashFolder trashFolder;
   private final Quarantine quarantine;
   private final Set<ChunkKey> writing = ConcurrentHashMap.newKeySet();
+  private final ChunkVerifier verifier;
+  private final ChunkStates states;
 
   private volatile boolean skipsChecksums;
 
@@ -61,6 +62,8 @@ public final class ChunkStore {
     this.inventory = new ChunkInventory(reporter);
     this.trashFolder = new TrashFolder(files, inventory, reporter, nanos);
     this.quarantine = new Quarantine(files, inventory);
+    this.verifier = new ChunkVerifier(this, inventory);
+    this.states = new ChunkStates(this, inventory, quarantine, trashFolder, writing);
   }
 
   /**
@@ -94,8 +97,8 @@ public final class ChunkStore {
   }
 
   /**
-   * Whether reads skip the checksums, as the fault configuration can say. {@link #check} always
-   * compares them.
+   * Whether reads skip the checksums, as the fault configuration can say. {@link ChunkVerifier}
+   * always compares them.
    */
   public void skipChecksums(boolean skip) {
     skipsChecksums = skip;
@@ -257,39 +260,9 @@ public final class ChunkStore {
     return failure;
   }
 
-  /**
-   * Reads the whole chunk and compares it with the metadata. A copy with other bytes is damaged,
-   * even if its own checksums are right.
-   *
-   * @param length as the metadata says
-   * @param crc32c as the metadata says
-   * @throws DefiniteFailure as {@link #open}
-   */
-  public void check(ChunkKey key, long length, int crc32c) {
-    try (ChunkReader reader = open(key)) {
-      if (reader.length() != length || reader.crc32c() != crc32c) {
-        StoredChunk chunk = inventory.find(key);
-        if (chunk != null) {
-          throw damaged(chunk, "its bytes are not those that the file has");
-        }
-      }
-      reader.verify();
-    }
-  }
-
-  /**
-   * Reads a whole fragment, and compares it with its own checksums.
-   *
-   * @return its CRC-32C
-   * @throws DefiniteFailure as {@link #open}
-   */
-  public int checkFragment(ChunkKey key, long length) {
-    int crc32c;
-    try (ChunkReader reader = open(key)) {
-      crc32c = reader.crc32c();
-    }
-    check(key, length, crc32c);
-    return crc32c;
+  /** Compares stored chunks with the metadata. */
+  public ChunkVerifier verifier() {
+    return verifier;
   }
 
   /** The keys of the whole chunk, and of its fragments that are stored or in quarantine here. */
@@ -337,59 +310,9 @@ public final class ChunkStore {
     }
   }
 
-  /** The state of a chunk on this node. Does not fail for a missing or damaged chunk. */
-  public ChunkState stat(ChunkKey key) {
-    ChunkState.Builder state = ChunkState.newBuilder().setId(key.toProto());
-    StoredChunk chunk = inventory.find(key);
-    if (chunk != null && learnCrc(chunk)) {
-      return state
-          .setCondition(ChunkState.Condition.STORED)
-          .setLength(chunk.length())
-          .setCrc32C(chunk.crc32c())
-          .build();
-    }
-    return state.setCondition(conditionWithoutFile(key)).build();
-  }
-
-  private ChunkState.Condition conditionWithoutFile(ChunkKey key) {
-    if (writing.contains(key)) {
-      return ChunkState.Condition.WRITING;
-    }
-    if (quarantine.keys().contains(key)) {
-      return ChunkState.Condition.CORRUPT;
-    }
-    return trashFolder.contains(key) ? ChunkState.Condition.TRASHED : ChunkState.Condition.MISSING;
-  }
-
-  /**
-   * Reads the checksum from the header, the first time.
-   *
-   * @return false if the chunk is damaged or missing
-   */
-  private boolean learnCrc(StoredChunk chunk) {
-    if (chunk.knowsCrc()) {
-      return true;
-    }
-    try (ChunkReader reader = open(chunk.key())) {
-      chunk.learnCrc(reader.crc32c());
-      return true;
-    } catch (DefiniteFailure e) {
-      if (e.code() == Failure.Code.DISK_FAILED) {
-        throw e;
-      }
-      return false; // open has reported it
-    }
-  }
-
-  /**
-   * The states of all chunks on the disk, sorted by key. Each is read when the stream gets to it.
-   */
-  public Stream<ChunkState> list() {
-    Set<ChunkKey> keys = new TreeSet<>(quarantine.keys());
-    inventory.all().forEach(chunk -> keys.add(chunk.key()));
-    keys.addAll(trashFolder.keys());
-    keys.addAll(writing);
-    return keys.stream().map(this::stat);
+  /** Says whether chunks are stored, being written, damaged, in the trash or missing. */
+  public ChunkStates states() {
+    return states;
   }
 
   /**

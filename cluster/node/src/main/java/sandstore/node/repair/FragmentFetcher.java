@@ -62,7 +62,7 @@ record FragmentFetcher(NodeId self, ChunkStore store, Channels channels) {
 
   private boolean hasSound(ChunkKey key, ChunkRef chunk) {
     try {
-      var unused = store.checkFragment(key, ChunkRefs.bytesOnNode(chunk));
+      var unused = store.verifier().checkFragment(key, ChunkRefs.bytesOnNode(chunk));
       return true;
     } catch (DefiniteFailure e) {
       if (e.code() == Failure.Code.DISK_FAILED) {

@@ -83,7 +83,7 @@ record ReplicaFetcher(NodeId self, ChunkStore store, Channels channels) {
       return false;
     }
     try {
-      store.check(key, chunk.getLength(), chunk.getCrc32C());
+      store.verifier().check(key, chunk.getLength(), chunk.getCrc32C());
       return true;
     } catch (DefiniteFailure e) {
       if (e.code() == Failure.Code.DISK_FAILED) {

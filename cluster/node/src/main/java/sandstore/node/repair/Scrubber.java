@@ -148,13 +148,13 @@ final class Scrubber {
     ChunkKey key = chunk.keyOn(self);
     try {
       if (key.fragment() == 0) {
-        store.check(key, chunk.length(), chunk.crc32c());
+        store.verifier().check(key, chunk.length(), chunk.crc32c());
         return true;
       }
-      int own = store.checkFragment(key, chunk.bytesOnNode());
+      int own = store.verifier().checkFragment(key, chunk.bytesOnNode());
       int right = parity ? computedChecksum(chunk, key, progress).orElse(own) : own;
       if (right != own) {
-        store.check(key, chunk.bytesOnNode(), right); // moves it to quarantine
+        store.verifier().check(key, chunk.bytesOnNode(), right); // moves it to quarantine
       }
       return true;
     } catch (StoreException e) {

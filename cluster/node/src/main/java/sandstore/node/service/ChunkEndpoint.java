@@ -199,7 +199,8 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
         caller,
         () ->
             StatChunksResponse.newBuilder()
-                .addAllStates(request.getIdsList().stream().map(id -> store.stat(key(id))).toList())
+                .addAllStates(
+                    request.getIdsList().stream().map(id -> store.states().stat(key(id))).toList())
                 .build());
   }
 
@@ -219,7 +220,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
     send(
         reply,
         () -> {
-          for (Iterator<ChunkState> i = store.list().iterator();
+          for (Iterator<ChunkState> i = store.states().list().iterator();
               i.hasNext() && reply.awaitReady(); ) {
             reply.send(i.next());
           }

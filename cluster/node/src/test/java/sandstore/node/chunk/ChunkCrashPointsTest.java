@@ -52,7 +52,7 @@ final class ChunkCrashPointsTest {
     Map<ChunkKey, Integer> stored = new TreeMap<>();
     for (ChunkKey key : store.stored().toList()) {
       Bench.verify(store, key);
-      stored.put(key, (int) store.stat(key).getLength());
+      stored.put(key, (int) store.states().stat(key).getLength());
     }
     promises.made(Map.copyOf(stored));
     put(store, key(0), length(0));
@@ -118,7 +118,7 @@ final class ChunkCrashPointsTest {
     assertThat(state.getCorruptChunks()).as("half a chunk").isZero();
     for (int i = 0; i < CHUNKS; i++) {
       ChunkKey key = key(i);
-      ChunkState found = store.stat(key);
+      ChunkState found = store.states().stat(key);
       boolean there = found.getCondition() == ChunkState.Condition.STORED;
       boolean must = promised.containsKey(key) && underway.containsKey(key);
       boolean may = promised.containsKey(key) || underway.containsKey(key);

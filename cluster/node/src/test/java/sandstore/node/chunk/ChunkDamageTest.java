@@ -48,7 +48,8 @@ class ChunkDamageTest {
     assertThat(bench.kinds()).containsOnlyOnce(KindCase.REPLICA_CORRUPT);
     assertThat(bench.file(Bench.KEY)).doesNotExist();
     assertThat(bench.folder.resolve("quarantine").resolve(Bench.KEY.toString())).exists();
-    assertThat(bench.store.stat(Bench.KEY).getCondition()).isEqualTo(ChunkState.Condition.CORRUPT);
+    assertThat(bench.store.states().stat(Bench.KEY).getCondition())
+        .isEqualTo(ChunkState.Condition.CORRUPT);
     assertThat(bench.state().getChunks()).isZero();
     assertThat(bench.state().getChunkBytes()).isZero();
     assertThat(bench.state().getCorruptChunks()).isEqualTo(1);

@@ -131,7 +131,7 @@ class ChunkDiskFailureTest {
 
     bench.put(Bench.KEY, bytes);
 
-    assertThat(bench.store.list().map(state -> ChunkKey.of(state.getId())))
+    assertThat(bench.store.states().list().map(state -> ChunkKey.of(state.getId())))
         .containsExactly(Bench.KEY);
   }
 

@@ -91,17 +91,17 @@ class ChunkStoreTest {
     bench.put(Bench.KEY, bytes);
     ChunkWriter abandoned = bench.store.begin(Bench.key(4), 100);
     Bench.fill(abandoned, Bench.bytes(50, 2));
-    assertThat(bench.store.stat(Bench.key(4)).getCondition())
+    assertThat(bench.store.states().stat(Bench.key(4)).getCondition())
         .isEqualTo(ChunkState.Condition.WRITING);
 
     bench.restart();
     assertThat(bench.disk.list(bench.folder.resolve("tmp"))).isEmpty();
-    assertThat(bench.store.stat(Bench.key(4)).getCondition())
+    assertThat(bench.store.states().stat(Bench.key(4)).getCondition())
         .isEqualTo(ChunkState.Condition.MISSING);
     assertThat(bench.state().getChunks()).isEqualTo(1);
     assertThat(bench.state().getChunkBytes()).isEqualTo(200_000);
     assertThat(bench.events).isEmpty();
-    ChunkState state = bench.store.stat(Bench.KEY);
+    ChunkState state = bench.store.states().stat(Bench.KEY);
     assertThat(state.getCondition()).isEqualTo(ChunkState.Condition.STORED);
     assertThat(state.getCrc32C()).isEqualTo(Crc32c.of(bytes));
     assertThat(bench.read(Bench.KEY, 0, 200_000)).isEqualTo(bytes);
@@ -113,7 +113,7 @@ class ChunkStoreTest {
       Bench.fill(writer, Bench.bytes(500, 1));
     }
     assertThat(bench.disk.list(bench.folder.resolve("tmp"))).isEmpty();
-    assertThat(bench.store.list()).isEmpty();
+    assertThat(bench.store.states().list()).isEmpty();
     bench.put(Bench.KEY, Bench.bytes(1000, 1));
   }
 
@@ -127,7 +127,7 @@ class ChunkStoreTest {
               e -> assertThat(e.code()).isEqualTo(Failure.Code.CHUNK_CORRUPT));
     }
     assertThat(bench.disk.trace).noneMatch(line -> line.startsWith("write"));
-    assertThat(bench.store.list()).isEmpty();
+    assertThat(bench.store.states().list()).isEmpty();
   }
 
   @Test
@@ -147,7 +147,7 @@ class ChunkStoreTest {
       Bench.fill(fewer, bytes);
       refused(fewer::finish, Failure.Code.BAD_REQUEST);
     }
-    assertThat(bench.store.list()).isEmpty();
+    assertThat(bench.store.states().list()).isEmpty();
   }
 
   @Test
@@ -188,7 +188,7 @@ class ChunkStoreTest {
     }
     threads.shutdown();
     assertThat(bench.state().getChunks()).isEqualTo(64);
-    assertThat(bench.store.list()).hasSize(64);
+    assertThat(bench.store.states().list()).hasSize(64);
     assertThat(bench.events.get(bench.events.size() - 1).getChunkStored().getCounts().getChunks())
         .isEqualTo(64);
   }
@@ -201,14 +201,16 @@ class ChunkStoreTest {
       assertThat(reader.read(0, 1000).getData().size()).isEqualTo(1000);
     }
     assertThat(bench.store.trash(Bench.KEY, "again")).isFalse();
-    assertThat(bench.store.stat(Bench.KEY).getCondition()).isEqualTo(ChunkState.Condition.TRASHED);
+    assertThat(bench.store.states().stat(Bench.KEY).getCondition())
+        .isEqualTo(ChunkState.Condition.TRASHED);
     assertThat(bench.state().getChunks()).isZero();
 
     assertThat(bench.store.emptyTrash(1000, Long.MAX_VALUE)).isZero();
     bench.restart();
     bench.now += TimeUnit.MILLISECONDS.toNanos(1000);
     assertThat(bench.store.emptyTrash(1000, Long.MAX_VALUE)).isEqualTo(1);
-    assertThat(bench.store.stat(Bench.KEY).getCondition()).isEqualTo(ChunkState.Condition.MISSING);
+    assertThat(bench.store.states().stat(Bench.KEY).getCondition())
+        .isEqualTo(ChunkState.Condition.MISSING);
     assertThat(bench.events.get(0).getChunkDeleted().getLength()).isEqualTo(1000);
     assertThat(Files.exists(bench.folder.resolve("trash").resolve(Bench.KEY.toString()))).isFalse();
   }
@@ -222,7 +224,8 @@ class ChunkStoreTest {
     }
     assertThat(bench.store.emptyTrash(60_000, 4000)).isZero();
     assertThat(bench.store.emptyTrash(60_000, 2999)).isEqualTo(2);
-    assertThat(bench.store.list().map(state -> state.getId().getIndex())).containsExactly(1, 3);
+    assertThat(bench.store.states().list().map(state -> state.getId().getIndex()))
+        .containsExactly(1, 3);
 
     bench.restart();
     assertThat(bench.store.emptyTrash(60_000, 1000)).isOne();
@@ -244,7 +247,7 @@ class ChunkStoreTest {
     bench.put(Bench.key(2), Bench.bytes(1000, 2));
 
     assertThat(bench.kinds()).containsOnlyOnce(KindCase.CHUNK_DELETED);
-    assertThat(bench.store.list().count()).isEqualTo(fitting + 2);
+    assertThat(bench.store.states().list().count()).isEqualTo(fitting + 2);
   }
 
   private static void refused(Runnable what, Failure.Code code) {

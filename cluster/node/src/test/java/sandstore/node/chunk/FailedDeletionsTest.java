@@ -27,7 +27,8 @@ final class FailedDeletionsTest {
   }
 
   private void damage() {
-    assertThatThrownBy(() -> bench.store.check(KEY, 1, 1)).isInstanceOf(DefiniteFailure.class);
+    assertThatThrownBy(() -> bench.store.verifier().check(KEY, 1, 1))
+        .isInstanceOf(DefiniteFailure.class);
   }
 
   private void repairWhileThisFails(String operation) {
@@ -48,13 +49,13 @@ final class FailedDeletionsTest {
 
     assertThat(bench.store.emptyTrash(0, 0)).isEqualTo(1);
     assertThatThrownBy(bench.store::retryDeletions).isInstanceOf(IOException.class);
-    assertThat(bench.store.list().map(ChunkState::getCondition))
+    assertThat(bench.store.states().list().map(ChunkState::getCondition))
         .containsExactly(ChunkState.Condition.TRASHED);
 
     bench.disk.failing = "";
     bench.store.retryDeletions();
     assertThat(bench.folder.resolve("trash")).isEmptyDirectory();
-    assertThat(bench.store.list()).isEmpty();
+    assertThat(bench.store.states().list()).isEmpty();
     assertThat(bench.kinds()).containsOnlyOnce(KindCase.DISK_FAILED);
   }
 

@@ -51,7 +51,7 @@ final class FuzzedChunkFilesTest {
           bad.length + " bytes at " + name,
           () -> {
             ChunkStore store = ChunkStore.open(other, FOLDER, event -> {});
-            store.list().forEach(state -> {});
+            store.states().list().forEach(state -> {});
             try (ChunkReader reader = store.open(Bench.KEY)) {
               byte[] read = reader.read(0, bytes.length).getData().toByteArray();
               assertThat(read).isEqualTo(Arrays.copyOf(bytes, read.length));

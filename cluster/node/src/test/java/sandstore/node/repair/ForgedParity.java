@@ -51,7 +51,7 @@ public final class ForgedParity {
       var unused =
           new FragmentFetcher(all.get(0), nodes.store(1), nodes.client())
               .fetch(chunk.toProto(), 1, all.subList(1, 4), () -> {});
-      if (nodes.store(1).checkFragment(chunk.keyOn(all.get(0)), LENGTH)
+      if (nodes.store(1).verifier().checkFragment(chunk.keyOn(all.get(0)), LENGTH)
           != Crc32c.of(fragments.get(0))) {
         throw new AssertionError("repair computed wrong data from a forged parity, and stored it");
       }

@@ -67,7 +67,8 @@ final class GarbageDisposalTest {
   @Test
   void aDamagedCopyThatTheDiskKeepsBecomesAnOrphan() {
     storeCommitted(CHUNK);
-    assertThatThrownBy(() -> chunks.check(CHUNK, LENGTH, 1)).isInstanceOf(DefiniteFailure.class);
+    assertThatThrownBy(() -> chunks.verifier().check(CHUNK, LENGTH, 1))
+        .isInstanceOf(DefiniteFailure.class);
     disk.failing = "delete";
 
     disposal.dispose(List.of(CHUNK));

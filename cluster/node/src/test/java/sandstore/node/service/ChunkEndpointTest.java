@@ -67,7 +67,8 @@ class ChunkEndpointTest {
     assertThat(describe(result)).isEqualTo("node1 stored, node2 stored, node3 stored");
     assertThat(result.getCrc32C()).isEqualTo(Crc32c.of(bytes));
     for (int node = 1; node <= 3; node++) {
-      assertThat(nodes.store(node).stat(KEY).getCondition()).isEqualTo(ChunkState.Condition.STORED);
+      assertThat(nodes.store(node).states().stat(KEY).getCondition())
+          .isEqualTo(ChunkState.Condition.STORED);
       assertThat(read(node, 0, 0)).isEqualTo(bytes);
     }
   }
@@ -108,7 +109,7 @@ class ChunkEndpointTest {
         .untilAsserted(
             () -> {
               for (int node = 1; node <= 3; node++) {
-                assertThat(nodes.store(node).stat(KEY).getCondition())
+                assertThat(nodes.store(node).states().stat(KEY).getCondition())
                     .isEqualTo(ChunkState.Condition.MISSING);
               }
             });
@@ -128,7 +129,7 @@ class ChunkEndpointTest {
     WriteHeader evil =
         WriteHeader.newBuilder().setId(KEY.toProto().toBuilder().setUpload("../../x")).build();
     assertThat(refused(WriteFrame.newBuilder().setHeader(evil).build())).contains("hexadecimal");
-    assertThat(nodes.store(1).list()).isEmpty();
+    assertThat(nodes.store(1).states().list()).isEmpty();
   }
 
   @Test

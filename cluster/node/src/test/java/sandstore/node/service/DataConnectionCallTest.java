@@ -78,7 +78,7 @@ final class DataConnectionCallTest {
           .extracting(ReplicaOutcome::getStored)
           .containsExactly(true, true, true);
       for (int node = 1; node <= 3; node++) {
-        assertThat(nodes.store(node).stat(key).getCrc32C()).isEqualTo(Crc32c.of(bytes));
+        assertThat(nodes.store(node).states().stat(key).getCrc32C()).isEqualTo(Crc32c.of(bytes));
       }
     }
     assertThat(id()).isEqualTo(first);
@@ -225,7 +225,7 @@ final class DataConnectionCallTest {
         .containsExactly(true, true, true);
     for (int node = 1; node <= 3; node++) {
       assertThat(Files.readAllBytes(nodes.file(node, late))).endsWith(bytes);
-      nodes.store(node).check(late, length, Crc32c.of(bytes));
+      nodes.store(node).verifier().check(late, length, Crc32c.of(bytes));
     }
   }
 
@@ -285,7 +285,8 @@ final class DataConnectionCallTest {
     assertThat(write(KEY, random(9_000_000), "node2", "node3").getReplicasList())
         .extracting(ReplicaOutcome::getStored)
         .containsExactly(true, true, false);
-    assertThat(nodes.store(3).stat(KEY).getCondition()).isEqualTo(ChunkState.Condition.MISSING);
+    assertThat(nodes.store(3).states().stat(KEY).getCondition())
+        .isEqualTo(ChunkState.Condition.MISSING);
   }
 
   @Test
@@ -387,7 +388,7 @@ final class DataConnectionCallTest {
   }
 
   private ChunkState.Condition condition(int node) {
-    return nodes.store(node).stat(KEY).getCondition();
+    return nodes.store(node).states().stat(KEY).getCondition();
   }
 
   private void assertNothingStays() {

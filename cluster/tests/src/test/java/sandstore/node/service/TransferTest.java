@@ -295,7 +295,7 @@ class TransferTest {
 
   private ChunkState.Condition condition(ChunkRef chunk, String node) {
     int number = new NodeId(node).number();
-    return nodes.store(number).stat(ChunkKey.of(chunk.getId())).getCondition();
+    return nodes.store(number).states().stat(ChunkKey.of(chunk.getId())).getCondition();
   }
 
   private FileInfo put(byte[] bytes, long length, Progress progress) throws InterruptedException {

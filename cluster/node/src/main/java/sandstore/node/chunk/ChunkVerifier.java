@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.chunk;
+
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.ChunkKey;
+
+/** Reads stored chunks to find damage. A damaged chunk goes to quarantine. Thread-safe. */
+public final class ChunkVerifier {
+  private final ChunkStore store;
+  private final ChunkInventory inventory;
+
+  ChunkVerifier(ChunkStore store, ChunkInventory inventory) {
+    this.store = store;
+    this.inventory = inventory;
+  }
+
+  /**
+   * Reads the whole chunk and compares it with the metadata. A copy with other bytes is damaged,
+   * even if its own checksums are right.
+   *
+   * @param length as the metadata says
+   * @param crc32c as the metadata says
+   * @throws DefiniteFailure as {@link ChunkStore#open}
+   */
+  public void check(ChunkKey key, long length, int crc32c) {
+    try (ChunkReader reader = store.open(key)) {
+      if (reader.length() != length || reader.crc32c() != crc32c) {
+        StoredChunk chunk = inventory.find(key);
+        if (chunk != null) {
+          throw store.damaged(chunk, "its bytes are not those that the file has");
+        }
+      }
+      reader.verify();
+    }
+  }
+
+  /**
+   * Reads a whole fragment, and compares it with its own checksums.
+   *
+   * @return its CRC-32C
+   * @throws DefiniteFailure as {@link ChunkStore#open}
+   */
+  public int checkFragment(ChunkKey key, long length) {
+    int crc32c;
+    try (ChunkReader reader = store.open(key)) {
+      crc32c = reader.crc32c();
+    }
+    check(key, length, crc32c);
+    return crc32c;
+  }
+}
