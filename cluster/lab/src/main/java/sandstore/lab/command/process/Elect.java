@@ -26,6 +26,7 @@ import sandstore.wire.NodeId;
     description = "Makes nodes start an election now, as if their election timeouts had expired.",
     footer = {
       "A node wins if it gets the votes of a majority. On the leader, the command changes nothing.",
+      "Voters refuse a node whose log is behind theirs. transfer updates its log first.",
       "",
       "  elect node3",
       "  elect node3,node4"
