@@ -38,10 +38,6 @@ public final class LessonTrial {
     }
   }
 
-  /** These nodes end before the second compiler would save time. */
-  private static final List<String> NODE_FLAGS =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=0.1");
-
   private static final int USUAL_NODES = 3;
 
   private final LabSettings like;
@@ -155,10 +151,9 @@ public final class LessonTrial {
   private String play(Steps steps, Runnable onIdle) throws InterruptedException, IOException {
     Path trials = Files.createDirectories(LabHome.trials(like.home()));
     Path home = Files.createTempDirectory(trials, "lesson");
-    List<String> flags = new ArrayList<>(like.nodeFlags());
-    flags.addAll(NODE_FLAGS);
     var settings =
-        new LabSettings(home.resolve("home"), like.java(), like.classPath(), flags, home);
+        new LabSettings(
+            home.resolve("home"), like.java(), like.classPath(), like.nodeFlags(), home);
     try (Lab lab = new LocalLab(settings)) {
       steps.play(home, lab, onIdle);
       return "";
