@@ -82,6 +82,8 @@
     <protobuf.skip>true</protobuf.skip>
     <!-- Java 24 and later want to be asked for native access and for Unsafe: see the profile. -->
     <test.jvm.flags/>
+    <!-- As in the launcher: in short runs, C2 costs more than it saves, so it starts late. -->
+    <test.compilers>-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=320000</test.compilers>
     <!-- Test classes at once, each in a JVM of its own. -->
     <test.forks>1</test.forks>
     <!-- What takes too long for every build, by JUnit's tags: see the profile `prove`. -->
@@ -600,8 +602,7 @@
           <groups>${test.groups}</groups>
           <excludedGroups>${test.excluded.groups}</excludedGroups>
           <forkCount>${test.forks}</forkCount>
-          <!-- As in the launcher: in short runs, the second compiler costs more than it saves. -->
-          <argLine>-XX:+UseSerialGC -XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=120000 -Xmx512m -Dcom.google.protobuf.use_unsafe_pre22_gencode ${test.jvm.flags}</argLine>
+          <argLine>-XX:+UseSerialGC ${test.compilers} -Xmx512m -Dcom.google.protobuf.use_unsafe_pre22_gencode ${test.jvm.flags}</argLine>
           <!-- A failure is shown whole, where it happened. -->
           <trimStackTrace>false</trimStackTrace>
         </configuration>

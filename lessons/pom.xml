@@ -14,6 +14,11 @@
   <name>Sandstore lessons</name>
   <description>Lessons, and the engine that plays and checks them</description>
 
+  <properties>
+    <!-- The nodes need the processors, and C2 would take a tenth of them. -->
+    <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
+  </properties>
+
   <dependencies>
     <!-- two lessons type serve and s3 -->
     <dependency>

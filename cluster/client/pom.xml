@@ -14,6 +14,11 @@
   <name>Sandstore client</name>
   <description>Stores and reads files in a cluster, from any Java program</description>
 
+  <properties>
+    <!-- Most of these tests wait. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.sandstore</groupId>

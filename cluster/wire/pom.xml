@@ -14,6 +14,11 @@
   <name>Sandstore wire</name>
   <description>What both ends of a connection share: addresses, settings, checksums, transport</description>
 
+  <properties>
+    <!-- Most of these tests wait. -->
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <!-- messages and services -->
     <dependency>
