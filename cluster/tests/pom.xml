@@ -17,7 +17,7 @@
   <properties>
     <!-- These tests wait much of the time, for timeouts and elections. -->
     <test.forks>2</test.forks>
-    <!-- The nodes need the processors, and C2 would take a tenth of them. -->
+    <!-- The nodes need the processors, so the tests run without C2. -->
     <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
   </properties>
 

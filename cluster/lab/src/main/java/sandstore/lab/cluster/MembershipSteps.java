@@ -19,6 +19,7 @@ import sandstore.proto.TransferRequest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
+import sandstore.wire.error.ErrorText;
 
 /**
  * The steps of a membership change: calls to the leader, changes in the home, and waits for the
@@ -128,6 +129,6 @@ record MembershipSteps(
 
   private static DefiniteFailure homeFailure(String what, IOException e) {
     return new DefiniteFailure(
-        Failure.Code.INTERNAL, "the home cannot " + what + ": " + e.getMessage(), e);
+        Failure.Code.INTERNAL, "the home cannot " + what + ": " + ErrorText.of(e), e);
   }
 }

@@ -16,6 +16,7 @@ import sandstore.proto.NodePaused;
 import sandstore.proto.NodeResumed;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.error.ErrorText;
 
 /**
  * Starts node processes and sends them signals. Each action returns when the view shows its effect,
@@ -93,7 +94,7 @@ public final class ProcessControl implements NodeControl {
       process = processes.spawn(node);
     } catch (IOException e) {
       throw new DefiniteFailure(
-          Failure.Code.INTERNAL, node + " cannot be started: " + e.getMessage(), e);
+          Failure.Code.INTERNAL, node + " cannot be started: " + ErrorText.of(e), e);
     }
     feed.awaitOrFail(
         view -> ClusterStartup.hasStartedOrExited(view, process),

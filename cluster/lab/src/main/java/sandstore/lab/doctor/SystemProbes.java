@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
+import sandstore.wire.error.ErrorText;
 
 /** Checks that perform the real operation. */
 final class SystemProbes {
@@ -48,7 +49,7 @@ final class SystemProbes {
       }
       return ok("home", home + (Files.exists(home) ? "" : " (will be made)"));
     } catch (IOException e) {
-      return problem("home", place + " cannot be written to: " + e.getMessage(), elsewhere);
+      return problem("home", place + " cannot be written to: " + ErrorText.of(e), elsewhere);
     }
   }
 

@@ -160,7 +160,7 @@ final class SnapshotCopy extends SnapshotCopier {
       return SnapshotFile.read(snapshots.disk(), path);
     } catch (IOException e) {
       snapshots.discard(path);
-      throw new CopyFailedException("what came is damaged: " + e.getMessage());
+      throw new CopyFailedException("what came is damaged: " + ErrorText.of(e));
     }
   }
 

@@ -94,7 +94,9 @@ final class DataConnectionCall {
 
   private static DefiniteFailure broken(IOException e) {
     return new DefiniteFailure(
-        Failure.Code.UNREACHABLE, "the data connection broke: " + ErrorText.of(e), e);
+        Failure.Code.UNREACHABLE,
+        "the data connection broke: " + ErrorText.withoutClassNames(e.getMessage()),
+        e);
   }
 
   /**

@@ -173,7 +173,7 @@ public final class InvariantMonitor implements AutoCloseable {
       try {
         tracker.invariant.finalCheck(now, tracker);
       } catch (RuntimeException e) {
-        tracker.unknown("the check failed: " + e.getMessage());
+        tracker.unknown("the check failed: " + ErrorText.of(e));
       }
     }
   }

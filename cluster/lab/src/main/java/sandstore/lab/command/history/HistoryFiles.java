@@ -13,6 +13,7 @@ import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.HistoryWriter;
 import sandstore.lab.history.OperationType;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.error.ErrorText;
 
 /**
  * Writes a history into a file, or a file for each key into a folder.
@@ -39,7 +40,7 @@ record HistoryFiles(HistoryValue start, HistoryFormat format) {
     try {
       HistoryWriter.write(format, history, start, text);
     } catch (IllegalArgumentException e) {
-      throw new UsageException("the history cannot be saved: " + e.getMessage());
+      throw new UsageException("the history cannot be saved: " + ErrorText.of(e));
     }
     Files.writeString(to, text);
   }

@@ -26,7 +26,7 @@ import sandstore.wire.NodeId;
     description = "Makes nodes start an election now, as if their election timeouts had expired.",
     footer = {
       "A node wins if it gets the votes of a majority. On the leader, the command changes nothing.",
-      "Voters refuse a node whose log is behind theirs. transfer updates its log first.",
+      "A node with an older log can lose. To choose the leader, use the command transfer.",
       "",
       "  elect node3",
       "  elect node3,node4"
