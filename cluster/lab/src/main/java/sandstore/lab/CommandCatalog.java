@@ -20,8 +20,8 @@ import sandstore.lab.syntax.UsageException;
  * {@code @AutoService(LabCommand.class)} and picocli's {@code @Command}.
  */
 public final class CommandCatalog {
-  /** The group of commands that change nothing. */
-  private static final String READ_ONLY_GROUP = "Looking";
+  @Rights
+  private static final class Undeclared {}
 
   /** Words from other tools and from papers, and the command to suggest for each. */
   private static final Map<String, String> SYNONYMS =
@@ -74,7 +74,13 @@ public final class CommandCatalog {
 
   /** Whether the command changes nothing, except local files that the user names for output. */
   static boolean isReadOnly(CommandSpec command) {
-    return command.usageMessage().headerHeading().equals(READ_ONLY_GROUP);
+    return rights(command).effect() == Rights.Effect.OBSERVES;
+  }
+
+  /** The rights that a command declares; the defaults of {@link Rights} if it declares none. */
+  public static Rights rights(CommandSpec command) {
+    Rights declared = command.userObject().getClass().getAnnotation(Rights.class);
+    return declared != null ? declared : Undeclared.class.getAnnotation(Rights.class);
   }
 
   /** Names without aliases, sorted. */

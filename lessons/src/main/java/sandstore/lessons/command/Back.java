@@ -4,9 +4,11 @@ import com.google.auto.service.AutoService;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
 @Command(
     name = "back",
     headerHeading = "Lessons",

@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.Course;
@@ -30,6 +31,7 @@ import sandstore.lessons.script.LessonException;
  * completes a subcommand only directly after the command's name.
  */
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
 @Command(
     name = "lesson",
     headerHeading = "Lessons",

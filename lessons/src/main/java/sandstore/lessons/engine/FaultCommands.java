@@ -1,17 +1,16 @@
 package sandstore.lessons.engine;
 
-import java.util.Set;
 import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.CommandCatalog;
+import sandstore.lab.Rights;
 
 /** Finds the commands that can change the outcome of a prediction. */
 public final class FaultCommands {
-  private static final Set<String> GROUPS = Set.of("Processes", "Network", "Disks", "Files");
-  private static final Set<String> READING = Set.of("cat", "get", "ls", "stat", "quota", "sample");
 
   private FaultCommands() {}
 
   public static boolean changes(CommandSpec command) {
-    String heading = command.usageMessage().headerHeading();
-    return heading != null && GROUPS.contains(heading.strip()) && !READING.contains(command.name());
+    Rights.Effect effect = CommandCatalog.rights(command).effect();
+    return effect == Rights.Effect.FAULT || effect == Rights.Effect.WRITES_FILES;
   }
 }

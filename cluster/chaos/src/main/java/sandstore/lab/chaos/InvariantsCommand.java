@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.chaos.invariant.InvariantMonitor;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
@@ -19,6 +20,7 @@ import sandstore.lab.syntax.UsageException;
 
 /** Lists the invariants and their states. */
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "invariants",
     headerHeading = "Proving",

@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.chaos.nemesis.Nemesis;
 import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlanner;
@@ -32,6 +33,7 @@ import sandstore.lab.text.TextFile;
 
 /** Starts and stops a schedule of faults. */
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "nemesis",
     headerHeading = "Proving",

@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.chaos.workload.RunningWorkload;
 import sandstore.lab.chaos.workload.Workload;
 import sandstore.lab.command.shared.Quantities;
@@ -24,6 +25,7 @@ import sandstore.lab.syntax.UsageException;
 
 /** Starts and stops clients that use the store. */
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "workload",
     headerHeading = "Proving",

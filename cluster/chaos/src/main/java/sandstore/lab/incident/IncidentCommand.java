@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.chaos.VerbParser;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
@@ -24,6 +25,7 @@ import sandstore.lab.text.TypographicCharacters;
 
 /** An on-call exercise: the user must find a hidden fault. */
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "incident",
     headerHeading = "Proving",

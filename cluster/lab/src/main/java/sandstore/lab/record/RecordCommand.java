@@ -12,12 +12,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "record",
     headerHeading = "Looking",

@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewSettings;
@@ -21,6 +22,7 @@ import sandstore.shell.web.ReplayFile;
 
 /** Writes a view as a picture or a film. */
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "export",
     headerHeading = "Looking",

@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabSession;
+import sandstore.lab.Rights;
 import sandstore.lab.SidePanel;
 import sandstore.lab.reply.Reply;
 import sandstore.shell.reply.PlainSentences;
@@ -26,6 +27,7 @@ import sandstore.shell.view.screen.Frame;
  * view instead. That may be another process than the lab's.
  */
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "watch",
     headerHeading = "Looking",

@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.chaos.nemesis.Nemesis;
 import sandstore.lab.chaos.nemesis.ScriptedSchedules;
 import sandstore.lab.command.shared.Quantities;
@@ -23,6 +24,7 @@ import sandstore.lab.syntax.UsageException;
 
 /** Runs many trials, and reports a bound on the failure rate. */
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
 @Command(
     name = "soak",
     headerHeading = "Proving",

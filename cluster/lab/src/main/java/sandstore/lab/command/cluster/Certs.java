@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.certificates.CertificateAuthority;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
@@ -20,6 +21,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
 @Command(
     name = "certs",
     headerHeading = "Cluster",

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.doctor.CheckFinding;
 import sandstore.lab.doctor.CheckFinding.Level;
 import sandstore.lab.doctor.HealthCheck;
@@ -18,6 +19,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "doctor",
     headerHeading = "Cluster",

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.MembershipChanges;
 import sandstore.lab.command.shared.NodeText;
@@ -24,6 +25,7 @@ import sandstore.proto.TableResponse;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "member",
     headerHeading = "Cluster",

@@ -20,6 +20,7 @@ import sandstore.lab.ClusterLifecycle;
 import sandstore.lab.CommandContext;
 import sandstore.lab.CompilerFlags;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.cluster.NodeEndpoints;
 import sandstore.lab.command.observe.Status;
@@ -32,6 +33,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "up",
     headerHeading = "Cluster",

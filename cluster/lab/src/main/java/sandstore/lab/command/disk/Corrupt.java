@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -29,6 +30,7 @@ import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
 @Command(
     name = "corrupt",
     headerHeading = "Disks",

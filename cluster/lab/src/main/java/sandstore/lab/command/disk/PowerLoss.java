@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.process.NodeTargets;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
@@ -15,6 +16,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.unsynced.PowerFailure;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
 @Command(
     name = "powerloss",
     headerHeading = "Disks",

@@ -8,6 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.network.FaultReply;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.syntax.UsageException;
@@ -15,6 +16,7 @@ import sandstore.lab.text.TypographicCharacters;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
 @Command(
     name = "skew",
     headerHeading = "Disks",

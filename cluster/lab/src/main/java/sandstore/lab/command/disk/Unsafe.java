@@ -10,6 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.network.FaultReply;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -18,6 +19,7 @@ import sandstore.lab.view.SafetySetting;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
 @Command(
     name = "unsafe",
     headerHeading = "Disks",

@@ -12,6 +12,7 @@ import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.syntax.UsageException;
@@ -20,6 +21,7 @@ import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
 @Command(
     name = "append",
     headerHeading = "Files",

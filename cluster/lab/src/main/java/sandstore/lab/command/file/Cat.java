@@ -17,6 +17,7 @@ import sandstore.client.Range;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -25,6 +26,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY)
 @Command(
     name = "cat",
     headerHeading = "Files",

@@ -12,6 +12,7 @@ import sandstore.client.Call;
 import sandstore.client.VersionClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.Quantities;
@@ -24,6 +25,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
 @Command(
     name = "cp",
     headerHeading = "Files",

@@ -18,6 +18,7 @@ import sandstore.client.Range;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -26,6 +27,7 @@ import sandstore.proto.FileInfo;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "get",
     headerHeading = "Files",

@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -20,6 +21,7 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY)
 @Command(
     name = "ls",
     headerHeading = "Files",

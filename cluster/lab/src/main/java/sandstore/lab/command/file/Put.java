@@ -12,6 +12,7 @@ import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.HomeFormat;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.LocalFiles;
@@ -26,6 +27,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
 @Command(
     name = "put",
     headerHeading = "Files",

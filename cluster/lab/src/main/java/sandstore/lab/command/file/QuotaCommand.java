@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -17,6 +18,7 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.Quota;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "quota",
     headerHeading = "Files",

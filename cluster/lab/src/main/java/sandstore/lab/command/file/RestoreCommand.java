@@ -9,6 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -19,6 +20,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
 @Command(
     name = "restore",
     headerHeading = "Files",

@@ -17,12 +17,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.figures.SampleKind;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "sample",
     headerHeading = "Files",

@@ -12,6 +12,7 @@ import sandstore.client.StoreClient;
 import sandstore.client.StoreClient.OpenQuestion;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.observe.Help;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.OperationText;
@@ -22,6 +23,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.UnknownOutcome;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
 @Command(
     name = "settle",
     headerHeading = "Files",

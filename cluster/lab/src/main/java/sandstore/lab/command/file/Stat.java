@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -21,6 +22,7 @@ import sandstore.proto.StatResponse;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY)
 @Command(
     name = "stat",
     headerHeading = "Files",

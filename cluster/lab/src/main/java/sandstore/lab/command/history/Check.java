@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
@@ -59,6 +60,7 @@ import sandstore.wire.error.ErrorText;
       "  check history.edn --init nil --html why.html"
     })
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 public final class Check implements LabCommand {
   private static final int WIDTH = 100;
   private static final int MAX_KEYS_SHOWN = 6;

@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.HeldMessages;
 import sandstore.lab.command.script.ConditionOptions;
 import sandstore.lab.condition.Condition;
@@ -20,6 +21,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
 @Command(
     name = "deliver",
     headerHeading = "Network",

@@ -6,10 +6,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.HeldMessagesView.Held;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
 @Command(
     name = "dup",
     headerHeading = "Network",

@@ -9,11 +9,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.proto.HoldRule;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
 @Command(
     name = "hold",
     headerHeading = "Network",

@@ -14,6 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.command.shared.NodeText;
@@ -41,6 +42,7 @@ import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "chunks",
     headerHeading = "Looking",

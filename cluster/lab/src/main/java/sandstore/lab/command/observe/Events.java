@@ -13,6 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
@@ -20,6 +21,7 @@ import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "events",
     headerHeading = "Looking",

@@ -9,6 +9,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.network.HeldMessageNames;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.HeldMessageSentences;
@@ -17,6 +18,7 @@ import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.HeldMessagesView.Held;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "held",
     headerHeading = "Looking",

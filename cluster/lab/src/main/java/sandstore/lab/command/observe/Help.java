@@ -18,9 +18,11 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.reply.Style;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "help",
     aliases = "?",

@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.OperationText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.eventtext.LogPicture;
@@ -23,6 +24,7 @@ import sandstore.proto.LogResponse;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "log",
     headerHeading = "Looking",

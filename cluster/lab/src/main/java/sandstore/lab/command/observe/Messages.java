@@ -15,6 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
@@ -22,6 +23,7 @@ import sandstore.proto.Event;
 import sandstore.proto.RpcHeld;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "messages",
     headerHeading = "Looking",

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabServer;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.network.FaultRules;
 import sandstore.lab.command.network.HeldMessageNames;
@@ -37,6 +38,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "status",
     headerHeading = "Looking",

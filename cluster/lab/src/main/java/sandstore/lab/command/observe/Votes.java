@@ -6,11 +6,13 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.eventtext.VotesPicture;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "votes",
     headerHeading = "Looking",

@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.explain.Explanation;
 import sandstore.lab.explain.Question;
@@ -18,6 +19,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
 @Command(
     name = "why",
     headerHeading = "Looking",

@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -13,6 +14,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
 @Command(
     name = "start",
     headerHeading = "Processes",

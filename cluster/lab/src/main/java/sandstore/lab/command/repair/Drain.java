@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.proto.BeginRequest;
@@ -15,6 +16,7 @@ import sandstore.proto.SetDraining;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "drain",
     headerHeading = "Copies",

@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.syntax.UsageException;
@@ -15,6 +16,7 @@ import sandstore.proto.BeginRequest;
 import sandstore.proto.Collect;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "gc",
     headerHeading = "Copies",

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.observe.Status;
 import sandstore.lab.command.shared.NodeText;
@@ -22,6 +23,7 @@ import sandstore.lab.view.RepairState;
 import sandstore.proto.RepairSettings;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "repair",
     headerHeading = "Copies",

@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.bench.BenchmarkLoad;
 import sandstore.lab.bench.BenchmarkResult;
 import sandstore.lab.bench.Measurement;
@@ -25,6 +26,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "bench",
     headerHeading = "Scripts",

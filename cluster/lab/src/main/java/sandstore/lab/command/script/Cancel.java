@@ -8,9 +8,11 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "cancel",
     headerHeading = "Scripts",

@@ -9,10 +9,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.compare.Comparison;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
 @Command(
     name = "compare",
     headerHeading = "Scripts",

@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabSettings;
+import sandstore.lab.Rights;
 import sandstore.lab.figures.BenchmarkSuite;
 import sandstore.lab.figures.MeasuredFigure;
 import sandstore.lab.figures.TestBed;
@@ -19,6 +20,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
 @Command(
     name = "figures",
     headerHeading = "Scripts",

@@ -9,11 +9,13 @@ import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "jobs",
     headerHeading = "Scripts",

@@ -10,8 +10,10 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
 
 @AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
 @Command(
     name = "wait",
     headerHeading = "Scripts",

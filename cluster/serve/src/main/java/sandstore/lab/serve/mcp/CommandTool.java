@@ -8,7 +8,9 @@ import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import sandstore.lab.CommandCatalog;
 import sandstore.lab.RemoteLimits;
+import sandstore.lab.Rights;
 import sandstore.lab.attach.ConfinedSession;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.text.TypographicCharacters;
@@ -97,7 +99,7 @@ final class CommandTool implements McpTool {
   private boolean mayHaveChanged(CommandResult result, Map<String, Object> arguments) {
     return !readOnly()
         && switch (result.status()) {
-          case 1 -> !command.usageMessage().headerHeading().equals("Files");
+          case 1 -> CommandCatalog.rights(command).effect() != Rights.Effect.WRITES_FILES;
           case 2 ->
               arguments.get("target") instanceof String target
                   && !target.matches("node[0-9]+|leader|follower|any");

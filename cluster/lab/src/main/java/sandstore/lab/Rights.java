@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares where a {@link LabCommand} may run. A command without this annotation is refused over
+ * the network and in a read-only terminal.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Rights {
+  /** The key that a line from REST, MCP or the web page needs. */
+  Remote remote() default Remote.REFUSED;
+
+  /** What the command changes. Read-only terminals and lessons decide by it. */
+  Effect effect() default Effect.OTHER;
+
+  /** Which keys may run a command over the network. */
+  enum Remote {
+    /** None. For commands that print or make keys, start programs, or run a lesson's lines. */
+    REFUSED,
+    /** Only the key that may act. */
+    ACTING_KEY,
+    /** Also a read-only key. The command writes nothing, not even a local file. */
+    ANY_KEY
+  }
+
+  /** What a command does to the cluster. */
+  enum Effect {
+    /**
+     * It shows the cluster's state, and may write it to a local file. It runs in a read-only
+     * terminal.
+     */
+    OBSERVES,
+    /** It changes files of the store. A lesson refuses it while a question is open. */
+    WRITES_FILES,
+    /** It changes processes, links or disks. A lesson refuses it while a question is open. */
+    FAULT,
+    /** Anything else. */
+    OTHER
+  }
+}
