@@ -27,7 +27,7 @@ public final class Payload extends BulkInput {
   private static final int MAX_DOCUMENT_BYTES = 4 << 20;
 
   private static final Pattern MD5_FORM = Pattern.compile("[A-Za-z0-9+/]{22}==");
-  private static final Pattern HASH_FORM = Pattern.compile("[0-9a-fA-F]{64}");
+  static final Pattern HASH_FORM = Pattern.compile("[0-9a-fA-F]{64}");
 
   private final SignedRequest request;
   private final Map<String, String> trailers = new TreeMap<>();
@@ -150,6 +150,7 @@ public final class Payload extends BulkInput {
       compare(algorithm.get().header(), value);
       sums.put(algorithm.get().header(), value);
     }
+    request.contentHash = HexFormat.of().formatHex(sha256);
     return sums;
   }
 

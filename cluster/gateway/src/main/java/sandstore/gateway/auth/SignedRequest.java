@@ -25,6 +25,7 @@ public final class SignedRequest {
   final Map<String, String> declared = new TreeMap<>();
 
   InputStream body;
+  String contentHash = "";
   private final AccessKey key;
   private final String canonicalTarget;
 
@@ -107,5 +108,10 @@ public final class SignedRequest {
 
   public AccessKey key() {
     return key;
+  }
+
+  /** The SHA-256 of the decoded body, in hex; empty until a {@link Payload} has verified it. */
+  public String contentHash() {
+    return contentHash;
   }
 }

@@ -14,7 +14,7 @@ import sandstore.client.Range;
  * @param total the bytes of the whole content
  */
 public record HttpRange(long offset, long length, long total) {
-  private static final Pattern ONE = Pattern.compile("bytes=(?!-$)([0-9]{0,40})-([0-9]{0,40})");
+  private static final Pattern ONE = Pattern.compile("(?i)bytes=(?!-$)([0-9]{0,40})-([0-9]{0,40})");
 
   /**
    * Empty if the header is missing, invalid, or has several ranges: the answer is then the whole

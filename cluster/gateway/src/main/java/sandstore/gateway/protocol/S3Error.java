@@ -67,4 +67,9 @@ public enum S3Error {
       throw because(sentence);
     }
   }
+
+  /** Returns the exception for a request that may have happened. Use it from status 500 on. */
+  public S3Exception unknown(String reason) {
+    return new S3Exception(status, code, "The request may have happened: " + reason, false);
+  }
 }

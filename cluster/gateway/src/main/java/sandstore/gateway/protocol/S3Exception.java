@@ -3,22 +3,48 @@ package sandstore.gateway.protocol;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
-/** An error answer. The request changed nothing, unless the message says that it may have. */
+/** An error answer. The request changed nothing, if it {@link #isDefinite}. */
 public final class S3Exception extends RuntimeException {
   private final int status;
   private final String code;
+  private final boolean definite;
 
+  /** An error of a request that changed nothing. */
   public S3Exception(int status, String code, String sentence) {
+    this(status, code, sentence, true);
+  }
+
+  S3Exception(int status, String code, String sentence, boolean definite) {
     super(sentence, null, false, false);
     this.status = status;
     this.code = code;
+    this.definite = definite;
+  }
+
+  /**
+   * Reads an error answer. From status 500 on, its outcome is unknown unless the document says
+   * otherwise.
+   */
+  public static S3Exception parse(int status, byte[] document) {
+    XmlElement error;
+    try {
+      error = XmlElement.parse(document, "Error");
+    } catch (S3Exception malformed) {
+      return new S3Exception(
+          status, "UnreadableAnswer", "The answer is no error document of S3.", status < 500);
+    }
+    return new S3Exception(
+        status,
+        error.textOf("Code"),
+        error.textOf("Message"),
+        status < 500 || Boolean.parseBoolean(error.textOf("Definite")));
   }
 
   /** Translates a failure of the store. */
   public static S3Exception of(StoreException e) {
     String reason = e.failure().getMessage();
     if (e instanceof UnknownOutcome) {
-      return S3Error.SERVICE_UNAVAILABLE.because("The request may have happened: " + reason);
+      return S3Error.SERVICE_UNAVAILABLE.unknown(reason);
     }
     String failed = "This attempt did not happen: " + reason;
     return switch (e.code()) {
@@ -53,6 +79,11 @@ public final class S3Exception extends RuntimeException {
     return code;
   }
 
+  /** True if the attempt changed nothing; false if it may have happened. */
+  public boolean isDefinite() {
+    return definite;
+  }
+
   public String sentence() {
     return String.valueOf(getMessage());
   }
@@ -61,6 +92,7 @@ public final class S3Exception extends RuntimeException {
     return XmlWriter.error()
         .add("Code", code)
         .add("Message", sentence())
-        .add("RequestId", requestId);
+        .add("RequestId", requestId)
+        .add("Definite", status < 500 ? null : definite);
   }
 }

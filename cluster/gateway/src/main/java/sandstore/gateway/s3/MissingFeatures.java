@@ -63,6 +63,11 @@ final class MissingFeatures {
             throw missing("this use of " + name);
           }
         });
+    if (request.target.key().isEmpty()
+        && !request.exchange.onlyReads()
+        && WriteConditions.arePresent(request)) {
+      throw missing("conditions on a bucket");
+    }
     S3Error.ACCESS_DENIED.unless(
         OWNERS.contains(request.header("x-amz-expected-bucket-owner"))
             && OWNERS.contains(request.header("x-amz-source-expected-bucket-owner")),

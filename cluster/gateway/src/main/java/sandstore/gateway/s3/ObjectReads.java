@@ -175,6 +175,8 @@ final class ObjectReads {
 
   static S3Response attributes(S3Request request) throws InterruptedException {
     FileInfo info = ObjectVersions.open(request).getInfo();
+    int condition = ObjectMetadata.validators(info).status(request::header);
+    S3Error.PRECONDITION_FAILED.unless(condition != 412, "The condition is false.");
     Map<String, String> attributes = ObjectMetadata.of(info);
     String etag = ObjectMetadata.etag(info).replace("\"", "");
     XmlWriter xml = XmlWriter.of("GetObjectAttributesResponse");
@@ -206,6 +208,6 @@ final class ObjectReads {
     }
     Map<String, String> headers = ObjectMetadata.validators(info).headers();
     headers.putAll(ObjectVersions.header(info));
-    return S3Response.of(xml, headers);
+    return condition == 304 ? S3Response.of(304, headers) : S3Response.of(xml, headers);
   }
 }

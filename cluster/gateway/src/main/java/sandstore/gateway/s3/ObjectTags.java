@@ -82,6 +82,7 @@ final class ObjectTags {
       throws IOException, InterruptedException {
     ObjectName name = request.target.object();
     Manifest version = ObjectVersions.open(request);
+    WriteConditions.require(request, version.getInfo());
     Map<String, String> attributes = ObjectMetadata.of(version.getInfo());
     attributes.keySet().removeIf(ObjectTags::isTag);
     attributes.putAll(tags);

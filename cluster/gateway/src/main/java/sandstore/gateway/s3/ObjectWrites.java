@@ -11,7 +11,6 @@ import sandstore.client.ObjectName;
 import sandstore.gateway.auth.Payload;
 import sandstore.gateway.protocol.ChecksumAlgorithm;
 import sandstore.gateway.protocol.S3Error;
-import sandstore.gateway.protocol.S3Exception;
 import sandstore.proto.CommitFile;
 import sandstore.proto.FileInfo;
 
@@ -69,11 +68,10 @@ final class ObjectWrites {
     boolean exists = current.getEtag() != 0;
     S3Error.NO_SUCH_KEY.unless(
         exists || match.isEmpty(), "If-Match needs an object, and the bucket has no such key.");
-    if ((exists && !none.isEmpty())
-        || (!match.isEmpty() && !ObjectMetadata.validators(current).matches(match))) {
-      throw S3Exception.conditionFailed();
+    if (exists) {
+      WriteConditions.require(request, current);
     }
-    return match.isEmpty() && none.isEmpty() ? null : current.getEtag();
+    return WriteConditions.arePresent(request) ? current.getEtag() : null;
   }
 
   static S3Response copy(S3Request request) throws IOException, InterruptedException {

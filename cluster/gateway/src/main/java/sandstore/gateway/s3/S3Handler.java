@@ -20,7 +20,6 @@ import sandstore.gateway.protocol.S3Exception;
 import sandstore.gateway.protocol.XmlWriter;
 import sandstore.proto.RequestServed;
 import sandstore.wire.StoreException;
-import sandstore.wire.UnknownOutcome;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.ShortText;
 
@@ -86,7 +85,7 @@ public final class S3Handler implements AutoCloseable {
       response = answer(exchange, subdomain, sender, event);
     } catch (IOException | InterruptedException | RuntimeException e) {
       S3Exception error = translate(e, event);
-      event.setError(error.code());
+      event.setError(error.code()).setUnknown(!error.isDefinite());
       response = S3Response.of(error, id);
     } finally {
       sender.stop();
@@ -100,24 +99,21 @@ public final class S3Handler implements AutoCloseable {
       return error;
     }
     if (e instanceof InterruptedException) {
-      event.setUnknown(true);
-      return S3Error.SERVICE_UNAVAILABLE.because(
-          "The request may have happened: the server stopped.");
+      return S3Error.SERVICE_UNAVAILABLE.unknown("the server stopped.");
     }
     if (e instanceof IOException broken) {
       return Payload.unreadable(broken);
     }
     if (e instanceof StoreException failure) {
-      event.setUnknown(failure instanceof UnknownOutcome);
+
       if (event.getProblemsCount() == 0) {
         event.addProblems(failure.failure().getMessage());
       }
       return S3Exception.of(failure);
     }
     LOG.error("request {} failed", event.getId(), e);
-    event.setUnknown(true);
-    return S3Error.INTERNAL_ERROR.because(
-        "The request may have happened. The log of the lab has the details.");
+
+    return S3Error.INTERNAL_ERROR.unknown("the log of the lab has the details.");
   }
 
   private S3Response answer(

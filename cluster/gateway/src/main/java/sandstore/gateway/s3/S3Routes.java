@@ -49,7 +49,7 @@ final class S3Routes {
     add("COPY key", "CopyObject", ObjectWrites::copy);
     add("GET key", "GetObject", ObjectReads::get);
     add("HEAD key", "HeadObject", ObjectReads::get);
-    add("DELETE key", "DeleteObject", ObjectDeletion::one);
+    add("DELETE key", "DeleteObject", WriteConditions::delete);
     add("GET key?attributes", "GetObjectAttributes", ObjectReads::attributes);
     add("GET key?acl", "GetObjectAcl", MissingFeatures::acl);
     add("GET key?tagging", "GetObjectTagging", ObjectTags::get);

@@ -71,6 +71,11 @@ final class UploadCompletion {
       listed.put(number, part);
       identity.append('\n').append(number).append(' ').append(unquoted(part.textOf("ETag")));
     }
+    for (String condition : WriteConditions.HEADERS) {
+      if (!request.header(condition).isEmpty()) {
+        identity.append('\n').append(condition).append(' ').append(request.header(condition));
+      }
+    }
     id = SignatureV4.hash(identity.toString().getBytes(StandardCharsets.UTF_8));
   }
 
@@ -81,11 +86,32 @@ final class UploadCompletion {
   private S3Response completeOnce() throws IOException, InterruptedException {
     FileInfo current = request.objects.beforePut(request.target.object(), 0);
     if (id.equals(ObjectMetadata.of(current).get(ObjectMetadata.COMPLETION))) {
+      requireSameClaims(current);
       request.repeated = true; // the server was started again since
       return finish(request, current);
     }
     MultipartUpload upload = MultipartUpload.of(request);
     return upload.withParts(r -> complete(upload));
+  }
+
+  /** A repeated completion must not confirm a size or a checksum that the object lacks. */
+  private void requireSameClaims(FileInfo object) {
+    requireLength(object.getLength());
+    ChecksumAlgorithm.in(request.headers)
+        .ifPresent(
+            algorithm -> {
+              String stored = ObjectMetadata.of(object).getOrDefault(algorithm.header(), "");
+              S3Error.BAD_DIGEST.unless(
+                  List.of(stored, stored.split("-", 2)[0])
+                      .contains(request.header(algorithm.header())),
+                  "The upload was completed with another checksum. Nothing changed.");
+            });
+  }
+
+  private void requireLength(long length) {
+    S3Error.INVALID_REQUEST.unless(
+        List.of("", Long.toString(length)).contains(request.header("x-amz-mp-object-size")),
+        "The parts have " + length + " bytes.");
   }
 
   private S3Response complete(MultipartUpload upload) throws IOException, InterruptedException {
@@ -95,9 +121,7 @@ final class UploadCompletion {
     S3Error.ENTITY_TOO_SMALL.unless(
         sizes.stream().limit(sizes.size() - 1L).allMatch(size -> size >= MIN_PART_BYTES),
         "Each part but the last has at least 5 MiB.");
-    S3Error.INVALID_REQUEST.unless(
-        List.of("", Long.toString(length)).contains(request.header("x-amz-mp-object-size")),
-        "The parts have " + length + " bytes.");
+    requireLength(length);
     Long ifEtag = ObjectWrites.checkTarget(request, length);
     Map<String, String> attributes = new TreeMap<>(upload.attributes());
     attributes.keySet().removeIf(a -> !ObjectMetadata.isHeader(a) && !ObjectTags.isTag(a));

@@ -18,7 +18,6 @@ import javax.net.ssl.SSLContext;
 import sandstore.gateway.auth.AccessKey;
 import sandstore.gateway.auth.SignatureV4;
 import sandstore.gateway.protocol.S3Exception;
-import sandstore.gateway.protocol.XmlElement;
 
 /** Sends signed requests to an S3 server, as any client would. It does not retry an upload. */
 record SignedClient(String address, AccessKey key, Optional<SSLContext> tls) {
@@ -66,9 +65,7 @@ record SignedClient(String address, AccessKey key, Optional<SSLContext> tls) {
     if (request.getResponseCode() >= 400) {
       try (InputStream in =
           Objects.requireNonNullElse(request.getErrorStream(), InputStream.nullInputStream())) {
-        XmlElement error = XmlElement.parse(in.readAllBytes(), "Error");
-        throw new S3Exception(
-            request.getResponseCode(), error.textOf("Code"), error.textOf("Message"));
+        throw S3Exception.parse(request.getResponseCode(), in.readAllBytes());
       }
     }
     try (InputStream in = request.getInputStream()) {

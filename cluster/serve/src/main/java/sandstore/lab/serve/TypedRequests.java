@@ -173,7 +173,7 @@ record TypedRequests(
       if (e.getCause() instanceof S3Exception error) {
         String hint =
             error.code().equals("NoSuchBucket") ? " s3 mb s3://" + bucket + " makes it." : "";
-        failure.setDefinite(!error.sentence().startsWith("The request may have happened"));
+        failure.setDefinite(!writes || error.isDefinite());
         failure.setMessage(
             Style.sanitize(
                 "%s %s (request %s): %s"

@@ -2,8 +2,13 @@ package sandstore.lab.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ObjectArrays;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -159,5 +164,144 @@ final class S3RulesTest {
                     "PUT", "/abc/k", "hello", named, "SHA512", "x-amz-checksum-crc32", "NhCmhg=="),
                 "Code"))
         .isEqualTo("BadDigest");
+  }
+
+  /** Sends a request with the invocation id that all these requests share. */
+  private static ServedLab.Answer sameId(
+      String method, String target, String body, String... headers) throws IOException {
+    return lab.s3(
+        method,
+        target,
+        body,
+        ObjectArrays.concat(
+            new String[] {"amz-sdk-invocation-id", "forked"}, headers, String.class));
+  }
+
+  private static String content(String key) throws IOException {
+    return lab.s3("GET", key, "").body();
+  }
+
+  @Test
+  void aRepeatedIdWithOtherContentIsANewWrite() throws IOException {
+    for (String start : List.of("", "x".repeat(2 << 20))) {
+      sameId("PUT", "/abc/forked", start + "a");
+      sameId("PUT", "/abc/forked", start + "b");
+      assertThat(content("/abc/forked").substring(start.length())).isEqualTo("b");
+      assertThat(
+              sameId("PUT", "/abc/forked", start + "a", "amz-sdk-request", "attempt=10").status())
+          .isEqualTo(200);
+      assertThat(content("/abc/forked").substring(start.length()))
+          .as("after a late retry")
+          .isEqualTo("b");
+    }
+    String part = begin("/abc/forked") + "&partNumber=1";
+    assertThat(header(sameId("PUT", part, "a"), "etag"))
+        .isNotEqualTo(header(sameId("PUT", part, "b"), "etag"));
+    for (String key : List.of("absent", "forked")) {
+      sameId("POST", "/abc?delete", "<Delete><Object><Key>" + key + "</Key></Object></Delete>");
+    }
+    assertThat(content("/abc/forked")).contains("NoSuchKey");
+  }
+
+  @Test
+  void aRepeatedIdWithOtherHeadersIsANewWrite() throws IOException {
+    for (String value : List.of("one", "two")) {
+      lab.s3("PUT", "/abc/source-" + value, value);
+      sameId("PUT", "/abc/target", "", "x-amz-copy-source", "abc/source-" + value);
+      assertThat(content("/abc/target")).isEqualTo(value);
+      sameId("PUT", "/abc/labelled", "same", "x-amz-meta-label", value);
+      assertThat(header(lab.s3("HEAD", "/abc/labelled", ""), "x-amz-meta-label")).isEqualTo(value);
+    }
+    assertThat(
+            sameId("PUT", "/abc/labelled", "same", "x-amz-meta-label", "two", "if-none-match", "*")
+                .status())
+        .isEqualTo(412);
+  }
+
+  @Test
+  void aFirstAttemptAndItsRetryNeverGetAnOlderSuccess() throws IOException {
+    List<Integer> statuses = new ArrayList<>();
+    for (int attempt : List.of(1, 2, 1, 2)) {
+      String mark = "attempt=" + attempt + "; max=3";
+      statuses.add(
+          sameId("PUT", "/abc/claim", "x", "if-none-match", "*", "amz-sdk-request", mark).status());
+      lab.s3("PUT", "/abc/scratch", "x");
+      sameId("DELETE", "/abc/scratch", "", "amz-sdk-request", mark);
+      assertThat(lab.s3("HEAD", "/abc/scratch", "").status()).isEqualTo(attempt == 1 ? 404 : 200);
+    }
+    assertThat(statuses).containsExactly(200, 200, 412, 412);
+  }
+
+  @Test
+  void aRetryWaitsForItsRunningAttemptAndOtherContentDoesNotJoinIt() throws Exception {
+    lab.ok("hold reply CommitFile node1 -> s3");
+    List<FutureTask<ServedLab.Answer>> puts = new ArrayList<>();
+    for (String body : List.of("a", "b", "a")) {
+      var put = new FutureTask<>(() -> sameId("PUT", "/abc/running", body, "if-none-match", "*"));
+      puts.add(put);
+      new Thread(put).start();
+      lab.ok("wait held.size() == 1 within 60s");
+    }
+    lab.ok("heal");
+    assertThat(puts).extracting(put -> put.get().status()).containsExactly(200, 412, 200);
+  }
+
+  @Test
+  void aCompletionIsRepeatedOnlyWhileItsAnswerIsTrue() throws IOException {
+    String upload = begin("/abc/joined");
+    String list = addPart(XmlWriter.of("CompleteMultipartUpload"), upload, 1, "x").finish();
+    assertThat(lab.s3("POST", upload, list).body()).contains("<ETag>");
+    assertThat(lab.s3("POST", upload, list, "if-match", "other").status()).isEqualTo(404);
+    assertThat(lab.s3("POST", upload, list, "x-amz-mp-object-size", "2").status()).isEqualTo(400);
+    lab.s3("DELETE", "/abc/joined", "");
+    assertThat(lab.s3("POST", upload, list).status()).isEqualTo(200);
+    assertThat(lab.s3("POST", upload, list, "amz-sdk-request", "attempt=1").status())
+        .isEqualTo(404);
+  }
+
+  @Test
+  void onlyAnEtagResumesADownload() throws IOException {
+    String etag = header(lab.s3("PUT", "/abc/resumed", "abcd"), "etag");
+    String date =
+        SignedClient.of(lab.server())
+            .open("HEAD", "/abc/resumed", Map.of())
+            .getHeaderField("last-modified");
+    String[] byDate = {"range", "bytes=2-", "if-range", date};
+    assertThat(lab.s3("GET", "/abc/resumed", "", byDate).body()).isEqualTo("abcd");
+    assertThat(lab.api("api", "GET", "/files/abc/resumed", "", byDate).body()).isEqualTo("abcd");
+    assertThat(lab.s3("GET", "/abc/resumed", "", "range", "bytes=2-", "if-range", etag).body())
+        .isEqualTo("cd");
+  }
+
+  @Test
+  void aFalseConditionStopsEveryChange() throws IOException {
+    lab.s3("PUT", "/abc/guarded", "kept");
+    String[][] conditions = {
+      {"if-match", "other"},
+      {"if-none-match", "*"},
+      {"if-unmodified-since", "Thu Mar  4 05:06:07 2021"}
+    };
+    for (String[] condition : conditions) {
+      assertThat(
+              List.of(
+                  lab.s3("PUT", "/abc/guarded", "x", condition),
+                  lab.s3("DELETE", "/abc/guarded", "", condition),
+                  lab.s3("DELETE", "/abc/guarded?tagging", "", condition),
+                  lab.api("api", "PUT", "/files/abc/guarded", "x", condition),
+                  lab.api("api", "DELETE", "/files/abc/guarded", "", condition)))
+          .as(condition[0])
+          .extracting(ServedLab.Answer::status)
+          .containsOnly(412);
+    }
+    assertThat(lab.api("api", "PUT", "/files/abc/guarded", "x", "if-match", "").status())
+        .isEqualTo(412);
+    assertThat(lab.api("api", "GET", "/files/abc", "", conditions[0]).status()).isEqualTo(412);
+    assertThat(content("/abc/guarded")).isEqualTo("kept");
+    for (int i = 0; i < 2; i++) {
+      assertThat(lab.s3("DELETE", "/abc/guarded", "", "if-none-match", "other").status())
+          .isEqualTo(204);
+    }
+    assertThat(lab.api("api", "DELETE", "/files/abc/guarded", "", conditions[0]).status())
+        .isEqualTo(404);
   }
 }

@@ -60,6 +60,7 @@ final class ServerLifecycleTest {
       assertThat(first.get().body()).contains("ServiceUnavailable", "may have happened");
       assertThat(lab.ok("start node1; why request"))
           .contains("PutObject abc/lock, got 503", "node1 ended: killed");
+      assertThat(lab.s3("PUT", "/abc/lock", "ours", headers).status()).isEqualTo(412);
 
       assertThat(lab.s3("PUT", "/abc/lock", "mine", headers).status()).isEqualTo(200);
       assertThat(lab.s3("PUT", "/abc/lock", "mine", headers).status()).isEqualTo(200);

@@ -95,8 +95,9 @@ record FileResource(
     Validators validators = validators(version.getInfo());
     Map<String, String> headers = validators.headers();
     long length = version.getInfo().getLength();
-    Optional<HttpRange> range = validators.range(exchange, length);
-    int condition = validators.status(exchange::header);
+    Optional<HttpRange> range =
+        exchange.method().equals("GET") ? validators.range(exchange, length) : Optional.empty();
+    int condition = validators.status(this::condition);
     if (condition != 200) {
       exchange.beginLater(condition, headers, 0).flush();
     } else if (range.isPresent() && range.get().length() == 0) {
@@ -117,7 +118,20 @@ record FileResource(
     }
   }
 
+  /** An empty {@code If-Match} lists no etag, so it matches no version. */
+  private String condition(String name) {
+    return name.equals("if-match") && "".equals(exchange.headers().get(name))
+        ? "\"\""
+        : exchange.header(name);
+  }
+
+  /** A listing has no etag and no date, so only {@code *} matches it. */
   private void list() throws IOException, InterruptedException {
+    boolean matches = List.of("", "*").contains(condition("if-match"));
+    if (!matches || condition("if-none-match").equals("*")) {
+      exchange.begin(matches ? 304 : 412, 0);
+      return;
+    }
     ListResponse page =
         store.list(path, UriText.query(exchange.rawQuery()).getOrDefault("after", ""), 0, CALL);
     var entries = page.getEntriesList().stream().map(FileResource::fields).toList();
@@ -170,16 +184,18 @@ record FileResource(
   private long checkedEtag() throws InterruptedException {
     try {
       FileInfo current = store.stat(path, CALL).getInfo();
-      if (validators(current)
-              .status(name -> name.equals("if-modified-since") ? "" : exchange.header(name))
-          == 200) {
+      if (current.getFolder() && exchange.method().equals("PUT")) {
+        throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, path + " is a folder");
+      }
+      if (validators(current).allowsWrite(this::condition)) {
         return current.getEtag();
       }
     } catch (DefiniteFailure e) {
-      if (e.code() != Failure.Code.NOT_FOUND) {
+      // A request that fails without its conditions keeps that error (RFC 9110, section 13.2.1).
+      if (e.code() != Failure.Code.NOT_FOUND || exchange.method().equals("DELETE")) {
         throw e;
       }
-      if (exchange.header("if-match").isEmpty()) {
+      if (condition("if-match").isEmpty()) {
         return 0;
       }
     }
