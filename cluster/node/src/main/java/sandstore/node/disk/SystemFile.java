@@ -19,8 +19,16 @@ final class SystemFile implements DiskFile {
   private volatile @Nullable FileChannel direct;
 
   SystemFile(Path path, FileChannel channel) {
+    this(path, channel, null);
+  }
+
+  /**
+   * @param direct takes the aligned writes; null until {@link #bypassCache} opens it
+   */
+  SystemFile(Path path, FileChannel channel, @Nullable FileChannel direct) {
     this.path = path;
     this.channel = channel;
+    this.direct = direct;
   }
 
   @Override

@@ -8,11 +8,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -46,6 +48,25 @@ class SystemDiskTest {
     assertThat(disk.delete(deep.resolve("two"))).isFalse();
     assertThat(disk.list(folder.resolve("nowhere"))).isEmpty();
     assertThat(disk.usableBytes(folder)).isPositive();
+  }
+
+  @Test
+  void aFailedDirectWriteIsRepeatedThroughTheCache() throws IOException {
+    int block = DiskFile.BLOCK_BYTES;
+    byte[] bytes = new byte[2 * block];
+    new Random(1).nextBytes(bytes);
+    ByteBuffer aligned = ByteBuffer.allocateDirect(3 * block).alignedSlice(block).put(bytes);
+    Path path = Files.createFile(folder.resolve("chunk"));
+    FileChannel failing = FileChannel.open(path, StandardOpenOption.WRITE);
+    failing.close(); // each write throws an IOException
+
+    try (DiskFile file =
+        new SystemFile(path, FileChannel.open(path, StandardOpenOption.WRITE), failing)) {
+      file.writeFully(aligned.slice(block, block), block);
+      file.writeFully(aligned.slice(0, block), 0);
+      file.force();
+    }
+    assertThat(path).hasBinaryContent(bytes);
   }
 
   @Test
