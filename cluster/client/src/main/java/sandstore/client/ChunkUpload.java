@@ -83,6 +83,10 @@ record ChunkUpload(
       List<NodeId> chain =
           planned.subList(0, Math.min(planned.size(), redundancy.nodes(planned.size())));
       minReplicas = redundancy.equals(policy.redundancy()) ? plan.minReplicas(index) : 2;
+      if (attempt < MAX_ATTEMPTS - 1 && lacksRoom(chain, minReplicas, failed)) {
+        plan.invalidate();
+        continue; // it would only leave orphans. The last attempt tests whether there is room again
+      }
       Sent sent = new Sent();
       List<ReplicaOutcome> outcomes =
           redundancy.isCoded()
@@ -95,6 +99,7 @@ record ChunkUpload(
       notStored.stream()
           .limit(redundancy.isCoded() ? chain.size() : 1)
           .forEach(o -> plan.avoid(o.getNode()));
+      fullNodes(notStored).forEach(plan::avoid);
       if (stored.size() >= minReplicas && sent.length == length) {
         call.trace().transferred(length, stored.stream().map(NodeId::new).toList());
         call.deadline().progressed();
@@ -110,6 +115,21 @@ record ChunkUpload(
           .ifPresent(o -> call.trace().retried(o.getNode(), o.getProblem()));
     }
     throw failure(index, redundancy, minReplicas, failed);
+  }
+
+  /** Whether a chain cannot succeed without a node that has reported a full disk. */
+  private static boolean lacksRoom(
+      List<NodeId> chain, int minReplicas, List<ReplicaOutcome> failed) {
+    List<String> full = fullNodes(failed);
+    long others = chain.stream().filter(node -> !full.contains(node.name())).count();
+    return others < Math.min(minReplicas, chain.size());
+  }
+
+  private static List<String> fullNodes(List<ReplicaOutcome> failed) {
+    return failed.stream()
+        .filter(o -> o.getCode() == Failure.Code.NO_SPACE)
+        .map(ReplicaOutcome::getNode)
+        .toList();
   }
 
   private List<String> byFragment(List<ReplicaOutcome> outcomes) {

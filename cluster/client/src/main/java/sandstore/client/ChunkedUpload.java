@@ -10,10 +10,13 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.BeginRequest;
 import sandstore.proto.ChunkRef;
+import sandstore.proto.Collect;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
 import sandstore.proto.Policy;
+import sandstore.proto.RepairServiceGrpc;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
@@ -26,14 +29,21 @@ import sandstore.wire.error.ErrorText;
  * client sends the next. Nothing is visible before the commit.
  *
  * @param changes to the policy of the path's folder
+ * @param upload the id in the names of its chunks; an instance stores one stream
  */
-record ChunkedUpload(ClientResources client, CallContext call, String path, Policy changes) {
+record ChunkedUpload(
+    ClientResources client, CallContext call, String path, Policy changes, String upload) {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private static final int MAX_CHUNK_SIZE = 64 << 20;
 
   /** The JDK reads a file through a native buffer that is as large as the request. */
   private static final int SLICE_BYTES = 256 << 10;
+
+  /** An upload with a random id. */
+  ChunkedUpload(ClientResources client, CallContext call, String path, Policy changes) {
+    this(client, call, path, changes, HexFormat.of().toHexDigits(RANDOM.nextLong()));
+  }
 
   /**
    * @param chunks in file order
@@ -61,7 +71,6 @@ record ChunkedUpload(ClientResources client, CallContext call, String path, Poli
    */
   Stored store(InputStream from, long length, int firstChunk, int chunkSize, Progress progress)
       throws InterruptedException {
-    String upload = HexFormat.of().toHexDigits(RANDOM.nextLong());
     UploadPlan plan = new UploadPlan(client.loop(), path, upload, changes, call);
     StoragePolicy policy = plan.policy(firstChunk);
     int configured = plan.chunkSize(firstChunk);
@@ -114,6 +123,24 @@ record ChunkedUpload(ClientResources client, CallContext call, String path, Poli
         .ifPresent(progress::stored);
     progress.storedAs(List.copyOf(stored));
     return new Stored(List.copyOf(stored), total, size, ByteString.copyFrom(sha.digest()), policy);
+  }
+
+  /**
+   * Asks the leader to collect the chunks that no file has. If that fails, they stay orphans until
+   * the next garbage collection.
+   *
+   * @param refusal why the upload is given up; gets a failure of this request as suppressed
+   */
+  void abort(DefiniteFailure refusal) throws InterruptedException {
+    // An older node ignores the id. With this age it collects nothing.
+    var collect = Collect.newBuilder().setUpload(upload).setOlderMillis(Long.MAX_VALUE);
+    var request = BeginRequest.newBuilder().setCollect(collect).build();
+    CallContext brief = CallContext.start(new Call(call.at(), RetryLoop.ATTEMPT_LIMIT, false));
+    try {
+      var unused = client.loop().read(RepairServiceGrpc.getBeginMethod(), request, brief);
+    } catch (DefiniteFailure e) {
+      refusal.addSuppressed(e);
+    }
   }
 
   /** Doubles the chunk size until the file has few enough chunks, up to 64 MiB. */

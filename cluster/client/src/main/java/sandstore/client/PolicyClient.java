@@ -12,6 +12,7 @@ import sandstore.proto.ProposeResponse;
 import sandstore.proto.SetPolicy;
 import sandstore.proto.UsageRequest;
 import sandstore.proto.UsageResponse;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 /**
@@ -61,7 +62,8 @@ public final class PolicyClient {
 
   /**
    * Stores a file again by a policy, and replaces its chunks in one log entry. Its etag, version,
-   * time and SHA-256 stay. Until then the old chunks count, so a failure loses nothing.
+   * time and SHA-256 stay. Until then the old chunks count, so a failure loses nothing. After a
+   * definite failure, the new chunks become garbage.
    *
    * @throws StoreException ETAG_MISMATCH or VERSION_GONE if the file changed meanwhile
    */
@@ -79,13 +81,18 @@ public final class PolicyClient {
           }
           InputStream bytes = new VersionStream(client, context, old, Range.WHOLE);
           var upload = new ChunkedUpload(client, context, path, policy.toProto());
-          CommitFile.Builder commit =
-              upload.store(bytes, info.getLength(), 0, 0, progress).toCommit();
-          commit.setPath(path).setConvert(true).setIfEtag(info.getEtag());
-          ProposeResponse applied =
-              updates.propose(Operation.newBuilder().setCommitFile(commit).build(), context);
-          entry.complete(applied.getIndex(), Content.NONE);
-          return applied.getResult().getFile();
+          try {
+            CommitFile.Builder commit =
+                upload.store(bytes, info.getLength(), 0, 0, progress).toCommit();
+            commit.setPath(path).setConvert(true).setIfEtag(info.getEtag());
+            ProposeResponse applied =
+                updates.propose(Operation.newBuilder().setCommitFile(commit).build(), context);
+            entry.complete(applied.getIndex(), Content.NONE);
+            return applied.getResult().getFile();
+          } catch (DefiniteFailure e) {
+            upload.abort(e);
+            throw e;
+          }
         });
   }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.node.journal.Journal;
 import sandstore.proto.ChunkId;
+import sandstore.proto.Collect;
 import sandstore.proto.Operation;
 import sandstore.proto.OrphansRequest;
 import sandstore.wire.NodeId;
@@ -28,7 +29,16 @@ record GarbageCollector(RepairCalls calls, Journal journal) {
    * @return how many chunks were marked; nodes that do not answer are asked again next time
    */
   CompletableFuture<Integer> collect(Collection<NodeId> alive, long olderMillis) {
-    OrphansRequest request = OrphansRequest.newBuilder().setOlderMillis(olderMillis).build();
+    return collect(alive, Collect.newBuilder().setOlderMillis(olderMillis).build());
+  }
+
+  /** The same for the orphans that a request selects. */
+  CompletableFuture<Integer> collect(Collection<NodeId> alive, Collect which) {
+    OrphansRequest request =
+        OrphansRequest.newBuilder()
+            .setOlderMillis(which.getOlderMillis())
+            .setUpload(which.getUpload())
+            .build();
     Set<ChunkId> orphans = ConcurrentHashMap.newKeySet();
     List<CompletableFuture<?>> answers = new ArrayList<>();
     for (NodeId node : alive) {

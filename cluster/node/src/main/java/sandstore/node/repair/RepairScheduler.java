@@ -245,7 +245,7 @@ public final class RepairScheduler implements AutoCloseable {
       case COLLECT:
         requireLeader();
         return garbageCollector
-            .collect(membership.alive(), request.getCollect().getOlderMillis())
+            .collect(membership.alive(), request.getCollect())
             .thenApply(marked -> BeginResponse.newBuilder().setChunks(marked).build());
       case REBALANCE:
         requireLeader();

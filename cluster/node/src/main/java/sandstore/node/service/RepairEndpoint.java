@@ -48,8 +48,14 @@ public final class RepairEndpoint extends RepairServiceGrpc.RepairServiceImplBas
 
   @Override
   public void orphans(OrphansRequest request, StreamObserver<OrphansResponse> to) {
-    long inactiveNanos = TimeUnit.MILLISECONDS.toNanos(request.getOlderMillis());
-    var ids = differences.orphans(inactiveNanos).stream().map(ChunkKey::toProto).toList();
+    String upload = request.getUpload();
+    long inactiveNanos =
+        !upload.isEmpty() ? 0 : TimeUnit.MILLISECONDS.toNanos(request.getOlderMillis());
+    var ids =
+        differences.orphans(inactiveNanos).stream()
+            .filter(chunk -> upload.isEmpty() || chunk.upload().equals(upload))
+            .map(ChunkKey::toProto)
+            .toList();
     UnaryReply.with(to, () -> OrphansResponse.newBuilder().addAllIds(ids).build());
   }
 

@@ -4,10 +4,12 @@ package sandstore.lab.command.file;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.PolicyClient;
 import sandstore.client.Progress;
@@ -25,7 +27,7 @@ import sandstore.wire.StoreException;
 import sandstore.wire.chunk.StoragePolicy;
 
 /**
- * Stores the files below a folder again, each by the policy of its own folder. It keeps no state:
+ * Stores the files below a folder again, each by the policy of its own folder. It stores no state:
  * each pass looks for the files that differ. So it takes a file again that was written meanwhile or
  * that failed, and a later run goes on where this one stopped.
  */
@@ -36,9 +38,17 @@ final class Conversion {
   /** After so many failures in a row, the cause is the cluster and not the file. */
   private static final int MAX_FAILURES = 3;
 
+  /** A file is given up after so many failed uploads. */
+  private static final int MAX_UPLOADS = 3;
+
+  /** Another upload would fail in the same way. */
+  private static final Set<Failure.Code> PERMANENT =
+      Set.of(Failure.Code.NO_SPACE, Failure.Code.DATA_LOSS, Failure.Code.UNSUPPORTED);
+
   private final CommandContext context;
   private final CallOptions options;
   private final StoreClient client;
+  private final Map<String, Integer> failedUploads = new HashMap<>();
   private long files;
   private long bytes;
   private long total;
@@ -57,14 +67,16 @@ final class Conversion {
    */
   void run(String folder) throws InterruptedException {
     List<Task> tasks = find(folder);
-    for (int pass = 0; pass < MAX_PASSES && !tasks.isEmpty(); pass++) {
+    for (int pass = 0; pass < MAX_PASSES && tasks.stream().anyMatch(this::isWorthTrying); pass++) {
       long before = files;
       total = bytes + tasks.stream().mapToLong(Task::length).sum();
       int failures = 0;
       for (int i = 0; i < tasks.size() && failures < MAX_FAILURES; i++) {
-        failures = convert(tasks.get(i)) ? 0 : failures + 1;
+        if (isWorthTrying(tasks.get(i))) {
+          failures = convert(tasks.get(i)) ? 0 : failures + 1;
+        }
       }
-      if (files == before) {
+      if (files == before && tasks.stream().anyMatch(this::isWorthTrying)) {
         TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis()); // until the nodes have noticed a failure
       }
       tasks = find(folder);
@@ -88,13 +100,20 @@ final class Conversion {
     }
   }
 
-  /** Returns false after a failure that is not just another client's write. */
+  private boolean isWorthTrying(Task task) {
+    return failedUploads.getOrDefault(task.path(), 0) < MAX_UPLOADS;
+  }
+
+  /** Returns false after a failure that can hit the next file too. */
   private boolean convert(Task task) throws InterruptedException {
     String detail = Style.sanitize(task.path());
     long before = bytes;
+    AtomicBoolean uploaded = new AtomicBoolean();
     Progress progress =
-        (moved, length, chunk) ->
-            context.progress("convert", Math.min(total, before + moved), total, "bytes", detail);
+        (moved, length, chunk) -> {
+          uploaded.set(true);
+          context.progress("convert", Math.min(total, before + moved), total, "bytes", detail);
+        };
     try {
       client
           .policies()
@@ -114,7 +133,12 @@ final class Conversion {
           Set.of(Failure.Code.ETAG_MISMATCH, Failure.Code.NOT_FOUND, Failure.Code.VERSION_GONE)
               .contains(e.code());
       failure = changed ? failure : e;
-      return changed;
+      if (PERMANENT.contains(e.code())) {
+        failedUploads.put(task.path(), MAX_UPLOADS);
+      } else if (!changed && uploaded.get()) {
+        failedUploads.merge(task.path(), 1, Integer::sum);
+      }
+      return changed || e.code() == Failure.Code.DATA_LOSS;
     }
   }
 
