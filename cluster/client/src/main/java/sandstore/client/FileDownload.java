@@ -23,7 +23,8 @@ import sandstore.wire.error.ErrorText;
  * One read of a file. It gets the manifest, fetches a few pieces ahead, and writes them in order.
  *
  * <p>The client verifies each frame. It also verifies each chunk before it writes it, unless the
- * chunk is too large to buffer. For a part of a chunk, the node verifies the blocks.
+ * chunk is too large to buffer. For a part of a chunk, the node verifies the blocks, and compares
+ * their checksums with that of the manifest.
  *
  * <p>A history identifies a content by its SHA-256. The client verifies it at the end for small
  * files, and for large files on request. There it takes a third of the processor time, and adds
@@ -75,7 +76,7 @@ final class FileDownload {
     ManifestResponse response = new MetadataReads(client.loop()).manifest(file, call);
     FileInfo info = response.getManifest().getInfo();
     TransferMeter meter = new TransferMeter(progress, expected(info), "from");
-    PieceReader reader = new PieceReader(client, from, call, meter);
+    PieceReader reader = new PieceReader(client, file, from, call, meter);
     for (int attempt = 1; ; attempt++) {
       Manifest tried = response.getManifest();
       meter.chunks(tried.getChunksCount());
@@ -106,7 +107,7 @@ final class FileDownload {
    * MetadataReads#relocate} does.
    */
   void get(Manifest version) throws InterruptedException {
-    PieceReader reader = new PieceReader(client, call);
+    PieceReader reader = new PieceReader(client, MetadataReads.requestFor(version), call);
     for (Manifest tried = version; ; ) {
       try {
         transfer(tried, reader);

@@ -14,6 +14,7 @@ import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
+import sandstore.proto.ManifestRequest;
 import sandstore.proto.Operation;
 import sandstore.proto.Policy;
 import sandstore.wire.DefiniteFailure;
@@ -144,7 +145,8 @@ record FileUpload(
   }
 
   private InputStream readChunk(ChunkRef chunk, int index) throws InterruptedException {
-    PieceReader reader = new PieceReader(client, call);
+    PieceReader reader =
+        new PieceReader(client, ManifestRequest.newBuilder().setPath(path).build(), call);
     Manifest alone = Manifest.newBuilder().addChunks(chunk).build();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(Math.toIntExact(chunk.getLength()));
     for (Piece piece : Piece.of(alone)) {

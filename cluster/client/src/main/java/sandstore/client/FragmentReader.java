@@ -30,6 +30,7 @@ import sandstore.wire.erasure.FragmentChoices;
 final class FragmentReader {
   private final ClientResources client;
   private final CallContext call;
+  private final RelocationCheck relocation;
   private final Piece piece;
   private final ChunkRef chunk;
   private final Redundancy code;
@@ -42,9 +43,15 @@ final class FragmentReader {
   /**
    * @param failed nodes to ask last; the reader adds to them
    */
-  FragmentReader(ClientResources client, CallContext call, Piece piece, Set<NodeId> failed) {
+  FragmentReader(
+      ClientResources client,
+      CallContext call,
+      Piece piece,
+      Set<NodeId> failed,
+      RelocationCheck relocation) {
     this.client = client;
     this.call = call;
+    this.relocation = relocation;
     this.piece = piece;
     chunk = piece.chunk();
     code = Redundancy.of(chunk);
@@ -68,7 +75,9 @@ final class FragmentReader {
               .noneMatch(
                   part ->
                       part.node().equals(NodeId.NONE) || downloads.failed().contains(part.node()));
-      if (healthy && downloads.fetch(parts, code.parity()).size() == parts.size()) {
+      if (healthy
+          && new FragmentCheck(client.channels(), chunk).confirms(parts, call.deadline())
+          && downloads.fetch(parts, code.parity()).size() == parts.size()) {
         return parts.stream().map(FragmentDownloads.Part::node).toList();
       }
       // Only the checksum of the whole chunk shows that computed bytes are right.
@@ -167,6 +176,9 @@ final class FragmentReader {
             next.stream()
                 .map(f -> new FragmentDownloads.Part(piece.fragment(f, 0, length), fragment(f)));
         checksums.putAll(downloads.fetch(parts.toList(), spare));
+      }
+      if (checksums.size() < code.data()) {
+        relocation.afterRound(round, piece, downloads.problems().values());
       }
     }
   }

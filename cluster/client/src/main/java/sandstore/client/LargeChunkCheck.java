@@ -9,8 +9,9 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.ChunkRefs;
 
 /**
- * Verifies a chunk that is read in several pieces against the manifest, after its last piece. It
- * skips a chunk whose first piece it has not seen. Not thread-safe.
+ * Verifies a chunk that is read in several pieces against the manifest, after its last piece. A
+ * node refuses to send a forged copy, so this check fails only if the node is faulty or of an older
+ * release. It skips a chunk whose first piece it has not seen. Not thread-safe.
  */
 final class LargeChunkCheck {
   private final ClientResources client;

@@ -73,11 +73,9 @@ record MetadataReads(RetryLoop loop) {
       throw failure;
     }
     FileInfo version = tried.getInfo();
-    var request =
-        ManifestRequest.newBuilder().setPath(version.getPath()).setEtag(version.getEtag());
     Manifest now;
     try {
-      now = manifest(request.build(), call).getManifest();
+      now = manifest(requestFor(tried), call).getManifest();
     } catch (DefiniteFailure e) {
       throw e.code() == Failure.Code.NOT_FOUND ? ReplicaReader.versionGone(failure) : e;
     }
@@ -88,6 +86,12 @@ record MetadataReads(RetryLoop loop) {
       throw ReplicaReader.dataLoss(failure);
     }
     return now;
+  }
+
+  /** The request for the newest manifest of the same version. */
+  static ManifestRequest requestFor(Manifest version) {
+    FileInfo info = version.getInfo();
+    return ManifestRequest.newBuilder().setPath(info.getPath()).setEtag(info.getEtag()).build();
   }
 
   ManifestResponse manifest(ManifestRequest file, CallContext call) throws InterruptedException {

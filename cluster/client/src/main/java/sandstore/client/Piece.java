@@ -92,12 +92,13 @@ record Piece(ChunkRef chunk, int index, long offset, int length, long fileOffset
     return offset + length == ChunkRefs.plainLength(chunk);
   }
 
+  /** The client cannot compare a part of a copy with the manifest, so it asks the node to. */
   ReadChunkRequest request() {
-    return ReadChunkRequest.newBuilder()
-        .setId(chunk.getId())
-        .setOffset(offset)
-        .setLength(length)
-        .build();
+    ReadChunkRequest.Builder request = ReadChunkRequest.newBuilder();
+    if (!isWholeChunk() && chunk.getId().getFragment() == 0) {
+      request.setCrc32C(chunk.getCrc32C());
+    }
+    return request.setId(chunk.getId()).setOffset(offset).setLength(length).build();
   }
 
   /** Bytes of the file, first to last, inclusive. */

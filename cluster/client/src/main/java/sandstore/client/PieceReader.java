@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
+import sandstore.proto.ManifestRequest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
@@ -17,23 +18,30 @@ final class PieceReader {
   private final CallContext call;
   private final TransferMeter meter;
   private final ReplicaReader replicas;
+  private final RelocationCheck relocation;
   private final Set<NodeId> failed = ConcurrentHashMap.newKeySet();
 
   /**
+   * @param file names the version that is read
    * @param only the one node to ask, whatever the manifest says
    */
   PieceReader(
-      ClientResources client, Optional<NodeId> only, CallContext call, TransferMeter meter) {
+      ClientResources client,
+      ManifestRequest file,
+      Optional<NodeId> only,
+      CallContext call,
+      TransferMeter meter) {
     this.client = client;
     this.only = only;
     this.call = call;
     this.meter = meter;
-    replicas = new ReplicaReader(client, only, call);
+    relocation = new RelocationCheck(new MetadataReads(client.loop()), file, call);
+    replicas = new ReplicaReader(client, only, call, relocation);
   }
 
   /** A reader that asks any node, and reports no progress. */
-  PieceReader(ClientResources client, CallContext call) {
-    this(client, Optional.empty(), call, new TransferMeter(Progress.NONE, -1, "from"));
+  PieceReader(ClientResources client, ManifestRequest file, CallContext call) {
+    this(client, file, Optional.empty(), call, new TransferMeter(Progress.NONE, -1, "from"));
   }
 
   /**
@@ -58,7 +66,7 @@ final class PieceReader {
       throw new DefiniteFailure(
           Failure.Code.BAD_REQUEST, "the file is erasure-coded, so no single node has its bytes");
     }
-    return new FragmentReader(client, call, piece, failed).read(buffer);
+    return new FragmentReader(client, call, piece, failed, relocation).read(buffer);
   }
 
   /** For a range, this reads first the table of blocks, and then only the blocks of the range. */

@@ -29,25 +29,28 @@ final class ReplicaReader {
   private final ClientResources client;
   private final Optional<NodeId> only;
   private final CallContext call;
+  private final RelocationCheck relocation;
 
   private final Set<NodeId> failed = ConcurrentHashMap.newKeySet();
 
   /**
    * @param only the one node to ask, whatever the manifest says
    */
-  ReplicaReader(ClientResources client, Optional<NodeId> only, CallContext call) {
+  ReplicaReader(
+      ClientResources client, Optional<NodeId> only, CallContext call, RelocationCheck relocation) {
     this.client = client;
     this.only = only;
     this.call = call;
+    this.relocation = relocation;
   }
 
   /**
    * Fills the buffer with the verified bytes of a piece.
    *
    * @return the node that sent them
-   * @throws DefiniteFailure VERSION_GONE if no replica has the chunk any more, DATA_LOSS if all
-   *     remaining replicas are damaged, UNREACHABLE if a replica did not reply. With a single node,
-   *     the code of that node
+   * @throws DefiniteFailure VERSION_GONE if no replica has the chunk any more or it has moved,
+   *     DATA_LOSS if all remaining replicas are damaged, UNREACHABLE if a replica did not reply.
+   *     With a single node, the code of that node
    */
   NodeId fetch(Piece piece, byte[] buffer) throws InterruptedException {
     Map<NodeId, StoreException> problems = new LinkedHashMap<>();
@@ -69,6 +72,9 @@ final class ReplicaReader {
       }
       if (problems.values().stream().noneMatch(ReplicaReader::isTransient)) {
         break;
+      }
+      if (only.isEmpty()) {
+        relocation.afterRound(round, piece, problems.values());
       }
     }
     throw readFailure(

@@ -26,7 +26,7 @@ final class VersionStream extends InputStream {
     manifest = version;
     metadata = new MetadataReads(client.loop());
     largeChunks = new LargeChunkCheck(client);
-    reader = new PieceReader(client, call);
+    reader = new PieceReader(client, MetadataReads.requestFor(version), call);
 
     position = range.from(version.getInfo().getLength());
     pieces = rest(version);

@@ -146,6 +146,35 @@ class FileDownloadTest {
             DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.DATA_LOSS));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"GET", "OBJECT", "STREAM"})
+  void aReadFollowsAConversionWhileAListedNodeIsDown(Reader how) throws Exception {
+    reader = how;
+    assertThat(get(alsoOnADeadNode(manifest(1, GONE)), manifest(1, STORED))).isEqualTo("abc");
+  }
+
+  @Test
+  void aReadOfFragmentsFollowsAConversionWhileAListedNodeIsDown() throws Exception {
+    Manifest.Builder coded = alsoOnADeadNode(manifest(1, GONE)).toBuilder();
+    coded.getChunksBuilder(0).setData(2).setParity(1).addReplicas("");
+    assertThat(get(coded.build(), manifest(1, STORED))).isEqualTo("abc");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aChunkThatADeadNodeMayHaveIsNoDataLoss(Reader how) {
+    reader = how;
+    assertThatThrownBy(() -> get(alsoOnADeadNode(manifest(1, GONE))))
+        .isInstanceOfSatisfying(
+            DefiniteFailure.class, e -> assertThat(e.code()).isEqualTo(Failure.Code.UNREACHABLE));
+  }
+
+  private static Manifest alsoOnADeadNode(Manifest manifest) {
+    Manifest.Builder changed = manifest.toBuilder();
+    changed.getChunksBuilder(0).addReplicas("node3");
+    return changed.build();
+  }
+
   @Test
   void aHedgeWinsAgainstASilentReplica() throws Exception {
     Manifest.Builder manifest = manifest(1, STORED).toBuilder();

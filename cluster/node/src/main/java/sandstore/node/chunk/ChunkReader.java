@@ -75,6 +75,20 @@ public final class ChunkReader implements Closeable {
   }
 
   /**
+   * Checks that the block checksums join to the given one. Then each block that passes its own
+   * checksum belongs to that chunk. Checks nothing if {@link ChunkStore#skipChecksums} is on.
+   *
+   * @throws DefiniteFailure {@code CHUNK_CORRUPT}. The replica stays, because the caller may be
+   *     wrong
+   */
+  public void requireChecksum(int expected) {
+    if (crc32c(0, length()).orElse(expected) != expected) {
+      throw new DefiniteFailure(
+          Failure.Code.CHUNK_CORRUPT, "its bytes are not those that the manifest lists");
+    }
+  }
+
+  /**
    * Reads the bytes from {@code offset} on.
    *
    * @param offset 0 to {@link #length}, exclusive

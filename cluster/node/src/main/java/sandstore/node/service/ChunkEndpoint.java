@@ -107,6 +107,9 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
       ReadChunkRequest request, DataConnectionCall data, FlowControlledReply<DataFrame> reply)
       throws InterruptedException {
     try (ChunkReader chunk = store.open(key(request.getId()))) {
+      if (request.hasCrc32C()) {
+        chunk.requireChecksum(request.getCrc32C());
+      }
       long from = request.getOffset();
       long wanted = request.getLength() == 0 ? chunk.length() - from : request.getLength();
       if (from < 0 || wanted < 0 || wanted > chunk.length() - from) {
