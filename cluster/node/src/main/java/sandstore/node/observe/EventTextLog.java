@@ -48,7 +48,7 @@ public final class EventTextLog implements EventReporter {
         case ELECTION_TIMER_RESET -> CALLS;
         case SNAPSHOT_SAVED, SNAPSHOT_INSTALLED, CONFIGURATION_CHANGED, ENTRIES_TRUNCATED ->
             ELECTIONS;
-        case REPLICA_CORRUPT, REPLICA_REPAIRED -> REPAIR;
+        case REPLICA_CORRUPT, SNAPSHOT_DAMAGED, REPLICA_REPAIRED -> REPAIR;
         case SESSION_OPENED, SESSION_EXPIRED, REPLICATION_COUNTED -> SESSIONS;
         default -> byNumber(kind.getNumber());
       };

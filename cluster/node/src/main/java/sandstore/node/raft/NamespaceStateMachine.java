@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import sandstore.node.disk.IoAction;
 import sandstore.node.journal.Journal.Outcome;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.observe.EventReporter;
@@ -105,15 +106,25 @@ final class NamespaceStateMachine extends StateMachineAdapter {
   @Override
   public void onSnapshotSave(SnapshotWriter writer, Closure done) {
     State captured = state;
-    executor.execute(() -> save((PendingSnapshot) writer, captured.namespace(), done));
+    IoAction write = () -> ((PendingSnapshot) writer).write(captured.namespace());
+    executor.execute(() -> save(Path.of(writer.getPath()), write, done));
   }
 
-  private void save(PendingSnapshot writer, Namespace namespace, Closure done) {
+  /** Replaces a damaged snapshot with the namespace of the same index, on another thread. */
+  void saveAgain(Snapshots snapshots, SnapshotFile damaged, Namespace namespace, Closure done) {
+    IoAction write =
+        () ->
+            snapshots.installSaved(
+                snapshots.write(damaged.meta(), namespace), namespace.stateHash());
+    executor.execute(() -> save(damaged.path(), write, done));
+  }
+
+  private void save(Path path, IoAction write, Closure done) {
     try {
-      writer.write(namespace);
+      write.run();
       done.run(Status.OK());
     } catch (IOException e) {
-      failStop.diskFailed(Path.of(writer.getPath()), e);
+      failStop.diskFailed(path, e);
       done.run(new Status(RaftError.EIO, "the snapshot could not be written: %s", e));
     } catch (RuntimeException e) {
       failStop.broken("the namespace cannot be saved", e);

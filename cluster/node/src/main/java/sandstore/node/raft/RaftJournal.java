@@ -143,6 +143,7 @@ public final class RaftJournal implements Journal {
             failStop,
             executor);
     opened = files;
+    files.snapshots().onDamage(this::reportDamage);
     checkRejoin(files);
     GroupExecutor.SHARED.serve(settings.cluster());
     Node node = RaftServiceFactory.createRaftNode(settings.cluster(), self);
@@ -223,6 +224,12 @@ public final class RaftJournal implements Journal {
       m.snapshotSaved();
     }
     context.events().snapshotSaved(file.index(), file.term(), file.bytes(), stateHash);
+  }
+
+  private void reportDamage(SnapshotFile file, String problem) {
+    Event.Builder event = Event.newBuilder();
+    event.getSnapshotDamagedBuilder().setIndex(file.index()).setProblem(problem);
+    report(event);
   }
 
   private RaftMember running() {

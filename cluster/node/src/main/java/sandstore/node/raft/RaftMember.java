@@ -209,8 +209,8 @@ final class RaftMember {
     long now = System.nanoTime();
     long bytes = files.logStorage().bytesSinceSnapshot();
     long lastBytes = newest == null ? 0 : newest.bytes();
-    if (policy.due(entries, bytes, machine.state().namespace().files(), lastBytes)
-        && now - snapshotTriedAt >= SNAPSHOT_PAUSE_NANOS) {
+    boolean due = policy.due(entries, bytes, machine.state().namespace().files(), lastBytes);
+    if ((due || files.snapshots().isDamaged()) && now - snapshotTriedAt >= SNAPSHOT_PAUSE_NANOS) {
       snapshotTriedAt = now;
       var unused = snapshot();
     }
@@ -241,10 +241,24 @@ final class RaftMember {
     } else if (applied < atLeast) {
       RETRY_EXECUTOR.execute(() -> saveUpTo(atLeast, done));
     } else if (applied <= saved) {
-      savingSnapshot.set(false);
-      done.complete(saved);
+      var unused = files.snapshots().verify().whenComplete((checked, e) -> rewriteIfDamaged(done));
     } else {
       node.snapshot(status -> saved(status, done));
+    }
+  }
+
+  /** Saves the newest snapshot again, without JRaft, if the state is still that of its index. */
+  private void rewriteIfDamaged(CompletableFuture<Long> done) {
+    Snapshots snapshots = files.snapshots();
+    SnapshotFile newest = snapshots.newest();
+    long applied = node.getLastAppliedLogIndex();
+    NamespaceStateMachine.State state = machine.state();
+    if (newest == null || !snapshots.isDamaged()) {
+      saved(Status.OK(), done);
+    } else if (Math.max(applied, state.index()) != newest.index()) {
+      saveUpTo(Math.max(state.index(), newest.index()), done);
+    } else {
+      machine.saveAgain(snapshots, newest, state.namespace(), status -> saved(status, done));
     }
   }
 

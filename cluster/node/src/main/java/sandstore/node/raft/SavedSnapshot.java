@@ -20,7 +20,9 @@ final class SavedSnapshot extends SnapshotReader {
   /** The name under which a peer asks for the file. */
   static final String FILE = "namespace";
 
-  private final Disk disk;
+  private static final long NO_READER = -1;
+
+  private final Snapshots snapshots;
   private final SnapshotFile file;
   private @Nullable Namespace namespace;
   private final String self;
@@ -34,12 +36,12 @@ final class SavedSnapshot extends SnapshotReader {
    * @param from the peer that it was just copied from; null if this node saved it
    */
   SavedSnapshot(
-      Disk disk,
+      Snapshots snapshots,
       SnapshotFile file,
       @Nullable Namespace namespace,
       String self,
       @Nullable NodeId from) {
-    this.disk = disk;
+    this.snapshots = snapshots;
     this.file = file;
     this.namespace = namespace;
     this.self = self;
@@ -50,7 +52,7 @@ final class SavedSnapshot extends SnapshotReader {
   Namespace namespace() throws IOException {
     Namespace known = namespace;
     namespace = null;
-    return known != null ? known : SnapshotFile.read(disk, file.path()).namespace();
+    return known != null ? known : SnapshotFile.read(snapshots.disk(), file.path()).namespace();
   }
 
   @Nullable NodeId from() {
@@ -62,21 +64,25 @@ final class SavedSnapshot extends SnapshotReader {
     return file.meta();
   }
 
+  /** Without a URI, JRaft would halt the leader. So a missing file fails only the copy. */
   @Override
-  public @Nullable String generateURIForCopy() {
+  public String generateURIForCopy() {
     try {
       if (offer == null) {
-        offer = new ServedFile(disk.open(file.path(), Disk.Mode.READ), getPath());
+        offer =
+            new ServedFile(
+                snapshots.disk().open(file.path(), Disk.Mode.READ), getPath(), snapshots);
         readerId = FileService.getInstance().addReader(offer);
       }
-      return REMOTE_SNAPSHOT_URI_SCHEME + self + "/" + readerId;
     } catch (IOException e) {
-      return null;
+      readerId = NO_READER;
+      var unused = snapshots.verify();
     }
+    return REMOTE_SNAPSHOT_URI_SCHEME + self + "/" + readerId;
   }
 
   /** The file stays readable while it is open, even when a newer snapshot has replaced it. */
-  private record ServedFile(DiskFile file, String path) implements FileReader {
+  private record ServedFile(DiskFile file, String path, Snapshots snapshots) implements FileReader {
     @Override
     public String getPath() {
       return path;
@@ -87,6 +93,9 @@ final class SavedSnapshot extends SnapshotReader {
         throws IOException {
       if (!fileName.equals(FILE)) {
         throw new IOException("a snapshot has no file " + fileName);
+      }
+      if (offset == 0) {
+        var unused = snapshots.verify();
       }
       ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(maxBytes, 1 << 20));
       int n = file.read(bytes, offset);

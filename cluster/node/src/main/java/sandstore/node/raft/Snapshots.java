@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.Disk;
@@ -25,6 +27,9 @@ import sandstore.wire.error.ErrorText;
  * Keeps the newest snapshot. A replacement has this order: force the new file, rename it, force the
  * folder, delete the old file. Only then does JRaft compact the log. So there is always a complete
  * snapshot or a complete log.
+ *
+ * <p>A running node reads its snapshot only to send it. So it checks the file then, and {@link
+ * RaftMember} replaces a damaged one.
  */
 final class Snapshots implements SnapshotStorage {
   private static final String SUFFIX = ".snapshot";
@@ -37,6 +42,9 @@ final class Snapshots implements SnapshotStorage {
   private final Executor executor;
   private final String self;
   private final Listener listener;
+  private volatile BiConsumer<SnapshotFile, String> onDamage = (file, problem) -> {};
+  private volatile boolean damaged; // the newest
+  private long installations;
   private @Nullable SnapshotFile newest;
   private @Nullable Namespace loaded; // of the newest, until JRaft has asked for it
 
@@ -100,15 +108,53 @@ final class Snapshots implements SnapshotStorage {
     return disk;
   }
 
+  /** Sets the listener that gets each damaged snapshot once, with the problem. */
+  void onDamage(BiConsumer<SnapshotFile, String> damageListener) {
+    onDamage = damageListener;
+  }
+
+  /** Whether {@link #verify} has found damage in the newest snapshot. */
+  boolean isDamaged() {
+    return damaged;
+  }
+
+  /** Reads the newest snapshot on another thread, to find damage. */
+  CompletableFuture<Void> verify() {
+    return CompletableFuture.runAsync(this::verifyNow, executor);
+  }
+
+  private void verifyNow() {
+    SnapshotFile file;
+    long before;
+    synchronized (this) {
+      file = newest;
+      before = installations;
+    }
+    if (file == null || damaged) {
+      return;
+    }
+    String problem = file.findDamage(disk);
+    synchronized (this) {
+      if (problem != null && !damaged && installations == before) {
+        damaged = true;
+        onDamage.accept(file, problem);
+      }
+    }
+  }
+
   /** Writes a temporary file for {@link #install}. */
   SnapshotFile write(SnapshotMeta meta, Namespace namespace) throws IOException {
     return SnapshotFile.write(disk, folder.resolve(SAVING), meta, namespace);
   }
 
-  /** Keeps the newer of this snapshot and the current one, and returns it. Durable on return. */
+  /**
+   * Keeps the newer of this snapshot and the current one, and returns it. The same index replaces
+   * only a damaged one. Durable on return.
+   */
   synchronized SnapshotFile install(SnapshotFile written) throws IOException {
     SnapshotFile old = newest;
-    if (old != null && old.index() >= written.index()) {
+    if (old != null
+        && (old.index() > written.index() || (old.index() == written.index() && !damaged))) {
       disk.delete(written.path());
       return old;
     }
@@ -117,6 +163,8 @@ final class Snapshots implements SnapshotStorage {
     disk.forceFolder(folder);
     SnapshotFile installed = written.at(path);
     newest = installed;
+    damaged = false;
+    installations++;
     loaded = null;
     deleteAllBut(path);
     return installed;
@@ -168,12 +216,12 @@ final class Snapshots implements SnapshotStorage {
     SnapshotFile n = newest;
     Namespace namespace = loaded;
     loaded = null;
-    return n == null ? null : new SavedSnapshot(disk, n, namespace, self, null);
+    return n == null ? null : new SavedSnapshot(this, n, namespace, self, null);
   }
 
   /** Returns the reader for a snapshot that was just copied. */
   SavedSnapshot reader(SnapshotFile file, Namespace namespace, @Nullable NodeId from) {
-    return new SavedSnapshot(disk, file, namespace, self, from);
+    return new SavedSnapshot(this, file, namespace, self, from);
   }
 
   @Override

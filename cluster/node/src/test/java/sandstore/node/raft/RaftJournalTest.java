@@ -9,8 +9,10 @@ import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.NodeLocks;
 import com.google.common.collect.MoreCollectors;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,6 +20,9 @@ import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import sandstore.node.disk.SystemDisk;
 import sandstore.node.journal.Journal.Outcome;
 import sandstore.node.journal.Journal.Reading;
 import sandstore.proto.ConfigureRequest.Step;
@@ -226,6 +231,38 @@ class RaftJournalTest {
     group.start(NodeId.of(3));
     group.awaitAgreement();
     assertThat(group.member(3).events(Event.KindCase.SNAPSHOT_INSTALLED)).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}, with later entries: {1}")
+  @CsvSource({"flipped, true", "cut, false", "missing, false"})
+  void aLeaderReplacesItsDamagedSnapshot(String damage, boolean laterEntries) throws IOException {
+    start(3);
+    group.stop(NodeId.of(3));
+    group.member(1).journal.elect();
+    Group.Member leader = group.awaitLeader();
+    long session = Group.openSession(leader);
+    for (int i = 1; i <= 2; i++) {
+      Group.make(leader, session, i);
+      leader.journal.snapshot().join();
+    }
+    await().until(() -> leader.state().getFirstIndex() > 2);
+    if (laterEntries) {
+      Group.make(leader, session, 3);
+    }
+    Path snapshots = group.settings(leader.id).folder().resolve("raft/snapshots");
+    Path file = snapshots.resolve(new SystemDisk().list(snapshots).get(0));
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length / 2] ^= 1;
+    switch (damage) {
+      case "flipped" -> Files.write(file, bytes);
+      case "cut" -> Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
+      default -> Files.delete(file);
+    }
+
+    group.start(NodeId.of(3));
+    group.awaitAgreement();
+    assertThat(leader.events(Event.KindCase.SNAPSHOT_DAMAGED)).hasSize(1);
+    assertThat(group.members()).noneMatch(member -> member.fatal.get());
   }
 
   @Test

@@ -81,6 +81,9 @@ public final class EventSentence {
           fillTemplate("{self} compacted its log, which now begins at entry {first}");
       case SNAPSHOT_SAVED ->
           fillTemplate("{self} saved a snapshot up to entry {index}, {bytes:byte}");
+      case SNAPSHOT_DAMAGED ->
+          fillTemplate(
+              "the snapshot of {self} up to entry {index} is damaged ({problem}); it saves a new one");
       case SNAPSHOT_INSTALLED ->
           fillTemplate("{self} installed a snapshot up to entry {index} from {from}");
       case CONFIGURATION_CHANGED ->

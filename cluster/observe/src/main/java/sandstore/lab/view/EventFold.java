@@ -48,7 +48,7 @@ public final class EventFold {
       case REPLICATOR_MOVED -> RaftEventCases.replicatorMoved(node, e);
 
       case ENTRIES_APPENDED -> LogEventCases.entriesAppended(node, e);
-      case ENTRIES_TRUNCATED -> LogEventCases.entriesTruncated(node, e);
+      case ENTRIES_TRUNCATED -> LogEventCases.entriesTruncated(view, node, e);
       case COMMIT_ADVANCED -> node.commitIndex = e.getCommitAdvanced().getTo();
       case APPLIED -> LogEventCases.applied(node, e);
       case LOG_COMPACTED -> LogEventCases.logCompacted(node, e);
@@ -93,7 +93,7 @@ public final class EventFold {
       // The view has no sessions and no member table.
       case SESSION_OPENED, SESSION_EXPIRED, MEMBER_REGISTERED, MEMBER_ADMITTED, MEMBER_RETIRED -> {}
       // Later events report the effects.
-      case NODE_STALLED, DISK_FAILED, POWER_LOST, BYTES_FLIPPED -> {}
+      case NODE_STALLED, DISK_FAILED, SNAPSHOT_DAMAGED, POWER_LOST, BYTES_FLIPPED -> {}
       // Only the lab and its client report these.
       case NODE_SPAWNED, NODE_EXITED, NODE_PAUSED, NODE_RESUMED, NODE_LEFT -> {}
       case FAULT_SET, FAULT_CLEARED, INVARIANT_JUDGED -> {}

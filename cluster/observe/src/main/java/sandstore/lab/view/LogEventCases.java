@@ -18,8 +18,11 @@ final class LogEventCases {
     node.lastIndex = added.getLast();
   }
 
-  static void entriesTruncated(NodeDraft node, Event event) {
+  static void entriesTruncated(ViewDraft view, NodeDraft node, Event event) {
     long first = event.getEntriesTruncated().getFirst();
+    if (first <= node.appliedIndex) {
+      view.repair = view.repair.rewoundTo(first - 1);
+    }
     node.lastIndex = Math.min(node.lastIndex, first - 1);
     node.firstIndex = Math.min(node.firstIndex, first);
     node.terms = LogTerms.before(node.terms, first);

@@ -138,6 +138,12 @@ public record RepairState(
     return new RepairState(works, orphans, TreePSet.from(nodes), still, index, awaited);
   }
 
+  /** Accepts reports about draining from this index on, because later entries were undone. */
+  RepairState rewoundTo(long index) {
+    return new RepairState(
+        works, orphans, draining, drained, Math.min(index, drainingIndex), awaited);
+  }
+
   RepairState withDrained(NodeId node) {
     return new RepairState(works, orphans, draining, drained.plus(node), drainingIndex, awaited);
   }

@@ -57,7 +57,13 @@ public final class EventList {
   public static Ink ink(Event e) {
     return switch (e.getKindCase()) {
       case INVARIANT_JUDGED -> e.getInvariantJudged().getBroken() ? Ink.BAD : Ink.GOOD;
-      case NODE_EXITED, DISK_FAILED, QUARANTINED, REPLICA_CORRUPT, OPERATION_UNKNOWN -> Ink.BAD;
+      case NODE_EXITED,
+          DISK_FAILED,
+          SNAPSHOT_DAMAGED,
+          QUARANTINED,
+          REPLICA_CORRUPT,
+          OPERATION_UNKNOWN ->
+          Ink.BAD;
       case ENTRIES_TRUNCATED,
           FAULT_SET,
           NODE_PAUSED,
