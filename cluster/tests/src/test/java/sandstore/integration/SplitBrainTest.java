@@ -9,13 +9,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.client.Call;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.CommandResult;
+import sandstore.proto.BeginRequest;
+import sandstore.proto.SetDraining;
+import sandstore.wire.NodeId;
 
 /** The same partition on primary and backups without consensus: an acknowledged write is lost. */
 final class SplitBrainTest {
+  private static final String CHUNKS = "nodes[0].chunks + nodes[1].chunks + nodes[2].chunks";
+
   @TempDir Path folder;
 
   @Test
@@ -47,6 +54,70 @@ final class SplitBrainTest {
       assertThat(Files.readString(lab.path("THEIRS"))).isEqualTo("theirs");
       ViewIsTrue.at("healed", lab);
       listening.close();
+    }
+  }
+
+  @Test
+  void olderFilesSurviveWhatTheLosingSideDid() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up replicated --pace slow --replicas 1; wait leader == 'node1' within 30s");
+      lab.awaitHeartbeats();
+      lab.ok("sample 1MiB old; mkdir /c; mkdir /v; policy /v --versions 1");
+      List<String> paths = List.of("/removed", "/replaced", "/c/converted", "/v/dropped", "/moved");
+      for (String path : paths) {
+        lab.ok("put old " + path + " --chunk-size 64KiB");
+      }
+      lab.ok("put --text copies /copies --copies 3");
+      lab.ok("partition node1,node2 | node3; wait leaders.size() == 2 within 30s");
+      lab.ok("rm /removed --at node1; rm /copies --at node1; put --text new /replaced --at node1");
+      lab.ok("policy /c --compress --convert --at node1");
+      lab.ok("put --text second /v/dropped --at node1; put --text third /v/dropped --at node1");
+      drainNode2AtNode1(lab);
+      lab.ok("restart node2"); // its replay must delete nothing either
+
+      lab.ok("heal; wait leaders.size() == 1 && leader == 'node3' within 30s");
+      requireOldBytes(lab, paths);
+      lab.ok("get /copies copy --from node1; get /copies copy --from node2");
+
+      await("the chunks of the losing side are collected")
+          .untilAsserted(
+              () -> lab.ok("gc now --older 1ms; wait " + CHUNKS + " == 5 * 16 + 3 within 1s"));
+      requireOldBytes(lab, paths);
+      lab.ok("wait draining.size() == 0 within 30s");
+    }
+  }
+
+  /** Moves the replicas of node2, so that they are excess replicas for the side of node1. */
+  private static void drainNode2AtNode1(TestLab lab) {
+    NodeId primary = NodeId.of(1);
+    var calls = lab.cluster().calls();
+    var drain = SetDraining.newBuilder().setNode("node2").setOn(true);
+    var unused = calls.startRepair(primary, BeginRequest.newBuilder().setDraining(drain).build());
+    lab.ok("wait 'node2' in drained within 30s");
+    unused =
+        calls.startRepair(
+            primary, BeginRequest.newBuilder().setDraining(drain.setOn(false)).build());
+    Call there = new Call(Optional.of(primary), Duration.ofSeconds(30), false);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        lab.cluster()
+                            .client()
+                            .manifest("/moved", there)
+                            .getManifest()
+                            .getChunksList())
+                    .allMatch(chunk -> chunk.getReplicasCount() == 1));
+    unused =
+        calls.startRepair(
+            primary,
+            BeginRequest.newBuilder().setDraining(drain.setNode("node3").setOn(true)).build());
+  }
+
+  private static void requireOldBytes(TestLab lab, List<String> paths) {
+    for (String path : paths) {
+      lab.ok("get " + path + " copy");
+      assertThat(lab.path("copy")).as(path).hasSameBinaryContentAs(lab.path("old"));
     }
   }
 

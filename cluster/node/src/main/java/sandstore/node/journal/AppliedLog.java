@@ -1,5 +1,6 @@
 package sandstore.node.journal;
 
+import com.google.common.collect.Sets;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import sandstore.node.metadata.Namespace;
 import sandstore.proto.Operation;
+import sandstore.wire.NodeId;
 
 /**
  * A log, and the namespace that results from its applied prefix. The log is never compacted: after
@@ -20,7 +22,7 @@ final class AppliedLog implements Closeable {
 
   private final RecordLog log;
   private final JournalEvents events;
-  private final Consumer<Namespace.Effect> effects;
+  private final RevocableEffects effects;
   private Namespace namespace;
 
   /** Replays the whole log. */
@@ -28,8 +30,8 @@ final class AppliedLog implements Closeable {
       throws IOException {
     this.log = log;
     this.events = events;
-    this.effects = effects;
-    this.namespace = NamespaceReplay.of(log, null, effects);
+    this.effects = new RevocableEffects(effects, log.lastIndex());
+    this.namespace = NamespaceReplay.of(log, null, this.effects);
     if (applied() > 0) {
       events.applied(namespace);
     }
@@ -37,6 +39,10 @@ final class AppliedLog implements Closeable {
 
   RecordLog log() {
     return log;
+  }
+
+  RevocableEffects effects() {
+    return effects;
   }
 
   Namespace namespace() {
@@ -89,12 +95,17 @@ final class AppliedLog implements Closeable {
     }
     events.truncated(first, lastIndex(), log.terms(first, lastIndex()), operations);
     log.truncateSuffix(lastKept);
+    effects.discardAfter(lastKept);
     if (applied() <= lastKept) {
       return;
     }
     Namespace rebuilt = Namespace.EMPTY;
     for (long i = 1; i <= lastKept; i++) {
       rebuilt = rebuilt.apply(operation(read(i)), i).next(); // its effects have already run
+    }
+    for (NodeId node : Sets.symmetricDifference(namespace.draining(), rebuilt.draining())) {
+      effects.accept(
+          new Namespace.Effect.Draining(node, rebuilt.draining().contains(node), lastKept));
     }
     namespace = rebuilt;
     events.applied(namespace);

@@ -75,6 +75,14 @@ public interface Journal extends AutoCloseable {
     return leads();
   }
 
+  /**
+   * Whether a later leader may discard an applied entry that changed the replicas of a chunk. Then
+   * an unlisted replica may be listed again, and must stay.
+   */
+  default boolean mayUndoMoves() {
+    return false;
+  }
+
   /** Fills in role, term, vote, log indexes, state hash, voters and replicators. */
   void describe(NodeState.Builder state);
 

@@ -40,7 +40,8 @@ import sandstore.wire.transport.DaemonThreads;
  * <p>Crashes lose no acknowledged write, but partitions do. Each side believes that the other is
  * down, and both acknowledge writes. Afterwards, the writes of one side are discarded. Reads can be
  * stale too, because every node that believes it is the primary answers them. This topology exists
- * to show these problems, which {@code raft} solves.
+ * to show these problems, which {@code raft} solves. Older files survive, because {@link
+ * RevocableEffects} keeps their chunks.
  *
  * <p>A backup applies an entry as soon as it is forced, before the acknowledgement. So a new
  * primary answers reads only when all in-sync replicas have its whole log. Otherwise a client could
@@ -99,6 +100,7 @@ public final class PrimaryBackupJournal implements Journal {
     }
     try {
       readHeartbeats();
+      replica().log().effects().stableUpTo(replica().stableIndex());
       if (leading != null) {
         leading.checkBackups();
         leading.advance();
@@ -264,6 +266,11 @@ public final class PrimaryBackupJournal implements Journal {
   @Override
   public synchronized boolean leads() {
     return leading != null;
+  }
+
+  @Override
+  public synchronized boolean mayUndoMoves() {
+    return replica().log().effects().mayUndoMoves();
   }
 
   @Override

@@ -109,6 +109,25 @@ final class ReplicaState implements Closeable {
     return HeartbeatState.of(heartbeat);
   }
 
+  /**
+   * An index up to which every node has this node's log, as their heartbeats show; 0 if unknown.
+   * Only heartbeats of this view count: a node in another view may still discard its entries.
+   */
+  long stableIndex() {
+    long stable = log.lastIndex();
+    for (NodeId peer : others()) {
+      HeartbeatRequest heartbeat = membership.lastOf(peer);
+      if (heartbeat == null || heartbeat.getStanding().getView() != view()) {
+        return 0;
+      }
+      HeartbeatState state = HeartbeatState.of(heartbeat);
+      long common = Math.min(state.lastIndex(), log.lastIndex());
+      // One primary wrote all entries of a view, so both logs begin as its log does.
+      stable = Math.min(stable, log.view(common) == state.lastView() ? common : 0);
+    }
+    return stable;
+  }
+
   /** Records that a view exists, so that this node does not reuse its number. */
   void observeView(long view) {
     highestSeen = Math.max(highestSeen, view);

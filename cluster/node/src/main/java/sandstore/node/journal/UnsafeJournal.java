@@ -89,6 +89,11 @@ public final class UnsafeJournal implements Journal {
   }
 
   @Override
+  public boolean mayUndoMoves() {
+    return journal.mayUndoMoves();
+  }
+
+  @Override
   public void describe(NodeState.Builder state) {
     journal.describe(state);
   }

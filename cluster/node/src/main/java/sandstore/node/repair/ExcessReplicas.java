@@ -73,6 +73,9 @@ final class ExcessReplicas {
       }
     }
     extras.removeIf(extra -> copies.contains(extra.chunk().name().toKey()));
+    if (journal.mayUndoMoves()) {
+      extras.removeIf(extra -> !extra.listed());
+    }
     if (extras.isEmpty()) {
       return;
     }

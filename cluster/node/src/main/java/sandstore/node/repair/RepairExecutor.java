@@ -42,7 +42,7 @@ public record RepairExecutor(
    * namespace must be at least as new as the leader's was.
    *
    * @throws DefiniteFailure {@code STALE_FENCE}; {@code TIMEOUT} if this node has not applied
-   *     enough entries
+   *     enough entries, or {@link Journal#mayUndoMoves}
    */
   public DropResponse drop(DropRequest request) {
     FencingIndex.Point fence = FencingIndex.Point.of(request.getFence());
@@ -54,6 +54,11 @@ public record RepairExecutor(
     if (Long.compareUnsigned(now.appliedIndex(), leaderIndex) < 0) {
       throw new DefiniteFailure(
           Failure.Code.TIMEOUT, self + " has not yet applied entry " + leaderIndex);
+    }
+    if (journal.mayUndoMoves()) {
+      throw new DefiniteFailure(
+          Failure.Code.TIMEOUT,
+          self + " keeps its replicas until all nodes know where they have moved");
     }
     Set<ChunkKey> excess = new LinkedHashSet<>();
     for (ChunkId id : request.getIdsList()) {

@@ -61,7 +61,7 @@ public final class ReplicaDifferences {
       case REPLICA_REPAIRED -> compareAgain(ChunkKey.of(event.getReplicaRepaired().getId()));
       case CHUNK_TRASHED -> removed(ChunkKey.of(event.getChunkTrashed().getId()));
       case REPLICA_CORRUPT -> damaged(ChunkKey.of(event.getReplicaCorrupt().getId()));
-      case SNAPSHOT_INSTALLED -> allUnknown.set(true);
+      case SNAPSHOT_INSTALLED, ENTRIES_TRUNCATED -> allUnknown.set(true);
       default -> {}
     }
   }
@@ -78,8 +78,8 @@ public final class ReplicaDifferences {
   }
 
   /**
-   * Returns whether all chunks must be compared, because the node has just started or has installed
-   * a snapshot. The next call returns false.
+   * Returns whether all chunks must be compared, because the node has just started, has discarded
+   * entries, or has installed a snapshot. The next call returns false.
    */
   boolean takeAllUnknown() {
     return allUnknown.getAndSet(false);

@@ -25,6 +25,7 @@ import sandstore.proto.Collect;
       "An entry in the log marks them. When a node applies it, it moves them to its trash, and",
       "deletes them a minute later; sooner if the trash exceeds 256 MiB or the disk is full.",
       "The leader also starts this every ten minutes.",
+      "On replicated, the chunks stay until every node has the entry.",
       "",
       "  gc now",
       "  gc now --older 5s"
