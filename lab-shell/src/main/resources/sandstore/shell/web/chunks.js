@@ -8,11 +8,12 @@ const COPIES = {
 
 function drawChunks(view) {
   const nodes = nodesOf(view);
-  const {files, chunks, underReplicated} = view.cluster;
+  const {files, chunks, underReplicated, safety} = view.cluster;
   const rows = Object.values(view.chunks ?? {}).sort((a, b) => a.old - b.old || a.margin - b.margin || a.file.localeCompare(b.file) || a.first - b.first);
   return [
     h('p', {}, files === undefined ? 'The number of files is not known now.' : [count(files, 'file'),
       chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} with too few copies by the leader’s count`]),
+    safety && h('ul', {}, safety.map(line => h('li', {}, line))),
     scrolling('Chunks', h('table', {class: 'grid'},
       h('tr', {}, ['file', 'chunk'].map(name => h('th', {scope: 'col'}, name)),
         nodes.map(node => nodeHeading(node, count(node.chunks, 'chunk'), bytes(node.chunkBytes))), h('th', {scope: 'col'}, 'live copies')),

@@ -3,6 +3,7 @@ package sandstore.node.metadata;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
@@ -89,6 +90,11 @@ public final class ReplicaCounts {
       sum += of.test(group.list()) ? group.chunks() : 0;
     }
     return sum;
+  }
+
+  /** Passes each list to the action, with the number of its chunks. */
+  public void forEach(ObjLongConsumer<ReplicaList> action) {
+    groups.values().forEach(group -> action.accept(group.list(), group.chunks()));
   }
 
   /** Chunks of which a node has a listed copy or fragment. */

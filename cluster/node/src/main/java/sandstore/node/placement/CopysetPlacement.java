@@ -8,7 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.PlacementName;
 
 /**
@@ -39,7 +41,8 @@ public final class CopysetPlacement implements PlacementPolicy {
 
   /**
    * Picks the set with the most existing replicas, then with the most preferred nodes. {@link
-   * SpreadPlacement} adds any nodes that are still missing.
+   * SpreadPlacement} adds any nodes that are still missing. It chooses all nodes if the set would
+   * survive fewer zone failures.
    */
   @Override
   public List<NodeId> choose(PlacementRequest request) {
@@ -57,7 +60,19 @@ public final class CopysetPlacement implements PlacementPolicy {
     var chosen = preferred.stream().filter(best::contains).limit(request.missing()).toList();
     List<NodeId> all = new ArrayList<>(chosen);
     all.addAll(new SpreadPlacement().choose(request.after(chosen)));
-    return List.copyOf(all);
+    List<NodeId> spread = new SpreadPlacement().choose(request);
+    return survivesLess(request.after(all), request.after(spread)) ? spread : List.copyOf(all);
+  }
+
+  /** A request does not say how many nodes a read needs, so this compares every number. */
+  private static boolean survivesLess(PlacementRequest one, PlacementRequest other) {
+    List<String> zones = one.keptZones();
+    List<String> otherZones = other.keptZones();
+    return IntStream.rangeClosed(1, zones.size())
+        .anyMatch(
+            needed ->
+                FaultTolerance.of(zones, needed).zones()
+                    < FaultTolerance.of(otherZones, needed).zones());
   }
 
   private Set<Set<NodeId>> cached(PlacementRequest request) {

@@ -4,9 +4,12 @@ package sandstore.node.placement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import sandstore.wire.NodeId;
 
 /**
@@ -41,12 +44,19 @@ public record PlacementGroup(int number) {
 
   /**
    * Orders the chosen nodes by fragment. It sorts and rotates them, so the parities spread evenly.
+   * The zones take turns, because a chunk that is too small to code gets copies on the first nodes.
    * Nodes to avoid come last, because a read needs only the data.
    */
-  public List<NodeId> byFragment(List<NodeId> chosen, Set<NodeId> avoid) {
+  public List<NodeId> byFragment(
+      List<NodeId> chosen, Function<NodeId, String> zoneOf, Set<NodeId> avoid) {
     List<NodeId> nodes = new ArrayList<>(new TreeSet<>(chosen));
     Collections.rotate(nodes, number);
-    nodes.sort(Comparator.comparing(avoid::contains));
+    Map<String, Integer> inZone = new HashMap<>();
+    Map<NodeId, Integer> turn = new HashMap<>();
+    nodes.forEach(node -> turn.put(node, inZone.merge(zoneOf.apply(node), 1, Integer::sum)));
+    nodes.sort(
+        Comparator.<NodeId, Boolean>comparing(avoid::contains)
+            .thenComparingInt(node -> turn.getOrDefault(node, 0)));
     return nodes;
   }
 }

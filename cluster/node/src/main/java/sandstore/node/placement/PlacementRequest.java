@@ -37,6 +37,14 @@ public record PlacementRequest(
     return new PlacementRequest(upload, index, replicas, List.of(), members, avoid);
   }
 
+  /** The zone of each node that has the chunk. */
+  List<String> keptZones() {
+    return members.stream()
+        .filter(c -> kept.contains(c.node()))
+        .map(PlacementCandidate::zone)
+        .toList();
+  }
+
   /** Copies to be added. */
   int missing() {
     return Math.max(0, replicas - kept.size());

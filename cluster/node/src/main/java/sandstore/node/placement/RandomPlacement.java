@@ -18,6 +18,11 @@ public final class RandomPlacement implements PlacementPolicy {
   }
 
   @Override
+  public boolean usesZones() {
+    return false;
+  }
+
+  @Override
   public List<NodeId> choose(PlacementRequest request) {
     return request.choice().stream()
         .limit(request.missing())

@@ -23,9 +23,7 @@ public final class SpreadPlacement implements PlacementPolicy {
   public List<NodeId> choose(PlacementRequest request) {
     List<PlacementCandidate> left = new ArrayList<>(request.choice());
     Map<String, Integer> inZone = new HashMap<>();
-    request.members().stream()
-        .filter(c -> request.kept().contains(c.node()))
-        .forEach(c -> inZone.merge(c.zone(), 1, Integer::sum));
+    request.keptZones().forEach(zone -> inZone.merge(zone, 1, Integer::sum));
     List<NodeId> chosen = new ArrayList<>();
     while (chosen.size() < request.missing() && !left.isEmpty()) {
       PlacementCandidate best = next(left, inZone, request);

@@ -3,10 +3,8 @@ package sandstore.node.repair;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.ReplicaList;
-import sandstore.node.placement.UnderReplication;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -18,7 +16,7 @@ import sandstore.wire.chunk.ChunkKey;
 final class ChunkSurvey {
   private ChunkSurvey() {}
 
-  /** How many chunks have too few or too many listed replicas that count. */
+  /** How many chunks have too few or too many listed replicas that count, or too few zones. */
   static long needingRepair(Namespace namespace, NodeAvailability now) {
     return namespace.replicaCounts().chunks(now::needsRepair);
   }
@@ -61,27 +59,5 @@ final class ChunkSurvey {
         queue.add(chunk, planner.margin());
       }
     }
-  }
-
-  /**
-   * How many chunks have fewer replicas than wanted at this moment. Replicas on nodes that are away
-   * and faulty replicas do not count.
-   */
-  static long underReplicated(
-      Namespace namespace, ReportedReplicas reported, Set<NodeId> alive, int defaultCopies) {
-    long count = UnderReplication.count(namespace, alive, defaultCopies);
-    for (ChunkKey key : reported.faulty()) {
-      var chunk = namespace.chunk(key.toProto());
-      if (chunk != null) {
-        int wanted = chunk.redundancy().nodes(defaultCopies);
-        long listed = ReplicaList.of(chunk).count(alive::contains);
-        long faulty =
-            reported.of(key).faulty().stream()
-                .filter(n -> alive.contains(n) && chunk.replicas().contains(n))
-                .count();
-        count += listed >= wanted && listed - faulty < wanted ? 1 : 0;
-      }
-    }
-    return count;
   }
 }

@@ -24,15 +24,16 @@ final class DrainProgress {
     this.reporter = reporter;
   }
 
-  /** How many chunks would have too few replicas without this node. */
-  private static long chunksLeft(Namespace namespace, NodeId node, NodeAvailability now) {
+  /** How many chunks would have too few replicas or zones without this node. */
+  static long chunksLeft(Namespace namespace, NodeId node, NodeAvailability now) {
     return namespace
         .replicaCounts()
         .chunks(
             list ->
                 list.has(node)
                     && (list.redundancy().isCoded()
-                        || list.count(now::counts) < now.wanted(list.redundancy())));
+                        || list.count(now::counts) < Math.max(1, now.wanted(list.redundancy()))
+                        || now.zoneGoal().dependsOn(list, node, now::counts)));
   }
 
   /** How many fragments on a node could not move, because no live node is without one. */

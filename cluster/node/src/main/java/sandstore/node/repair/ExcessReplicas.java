@@ -4,14 +4,18 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.PlacedChunk;
+import sandstore.node.metadata.ReplicaList;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.DropRequest;
@@ -20,7 +24,8 @@ import sandstore.wire.chunk.ChunkKey;
 
 /**
  * Deletes replicas that are too many. Before it deletes one, it asks the other nodes. It deletes
- * the replica only if the wanted number of others are sound. Runs on the repair thread.
+ * the replica only if the wanted number of others are sound, and are in enough zones. Runs on the
+ * repair thread.
  */
 final class ExcessReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(ExcessReplicas.class);
@@ -62,7 +67,9 @@ final class ExcessReplicas {
     List<Extra> extras = new ArrayList<>();
     removable.forEach(
         (chunk, node) -> extras.add(new Extra(chunk, chunk.name().toKey(), node, true)));
-    for (Map.Entry<ChunkKey, NodeId> unlisted : reported.unlisted()) {
+    var reports = new ArrayList<>(reported.unlisted());
+    Collections.shuffle(reports); // or replicas that must stay could fill every round
+    for (Map.Entry<ChunkKey, NodeId> unlisted : reports) {
       NodeId node = unlisted.getValue();
       PlacedChunk chunk = now.namespace().chunk(unlisted.getKey().toProto());
       if (chunk == null || chunk.lists(node, unlisted.getKey())) {
@@ -123,15 +130,18 @@ final class ExcessReplicas {
     for (Extra extra : extras) {
       ChunkId id = extra.chunk().name().toProto();
       int replicas = now.cluster().replicas(extra.chunk().redundancy());
-      long others =
-          sound.get(id).stream()
-              .filter(node -> !extra.listed() || !node.equals(extra.node()))
-              .count();
-      if (others >= replicas && extra.listed()) {
+      Set<NodeId> others = new HashSet<>(sound.get(id));
+      if (extra.listed()) {
+        others.remove(extra.node());
+      }
+      if (!areEnough(extra.chunk(), others, now.cluster())) {
+        continue;
+      }
+      if (extra.listed()) {
         all.add(
             LeaderTerm.propose(
                 journal, RunningCopies.without(extra.chunk(), extra.node(), replicas)));
-      } else if (others >= replicas) {
+      } else {
         unlisted.put(extra.node(), extra.key().toProto());
       }
     }
@@ -139,6 +149,12 @@ final class ExcessReplicas {
         .asMap()
         .forEach((node, ids) -> all.add(dropUnlisted(node, ids, now.fence(), reported)));
     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
+  }
+
+  /** Whether a chunk needs no replicas but those on these listed nodes. */
+  static boolean areEnough(PlacedChunk chunk, Set<NodeId> sound, NodeAvailability cluster) {
+    return sound.size() >= cluster.replicas(chunk.redundancy())
+        && !cluster.zoneGoal().isMissed(ReplicaList.of(chunk), sound::contains);
   }
 
   private CompletableFuture<?> dropUnlisted(

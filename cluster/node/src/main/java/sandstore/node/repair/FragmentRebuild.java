@@ -103,7 +103,7 @@ final class FragmentRebuild {
     String name = "chunk " + ChunkKey.of(chunk.getId());
     return readable < code.data()
         ? new DefiniteFailure(
-            Failure.Code.UNREACHABLE,
+            Failure.Code.INSUFFICIENT_REPLICAS,
             name + " needs " + code.data() + " fragments, and " + readable + " can be read")
         : new DefiniteFailure(
             Failure.Code.CHUNK_CORRUPT,

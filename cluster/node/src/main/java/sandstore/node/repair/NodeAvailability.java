@@ -1,13 +1,18 @@
 package sandstore.node.repair;
 
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.ReplicaList;
 import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementPolicy;
+import sandstore.node.placement.ZoneGoal;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.Redundancy;
 
@@ -18,12 +23,32 @@ import sandstore.wire.chunk.Redundancy;
  * @param nodes all members; a node that is not a member counts as gone
  * @param avoid nodes that recently failed to store a copy
  * @param placement chooses the nodes for new replicas
+ * @param zoneGoal for the nodes whose replicas count
  */
 record NodeAvailability(
     int replicas,
     SortedMap<NodeId, NodeStatus> nodes,
     Set<NodeId> avoid,
-    PlacementPolicy placement) {
+    PlacementPolicy placement,
+    ZoneGoal zoneGoal) {
+
+  NodeAvailability(
+      int replicas,
+      SortedMap<NodeId, NodeStatus> nodes,
+      Set<NodeId> avoid,
+      PlacementPolicy placement) {
+    this(
+        replicas,
+        nodes,
+        avoid,
+        placement,
+        new ZoneGoal(zones(nodes), node -> counts(nodes.get(node)), replicas, placement));
+  }
+
+  private static Map<NodeId, String> zones(Map<NodeId, NodeStatus> nodes) {
+    return Maps.transformValues(nodes, NodeStatus::zone);
+  }
+
   enum Presence {
     /** The node is alive. */
     HERE,
@@ -53,7 +78,10 @@ record NodeAvailability(
 
   /** Whether a sound replica on this node counts. */
   boolean counts(NodeId node) {
-    NodeStatus status = nodes.get(node);
+    return counts(nodes.get(node));
+  }
+
+  private static boolean counts(@Nullable NodeStatus status) {
     return status != null && status.presence() != Presence.GONE && !status.draining();
   }
 
@@ -70,6 +98,21 @@ record NodeAvailability(
     SortedMap<NodeId, NodeStatus> left = new TreeMap<>(nodes);
     left.keySet().removeAll(away());
     return new NodeAvailability(replicas, left, avoid, placement);
+  }
+
+  /** The same cluster, in which these nodes get no new replicas either. */
+  NodeAvailability avoiding(Set<NodeId> more) {
+    return new NodeAvailability(replicas, nodes, Sets.union(avoid, more), placement, zoneGoal);
+  }
+
+  /** How many of the given nodes are in the zone of this node. */
+  long inZoneOf(NodeId node, List<NodeId> among) {
+    return among.stream().filter(other -> zone(other).equals(zone(node))).count();
+  }
+
+  /** The members whose zone has at least so many of the given nodes. */
+  Set<NodeId> inZonesWith(long atLeast, List<NodeId> among) {
+    return Set.copyOf(Sets.filter(nodes.keySet(), node -> inZoneOf(node, among) >= atLeast));
   }
 
   String zone(NodeId node) {
@@ -103,10 +146,12 @@ record NodeAvailability(
     return isHere(node) && !isDraining(node) && !avoid.contains(node);
   }
 
-  /** Whether a chunk with sound replicas on these nodes has too few or too many of them. */
+  /** Whether a chunk with sound replicas on these nodes has too few, too many, or too few zones. */
   boolean needsRepair(ReplicaList list) {
     int counting = list.count(this::counts);
     int full = replicas(list.redundancy());
-    return counting > full || (counting < full && counting < wanted(list.redundancy()));
+    return counting > full
+        || (counting < full && counting < wanted(list.redundancy()))
+        || zoneGoal.isMissed(list, this::counts);
   }
 }

@@ -5,12 +5,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
+import sandstore.node.metadata.ReplicaList;
 import sandstore.wire.NodeId;
-import sandstore.wire.chunk.FaultTolerance;
 
 /**
  * Plans which replicas to move, so that all nodes store about the same number of bytes. A pure
@@ -79,12 +78,11 @@ final class RebalancePlan {
         .orElse(null);
   }
 
-  /** The zones that have a copy; for a coded chunk, the zones that it can lose. */
-  private long zonesAfter(PlacedChunk chunk, NodeId from, NodeId to) {
-    List<String> zones =
-        chunk.nodes().stream().map(node -> now.zone(node.equals(from) ? to : node)).toList();
-    return chunk.redundancy().isCoded()
-        ? FaultTolerance.of(zones, chunk.redundancy().data()).zones()
-        : Set.copyOf(zones).size();
+  /** How many zone failures the chunk survives after the move. */
+  private int zonesAfter(PlacedChunk chunk, NodeId from, NodeId to) {
+    List<NodeId> nodes = chunk.nodes().stream().map(node -> node.equals(from) ? to : node).toList();
+    return now.zoneGoal()
+        .tolerance(new ReplicaList(chunk.redundancy(), nodes), now::counts)
+        .zones();
   }
 }

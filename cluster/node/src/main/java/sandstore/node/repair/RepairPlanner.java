@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import sandstore.node.metadata.PlacedChunk;
+import sandstore.node.metadata.ReplicaList;
 import sandstore.node.placement.PlacementRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
@@ -19,6 +21,9 @@ import sandstore.wire.chunk.ChunkKey;
  * counts, the chunk needs no repair. If fewer count, it is copied from a live node. If more count,
  * one is removed.
  *
+ * <p>A chunk in too few zones first gets a copy in another zone. It then has one too many, and
+ * loses one in its fullest zone. So no step lowers what the chunk survives.
+ *
  * @param known what the nodes have reported about the chunk
  */
 record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvailability now) {
@@ -30,10 +35,21 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
         chunk.replicas().stream()
             .filter(n -> now.counts(n) && !known.faulty().contains(n))
             .toList();
+    if (counting.size() >= now.wanted(chunk.redundancy())
+        && now.zoneGoal().isMissed(ReplicaList.of(chunk), counting::contains)) {
+      return new RepairPlanner(chunk, known, now.avoiding(now.inZonesWith(1, counting)))
+          .copy(counting);
+    }
     if (counting.size() > now.replicas(chunk.redundancy())) {
       return new RepairAction.RemoveReplica(leastUseful(counting));
     }
     return counting.size() >= now.wanted(chunk.redundancy()) ? replaceFaulty() : copy(counting);
+  }
+
+  /** Like {@link #plan}, but chooses one of the failed targets only if there is no other. */
+  RepairAction planRetry(Set<NodeId> failedTargets) {
+    RepairAction elsewhere = new RepairPlanner(chunk, known, now.avoiding(failedTargets)).plan();
+    return elsewhere instanceof RepairAction.Copy ? elsewhere : plan();
   }
 
   /** How many more losses make the chunk unreadable. The fewer, the more urgent is the repair. */
@@ -71,6 +87,10 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
 
   private RepairAction copy(List<NodeId> counting) {
     if (sources().isEmpty()) {
+      Optional<NodeId> unlisted = unlistedNode();
+      if (unlisted.isPresent()) { // the node verifies its replica, and the leader lists it again
+        return new RepairAction.Copy(List.of(unlisted.get()), unlisted.get(), List.of());
+      }
       boolean allFaulty = known.faulty().containsAll(chunk.replicas());
       return allFaulty
           ? new RepairAction.Lost()
@@ -94,9 +114,13 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
    * Second is a node with an unlisted replica. Then the placement policy decides.
    */
   private Optional<NodeId> target(List<NodeId> counting) {
-    var unlisted =
-        now.nodes().keySet().stream().filter(n -> known.unlisted().contains(n) && now.canStore(n));
-    return faultyNode().or(unlisted::findFirst).or(() -> chooseByPolicy(counting));
+    return faultyNode().or(this::unlistedNode).or(() -> chooseByPolicy(counting));
+  }
+
+  private Optional<NodeId> unlistedNode() {
+    return now.nodes().keySet().stream()
+        .filter(n -> known.unlisted().contains(n) && now.canStore(n))
+        .findFirst();
   }
 
   private Optional<NodeId> chooseByPolicy(List<NodeId> counting) {
@@ -106,7 +130,7 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
         new PlacementRequest(
             key.upload(),
             key.index(),
-            now.replicas(chunk.redundancy()),
+            Math.max(now.replicas(chunk.redundancy()), counting.size() + 1),
             counting,
             candidates,
             now.avoid());

@@ -101,7 +101,7 @@ public final class RepairScheduler implements AutoCloseable {
     scrubber = new Scrubber(settings.node(), store, channels, journal, differences, reporter);
     repair = new ReplicationRepair(calls, journal, thread, reporter, this::requestTick);
     garbageCollector = new GarbageCollector(calls, journal);
-    replicationCount = new ReplicationCount(reporter, settings.replicas());
+    replicationCount = new ReplicationCount(reporter);
     graceTime = new GracePeriodReporter(reporter);
   }
 
@@ -148,7 +148,7 @@ public final class RepairScheduler implements AutoCloseable {
     Journal.Reading reading = journal.readLocal();
     Namespace namespace = reading.namespace();
     NodeAvailability cluster = snapshot(namespace, nowNanos);
-    replicationCount.tick(reading, membership.alive(), repair.reported(), nowNanos);
+    replicationCount.tick(reading, cluster, repair.reported(), repair.failed(), nowNanos);
     long leftNanos = absences.graceLeftNanos(nowNanos, graceNanos());
     graceTime.tick(namespace, cluster, leftNanos, nowNanos);
     FencingIndex.Point fence = repair.isIdle(namespace, cluster) ? null : LeaderTerm.fence(journal);

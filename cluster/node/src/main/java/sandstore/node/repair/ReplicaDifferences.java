@@ -157,11 +157,19 @@ public final class ReplicaDifferences {
   }
 
   synchronized List<ChunkKey> faulty(int atMost) {
-    return faulty.stream().limit(atMost).toList();
+    return nextPage(faulty, atMost);
   }
 
   synchronized List<ChunkKey> unlisted(int atMost) {
-    return unlisted.stream().limit(atMost).toList();
+    return nextPage(unlisted, atMost);
+  }
+
+  /** Moves the returned chunks to the end, so that chunks beyond repair cannot hide the others. */
+  private static List<ChunkKey> nextPage(Set<ChunkKey> chunks, int atMost) {
+    List<ChunkKey> page = chunks.stream().limit(atMost).toList();
+    page.forEach(chunks::remove);
+    chunks.addAll(page);
+    return page;
   }
 
   /** Unclaimed chunks whose upload has stored nothing for at least this time, sorted. */

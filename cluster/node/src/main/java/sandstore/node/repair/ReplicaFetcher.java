@@ -42,7 +42,8 @@ record ReplicaFetcher(NodeId self, ChunkStore store, Channels channels) {
    *
    * @param from the sources, tried in this order
    * @param beforeFinish throws if the copy is no longer wanted; called before it gets its name
-   * @throws DefiniteFailure the failure of the last source; nothing has changed here
+   * @throws DefiniteFailure CHUNK_CORRUPT or INSUFFICIENT_REPLICAS if the last source is wrong or
+   *     unreadable, or the failure of this node; nothing has changed here
    */
   FetchResponse fetch(ChunkRef chunk, List<NodeId> from, Runnable beforeFinish) {
     ChunkKey key = ChunkKey.of(chunk.getId());
@@ -96,7 +97,7 @@ record ReplicaFetcher(NodeId self, ChunkStore store, Channels channels) {
   private void copy(ChunkKey key, ChunkRef chunk, NodeId source, Runnable beforeFinish) {
     try (ChunkWriter writer = store.begin(key, chunk.getLength())) {
       Iterator<DataFrame> frames = read(chunk, source);
-      while (hasNext(frames)) {
+      while (hasNext(frames, source)) {
         DataFrame frame = frames.next();
         writer.write(frame.getOffset(), frame.getData().asReadOnlyByteBuffer(), frame.getCrc32C());
       }
@@ -117,15 +118,23 @@ record ReplicaFetcher(NodeId self, ChunkStore store, Channels channels) {
           .withDeadlineAfter(limitMillis(chunk.getLength()), TimeUnit.MILLISECONDS)
           .read(request.build());
     } catch (StatusRuntimeException e) {
-      throw Failures.fromStatus(e, false);
+      throw unreadable(source, e);
     }
   }
 
-  private static boolean hasNext(Iterator<DataFrame> frames) {
+  private static boolean hasNext(Iterator<DataFrame> frames, NodeId source) {
     try {
       return frames.hasNext();
     } catch (StatusRuntimeException e) {
-      throw Failures.fromStatus(e, true);
+      throw unreadable(source, e);
     }
+  }
+
+  /** With the source's own code, the leader would take its failure for one of this node. */
+  private static DefiniteFailure unreadable(NodeId source, StatusRuntimeException e) {
+    return new DefiniteFailure(
+        Failure.Code.INSUFFICIENT_REPLICAS,
+        "cannot read from " + source + ": " + Failures.fromStatus(e, true).getMessage(),
+        e);
   }
 }

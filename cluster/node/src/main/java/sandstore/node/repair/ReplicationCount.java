@@ -1,43 +1,58 @@
 package sandstore.node.repair;
 
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
+import sandstore.proto.RepairBlocked;
 import sandstore.proto.ReplicationCounted;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.FaultTolerance;
 
 /**
  * Reports how many chunks have too few replicas, as the leader sees it: after each change, and at
- * least once a second. Not thread-safe.
+ * least once a second. What repair cannot do also gets an event of its own. Not thread-safe.
  */
 final class ReplicationCount {
   private static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final List<Long> NOT_BLOCKED = List.of(0L, 0L, 0L);
 
   private final EventReporter reporter;
-  private final int replicas;
+
   private @Nullable ReplicationCounted last;
   private long reportedNanos;
+  private List<Long> blockedCounts = NOT_BLOCKED;
+  private List<Long> announcedCounts = NOT_BLOCKED;
+  private long blockedSinceNanos;
 
-  ReplicationCount(EventReporter reporter, int replicas) {
+  ReplicationCount(EventReporter reporter) {
     this.reporter = reporter;
-    this.replicas = replicas;
   }
 
-  void tick(Journal.Reading now, List<NodeId> alive, ReportedReplicas reported, long nowNanos) {
-    long count =
-        ChunkSurvey.underReplicated(now.namespace(), reported, Set.copyOf(alive), replicas);
-    ReplicationCounted counted =
+  void tick(
+      Journal.Reading now,
+      NodeAvailability cluster,
+      ReportedReplicas reported,
+      FailedCopies failed,
+      long nowNanos) {
+    ReplicaHealth health = new ReplicaHealth(now.namespace(), reported, cluster);
+    var alive = cluster.nodes().keySet().stream().filter(cluster::isHere);
+    ReplicationCounted.Builder count =
         ReplicationCounted.newBuilder()
             .setAppliedIndex(now.appliedIndex())
             .setFiles(now.namespace().files())
             .setChunks(now.namespace().chunks())
-            .setUnderReplicated(count)
-            .addAllBelievedAlive(alive.stream().map(NodeId::name).toList())
-            .build();
+            .setUnderReplicated(health.underReplicated())
+            .setBlocked(failed.describe(health.blocked()))
+            .addAllBelievedAlive(alive.map(NodeId::name).toList());
+    FaultTolerance tolerance = failed.hasUnreadable() ? FaultTolerance.LOST : health.tolerance();
+    if (!tolerance.equals(FaultTolerance.NOTHING_TO_LOSE)) {
+      count.getToleranceBuilder().setNodes(tolerance.nodes()).setZones(tolerance.zones());
+    }
+    ReplicationCounted counted = count.build();
+    announce(counted.getBlocked(), nowNanos);
     if (!counted.equals(last) || nowNanos - reportedNanos >= REPEAT_NANOS) {
       last = counted;
       reportedNanos = nowNanos;
@@ -45,7 +60,21 @@ final class ReplicationCount {
     }
   }
 
+  /** Reports new numbers when they have stayed the same for a second. */
+  private void announce(RepairBlocked blocked, long nowNanos) {
+    List<Long> counts = List.of(blocked.getNoSource(), blocked.getNoTarget(), blocked.getFailing());
+    if (!counts.equals(blockedCounts)) {
+      blockedCounts = counts;
+      blockedSinceNanos = nowNanos;
+    } else if (!counts.equals(announcedCounts) && nowNanos - blockedSinceNanos >= REPEAT_NANOS) {
+      announcedCounts = counts;
+      reporter.report(Event.newBuilder().setRepairBlocked(blocked));
+    }
+  }
+
   void clear() {
+    blockedCounts = NOT_BLOCKED;
+    announcedCounts = NOT_BLOCKED;
     last = null;
   }
 }

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -22,7 +23,9 @@ import sandstore.proto.Event;
 import sandstore.proto.RepairProgress;
 import sandstore.proto.Work;
 import sandstore.wire.NodeId;
+import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.error.Failures;
 import sandstore.wire.transport.TokenBucket;
 
 /**
@@ -54,6 +57,7 @@ final class ReplicationRepair {
   private final DrainProgress drainProgress;
   private final ReportedReplicas reported = new ReportedReplicas();
   private final RepairQueue queue = new RepairQueue();
+  private final FailedCopies failed = new FailedCopies();
   private final Deque<RebalancePlan.Move> moves = new ArrayDeque<>();
   private final Map<PlacedChunk, NodeId> removable = new LinkedHashMap<>();
   private final Map<NodeId, Long> avoidUntil = new HashMap<>();
@@ -91,6 +95,10 @@ final class ReplicationRepair {
     return reported;
   }
 
+  FailedCopies failed() {
+    return failed;
+  }
+
   /** Nodes that recently failed to store a copy. They get no new ones for a few seconds. */
   Set<NodeId> avoid(long nowNanos) {
     avoidUntil.values().removeIf(until -> nowNanos - until >= 0);
@@ -101,6 +109,7 @@ final class ReplicationRepair {
   void clear() {
     reported.clear();
     queue.clear();
+    failed.clear();
     moves.clear();
     removable.clear();
     lost.clear();
@@ -124,6 +133,7 @@ final class ReplicationRepair {
   /** Whether there is nothing to do, and nothing running. */
   boolean isIdle(Namespace namespace, NodeAvailability cluster) {
     return queue.size() == 0
+        && failed.size() == 0
         && moves.isEmpty()
         && copies.size() == 0
         && reported.isEmpty()
@@ -165,7 +175,8 @@ final class ReplicationRepair {
         break;
       }
       PlacedChunk chunk = now.namespace().chunk(next.name().toProto());
-      if (chunk == null || copies.contains(chunk.name().toKey())) {
+      ChunkKey key = next.name().toKey();
+      if (chunk == null || copies.contains(key) || failed.contains(key)) {
         continue;
       }
       RepairAction action = planner(chunk, now).plan();
@@ -184,8 +195,44 @@ final class ReplicationRepair {
     }
     postponed.forEach(chunk -> queue.add(chunk, planner(chunk, now).margin()));
     if (queue.size() == 0 && !rateReached) {
+      retry(failed.due(false, now.nowNanos()), now);
       startMoves(now);
+      if (moves.isEmpty()) {
+        retry(failed.due(true, now.nowNanos()), now);
+      }
     }
+  }
+
+  /** Tries failed copies again, on other nodes if there are any. */
+  private void retry(List<ChunkKey> due, Round now) {
+    int postponed = 0;
+    for (ChunkKey key : due) {
+      if (copies.size() >= COPIES || postponed >= COPIES) {
+        return;
+      }
+      if (copies.contains(key)) {
+        continue;
+      }
+      PlacedChunk chunk = now.namespace().chunk(key.toProto());
+      if (chunk == null) {
+        failed.remove(key);
+        continue;
+      }
+      RepairAction action = planner(chunk, now).planRetry(failed.targets(key));
+      if (action instanceof RepairAction.Copy copy) {
+        if (hasRoom(copy) && takeTokens(chunk, now)) {
+          copy(chunk, copy, now, repair);
+        } else {
+          postponed++;
+        }
+      } else if (!waitsForAvoidedNode(action, now.cluster())) {
+        failed.remove(key); // the next survey finds it, if it still needs repair
+      }
+    }
+  }
+
+  private static boolean waitsForAvoidedNode(RepairAction action, NodeAvailability cluster) {
+    return !cluster.avoid().isEmpty() && action instanceof RepairAction.Wait;
   }
 
   private RepairPlanner planner(PlacedChunk chunk, Round now) {
@@ -199,7 +246,7 @@ final class ReplicationRepair {
   private void note(PlacedChunk chunk, RepairAction action, NodeAvailability cluster) {
     if (action instanceof RepairAction.RemoveReplica thin) {
       removable.put(chunk, thin.drop());
-    } else if (action instanceof RepairAction.Wait && !cluster.avoid().isEmpty()) {
+    } else if (waitsForAvoidedNode(action, cluster)) {
       waiting++;
       waitingBytes += chunk.bytesOnNode();
     } else if (action instanceof RepairAction.Lost && lost.add(chunk.name().toKey())) {
@@ -220,7 +267,7 @@ final class ReplicationRepair {
   }
 
   private void copy(PlacedChunk chunk, RepairAction.Copy copy, Round now, TaskProgress progress) {
-    if (progress == repair) {
+    if (progress == repair && !failed.contains(chunk.name().toKey())) {
       Event.Builder event = Event.newBuilder();
       event
           .getRepairQueuedBuilder()
@@ -245,6 +292,10 @@ final class ReplicationRepair {
     NodeId to = copy.to();
     ChunkKey key = chunk.name().toKey();
     if (problem == null) {
+      if (failed.contains(key)) {
+        failed.remove(key);
+        progress.begin(System.nanoTime()); // the task may have ended without this chunk
+      }
       progress.done(chunk.bytesOnNode());
       reported.remove(key, to);
       if (copy.fragment() != 0) {
@@ -253,9 +304,18 @@ final class ReplicationRepair {
       }
       lost.remove(key);
     } else {
-      Throwable cause = problem instanceof CompletionException ? problem.getCause() : null;
-      progress.failed(to + ": " + (cause == null ? problem : cause).getMessage());
-      avoidUntil.put(to, System.nanoTime() + AVOID_NANOS);
+      Throwable cause =
+          problem instanceof CompletionException
+              ? Objects.requireNonNullElse(problem.getCause(), problem)
+              : problem;
+      StoreException failure = Failures.fromStatus(cause, true);
+      progress.failed(to + ": " + cause.getMessage());
+      if (progress == repair) {
+        failed.add(key, to, failure, System.nanoTime());
+      }
+      if (FailedCopies.isFaultOfTarget(failure)) {
+        avoidUntil.put(to, System.nanoTime() + AVOID_NANOS);
+      }
     }
     copyEnded.run();
   }
@@ -266,8 +326,8 @@ final class ReplicationRepair {
       RebalancePlan.Move move = moves.element();
       PlacedChunk chunk = now.namespace().chunk(move.chunk().name().toProto());
       if (chunk == null
-          || !chunk.replicas().contains(move.from())
-          || chunk.replicas().contains(move.to())
+          || !chunk.replicas().equals(move.chunk().replicas())
+          || copies.contains(chunk.name().toKey())
           || !now.cluster().isHere(move.from())
           || !now.cluster().isHere(move.to())) {
         moves.remove(); // the cluster has changed since the plan
@@ -297,16 +357,18 @@ final class ReplicationRepair {
     return List.copyOf(moves);
   }
 
+  /** A task ends without the chunks that keep failing. They stay in its total. */
   private void updateProgress(long nowNanos) {
-    boolean noCopies = copies.size() == 0;
+    long firstAttempts = copies.count(key -> !failed.contains(key));
+    boolean noCopies = firstAttempts == 0;
     long movesBytes = moves.stream().mapToLong(m -> m.chunk().bytesOnNode()).sum();
     rebalance.update(moves.size(), movesBytes, moves.isEmpty() && noCopies, nowNanos);
     boolean isRepairing = !rebalance.isRunning(); // running copies belong to one of the two tasks
-    long left = queue.size() + waiting;
+    long left = queue.size() + waiting + failed.size();
     repair.update(
-        left + (isRepairing ? copies.size() : 0),
+        left + (isRepairing ? firstAttempts : 0),
         queue.bytes() + waitingBytes + (isRepairing ? copies.bytes() : 0),
-        left == 0 && noCopies,
+        left == failed.repeated() && noCopies,
         nowNanos);
   }
 

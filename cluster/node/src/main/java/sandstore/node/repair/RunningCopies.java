@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
@@ -46,6 +47,11 @@ final class RunningCopies {
 
   int size() {
     return running.size();
+  }
+
+  /** How many of the chunks that are being copied satisfy the condition. */
+  long count(Predicate<ChunkKey> condition) {
+    return running.keySet().stream().filter(condition).count();
   }
 
   /** The total length of all chunks that are being copied. */

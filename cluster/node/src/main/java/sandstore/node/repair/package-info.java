@@ -31,6 +31,14 @@
  * sandstore.node.repair.FragmentPlanner} finds a free node for a missing one, and that node
  * computes it from k others ({@link sandstore.node.repair.FragmentRebuild}).
  *
+ * <p><b>Zones.</b> A chunk also needs repair if a better placement would survive more zone failures
+ * ({@link sandstore.node.placement.ZoneGoal}), for example after a zone has returned.
+ *
+ * <p><b>Failures.</b> A chunk whose copy failed waits behind all others ({@link
+ * sandstore.node.repair.FailedCopies}). The leader avoids the target only if the fault was the
+ * target's. It reports the chunks that it cannot repair ({@link
+ * sandstore.node.repair.ReplicationCount}).
+ *
  * <p><b>Deleting</b> is the most dangerous part, so it has the most checks:
  *
  * <ul>

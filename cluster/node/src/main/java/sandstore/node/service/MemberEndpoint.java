@@ -10,6 +10,7 @@ import sandstore.node.journal.VotingGroup;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.Quorum;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.placement.PlacementPolicy;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.ConfigureResponse;
 import sandstore.proto.Failure;
@@ -112,7 +113,9 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
         .addAllVoters(now.voters())
         .addAllLearners(now.learners())
         .setLeader(access.journal().leaderName())
-        .addAllHoldings(NodeRemovalCheck.of(namespace, settings.replicas()))
+        .addAllHoldings(
+            NodeRemovalCheck.of(
+                namespace, settings.replicas(), PlacementPolicy.named(settings.placement())))
         .build();
   }
 

@@ -64,7 +64,9 @@ record UploadPlanner(
         PlacementGroup group = PlacementGroup.of(request.getUpload(), index);
         chain =
             group.byFragment(
-                placement.choose(group.request(wanted, List.of(), candidates, avoid)), avoid);
+                placement.choose(group.request(wanted, List.of(), candidates, avoid)),
+                membership::zoneOf,
+                avoid);
       } else {
         chain =
             placement.choose(

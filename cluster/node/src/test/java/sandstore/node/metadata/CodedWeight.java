@@ -10,7 +10,6 @@ import java.util.Set;
 import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementGroup;
 import sandstore.node.placement.PlacementPolicy;
-import sandstore.node.placement.UnderReplication;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
 import sandstore.proto.OpenSession;
@@ -62,7 +61,10 @@ final class CodedWeight {
     long lacking = 0;
     for (int i = 0; i < QUESTIONS; i++) {
       long start = System.nanoTime();
-      lacking = UnderReplication.count(namespace, alive, 3);
+      lacking =
+          namespace
+              .replicaCounts()
+              .chunks(list -> list.count(alive::contains) < list.redundancy().nodes(3));
       nanos[i] = System.nanoTime() - start;
     }
     Arrays.sort(nanos);
@@ -90,7 +92,9 @@ final class CodedWeight {
       PlacementGroup group = PlacementGroup.of(upload, index);
       List<NodeId> chosen =
           group.byFragment(
-              placement.choose(group.request(9, List.of(), members, Set.of())), Set.of());
+              placement.choose(group.request(9, List.of(), members, Set.of())),
+              NodeId::name,
+              Set.of());
       file.addChunks(
           ChunkRef.newBuilder()
               .setId(new ChunkKey(upload, index, 0).toProto())

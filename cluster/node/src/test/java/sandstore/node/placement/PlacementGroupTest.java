@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,7 @@ class PlacementGroupTest {
 
   private static List<NodeId> place(PlacementPolicy policy, int chunk) {
     PlacementRequest request = group(chunk).request(9, List.of(), members(""), Set.of());
-    return group(chunk).byFragment(policy.choose(request), Set.of());
+    return group(chunk).byFragment(policy.choose(request), NodeId::name, Set.of());
   }
 
   @ParameterizedTest
@@ -87,8 +88,19 @@ class PlacementGroupTest {
   void aNodeToAvoidGetsTheLastParity() {
     List<NodeId> nodes = IntStream.rangeClosed(1, 5).mapToObj(NodeId::of).toList();
 
-    assertThat(new PlacementGroup(1).byFragment(nodes, Set.of(NodeId.of(2))))
+    assertThat(new PlacementGroup(1).byFragment(nodes, NodeId::name, Set.of(NodeId.of(2))))
         .extracting(NodeId::number)
         .containsExactly(5, 1, 3, 4, 2);
+  }
+
+  @Test
+  void theCopiesOfAChunkThatIsTooSmallToCodeAreInDifferentZones() {
+    List<NodeId> nodes = IntStream.rangeClosed(1, 6).mapToObj(NodeId::of).toList();
+    Function<NodeId, String> zoneOf = node -> "zone" + (node.number() + 1) / 2;
+    for (int group = 0; group < nodes.size(); group++) {
+      assertThat(new PlacementGroup(group).byFragment(nodes, zoneOf, Set.of()).subList(0, 3))
+          .map(zoneOf)
+          .doesNotHaveDuplicates();
+    }
   }
 }

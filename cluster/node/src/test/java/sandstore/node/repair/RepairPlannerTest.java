@@ -55,6 +55,13 @@ final class RepairPlannerTest {
         // the new copy goes to the zone that has none
         "1a 2a 3b! 4a 5b 6c | 1 6 3    | copy from [node1, node6] to node5, drop [node3]",
         "1a 2a 3b 4b 5c!    | 1 3 5    | copy",
+        // enough copies in too few zones: one more, before any is dropped
+        "1a 2a 3a 4a 5b     | 1 2 3 +4 | copy from [node1, node2, node3] to node5",
+        "1a 2a 3a 4b 5b     | 1 2 3 +5 | copy from [node1, node2, node3] to node5",
+        "1a 2a 3a 4b!       | 1 2 3    | enough",
+        "1a 2a 3a 4b?       | 1 2 3    | wait",
+        // only a node that is no longer listed has it
+        "1! 2 3             | 1 +3     | copy from [node3] to node3",
         // a draining node is read from and its copy does not count; it stays listed
         "1- 2 3 4           | 1 2 3    | copy from [node2, node3, node1] to node4",
         "1- 2 3             | 1 2 3    | enough",

@@ -57,15 +57,16 @@ final class RepairQueueTest {
   void aBadCopyIsCountedAsMissing() {
     Namespace namespace = Chunks.file(List.of(RepairPlannerTest.nodes(1, 2, 3)));
     ReportedReplicas reportedReplicas = new ReportedReplicas();
-    var alive = java.util.Set.copyOf(RepairPlannerTest.nodes(1, 2, 3));
-    assertThat(ChunkSurvey.underReplicated(namespace, reportedReplicas, alive, 3)).isZero();
+    var alive = RepairPlannerTest.situation("1 2 3");
+    assertThat(new ReplicaHealth(namespace, reportedReplicas, alive).underReplicated()).isZero();
 
     var chunk = Chunks.placed(0, 9, RepairPlannerTest.nodes(1)).name().toKey();
     reportedReplicas.addFaulty(chunk, NodeId.of(2));
 
-    assertThat(ChunkSurvey.underReplicated(namespace, reportedReplicas, alive, 3)).isEqualTo(1);
+    assertThat(new ReplicaHealth(namespace, reportedReplicas, alive).underReplicated())
+        .isEqualTo(1);
     reportedReplicas.remove(chunk, NodeId.of(2));
-    assertThat(ChunkSurvey.underReplicated(namespace, reportedReplicas, alive, 3)).isZero();
+    assertThat(new ReplicaHealth(namespace, reportedReplicas, alive).underReplicated()).isZero();
   }
 
   @Test

@@ -19,6 +19,7 @@ public enum EventImportance {
       case INVARIANT_JUDGED -> event.getInvariantJudged().getBroken() ? LOUD : ROUTINE;
       case ROLE_CHANGED -> leads(event.getRoleChanged().getRole()) ? NOTE : ROUTINE;
       case REPAIR_PROGRESS -> event.getRepairProgress().getWork().getFinished() ? NOTE : ROUTINE;
+      case REPAIR_BLOCKED -> event.getRepairBlocked().getFailing() > 0 ? NOTE : ROUTINE;
       case REQUEST_SERVED ->
           event.getRequestServed().getStatus() >= 500 || event.getRequestServed().getSlow()
               ? NOTE

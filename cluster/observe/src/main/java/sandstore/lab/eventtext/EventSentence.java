@@ -171,6 +171,8 @@ public final class EventSentence {
       case SCRUB_PROGRESS ->
           progress(event.getScrubProgress().getWork()) + fillTemplate(", {work.problems} damaged");
       case REPAIR_AWAITS -> gracePeriod(event.getRepairAwaits());
+      case REPAIR_BLOCKED ->
+          fillTemplate("{self} ") + BlockedRepairText.summary(event.getRepairBlocked());
       case ORPHANS_COUNTED -> fillTemplate("{self} has {chunks:chunk} that no file refers to");
       case DRAINING_SET ->
           event.getDrainingSet().getOn()
@@ -274,6 +276,10 @@ public final class EventSentence {
   }
 
   private String progress(Work work) {
+    if (work.getFinished() && work.getProblems() > 0 && work.getDone() < work.getTotal()) {
+      return fillTemplate(
+          "{self}: {work.what} has done what it can, {work.done} of {work.total:chunk}");
+    }
     return work.getFinished()
         ? fillTemplate("{self}: {work.what} is finished, {work.total:chunk}")
         : fillTemplate("{self}: {work.what}, {work.done} of {work.total:chunk}");

@@ -3,11 +3,14 @@ package sandstore.lab.view;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import sandstore.proto.Health;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
@@ -199,6 +202,26 @@ public record ClusterView(
     return faults.stream()
         .filter(r -> r.getFrom().equals(from.name()) && r.getTo().equals(to.name()))
         .findFirst();
+  }
+
+  /** Whether messages can pass between two nodes in both directions. */
+  public boolean connected(NodeId one, NodeId other) {
+    return Stream.concat(rule(one, other).stream(), rule(other, one).stream())
+        .noneMatch(rule -> rule.getCut() || rule.getLoss() >= 1);
+  }
+
+  /** The zone of each node. */
+  public Map<NodeId, String> zones() {
+    Map<NodeId, String> zones = new TreeMap<>();
+    nodes.forEach((id, node) -> zones.put(id, node.zone()));
+    return zones;
+  }
+
+  /** Whether some zone has several nodes. If not, a zone failure is a node failure. */
+  public boolean hasSharedZones() {
+    List<String> known =
+        nodes.values().stream().map(NodeView::zone).filter(zone -> !zone.isEmpty()).toList();
+    return Set.copyOf(known).size() < known.size();
   }
 
   /** What is wrong with the node's disk or clock, if anything is. */

@@ -89,7 +89,7 @@ public final class EventFold {
       // A chunk counts from ChunkStored until ChunkTrashed.
       case CHUNK_STARTED, CHUNK_VERIFIED, GARBAGE_MARKED, CHUNK_DELETED -> {}
       // The counts of under-replicated chunks and of damaged copies already include these.
-      case REPAIR_QUEUED, CHUNK_LOST -> {}
+      case REPAIR_QUEUED, REPAIR_BLOCKED, CHUNK_LOST -> {}
       // The view has no sessions and no member table.
       case SESSION_OPENED, SESSION_EXPIRED, MEMBER_REGISTERED, MEMBER_ADMITTED, MEMBER_RETIRED -> {}
       // Later events report the effects.

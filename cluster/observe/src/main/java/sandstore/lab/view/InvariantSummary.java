@@ -1,17 +1,24 @@
 package sandstore.lab.view;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
  * The invariants in a status bar: all hold, or which are broken and since which event.
  *
- * @param text {@code I1-I9 \u2714}, or {@code I1 \u2718 e812}; empty when none is watched
+ * @param text {@code I1-I11 \u2714}, or {@code I1 \u2718 e812}; empty when none is watched
  */
 public record InvariantSummary(String text, boolean broken) {
+  /** Sorts the names of invariants by their numbers: I9 before I10. */
+  public static final Comparator<String> NAME_ORDER =
+      Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+
   public static InvariantSummary of(ClusterView view) {
-    Map<String, ClusterView.InvariantState> all = view.invariants();
+    Map<String, ClusterView.InvariantState> all = new TreeMap<>(NAME_ORDER);
+    all.putAll(view.invariants());
     if (all.isEmpty()) {
       return new InvariantSummary("", false);
     }

@@ -5,9 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
+import sandstore.proto.RepairBlocked;
+import sandstore.proto.Tolerance;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.FaultTolerance;
 
 /**
  * The background work that keeps enough intact copies of each chunk. Immutable.
@@ -19,6 +23,7 @@ import sandstore.wire.NodeId;
  * @param drained draining nodes that nothing depends on any more
  * @param drainingIndex the log index at which {@code draining} was valid
  * @param awaited absent nodes that repair still waits for
+ * @param health from the leader's last count; unknown after a fault, until it counts again
  */
 public record RepairState(
     TreePMap<String, Work> works,
@@ -26,7 +31,8 @@ public record RepairState(
     TreePSet<NodeId> draining,
     TreePSet<NodeId> drained,
     long drainingIndex,
-    Optional<GracePeriod> awaited) {
+    Optional<GracePeriod> awaited,
+    ChunkHealth health) {
   public static final RepairState NONE =
       new RepairState(
           TreePMap.empty(),
@@ -34,7 +40,25 @@ public record RepairState(
           TreePSet.empty(),
           TreePSet.empty(),
           0,
-          Optional.empty());
+          Optional.empty(),
+          ChunkHealth.UNKNOWN);
+
+  /**
+   * How safe the chunks are.
+   *
+   * @param tolerance what every chunk survives; empty if that is unknown, or there are no chunks
+   * @param blocked the chunks that the leader cannot repair
+   */
+  public record ChunkHealth(Optional<FaultTolerance> tolerance, RepairBlocked blocked) {
+    static final ChunkHealth UNKNOWN =
+        new ChunkHealth(Optional.empty(), RepairBlocked.getDefaultInstance());
+
+    static ChunkHealth of(@Nullable Tolerance tolerance, RepairBlocked blocked) {
+      return new ChunkHealth(
+          Optional.ofNullable(tolerance).map(t -> new FaultTolerance(t.getNodes(), t.getZones())),
+          blocked);
+    }
+  }
 
   /**
    * The progress of one task.
@@ -116,17 +140,18 @@ public record RepairState(
   }
 
   private RepairState withWorks(TreePMap<String, Work> next) {
-    return new RepairState(next, orphans, draining, drained, drainingIndex, awaited);
+    return new RepairState(next, orphans, draining, drained, drainingIndex, awaited, health);
   }
 
   RepairState withOrphans(NodeId on, long chunks) {
     return new RepairState(
-        works, orphans.plus(on, chunks), draining, drained, drainingIndex, awaited);
+        works, orphans.plus(on, chunks), draining, drained, drainingIndex, awaited, health);
   }
 
   /** Forgets a node that left the cluster. */
   RepairState without(NodeId node) {
-    return new RepairState(works, orphans.minus(node), draining, drained, drainingIndex, awaited);
+    return new RepairState(
+        works, orphans.minus(node), draining, drained, drainingIndex, awaited, health);
   }
 
   /** Sets the draining nodes as of a log index, unless a later index is already known. */
@@ -135,7 +160,7 @@ public record RepairState(
       return this;
     }
     TreePSet<NodeId> still = drained.minusAll(drained.minusAll(nodes));
-    return new RepairState(works, orphans, TreePSet.from(nodes), still, index, awaited);
+    return new RepairState(works, orphans, TreePSet.from(nodes), still, index, awaited, health);
   }
 
   /** Accepts reports about draining from this index on, because later entries were undone. */
@@ -145,10 +170,15 @@ public record RepairState(
   }
 
   RepairState withDrained(NodeId node) {
-    return new RepairState(works, orphans, draining, drained.plus(node), drainingIndex, awaited);
+    return new RepairState(
+        works, orphans, draining, drained.plus(node), drainingIndex, awaited, health);
+  }
+
+  RepairState withHealth(ChunkHealth now) {
+    return new RepairState(works, orphans, draining, drained, drainingIndex, awaited, now);
   }
 
   RepairState withAwaited(Optional<GracePeriod> now) {
-    return new RepairState(works, orphans, draining, drained, drainingIndex, now);
+    return new RepairState(works, orphans, draining, drained, drainingIndex, now, health);
   }
 }

@@ -27,7 +27,11 @@ final class RepairStateCodec {
       var awaited = picture.getAwaitedBuilder().setBy(a.by().name()).setChunks(a.chunks());
       awaited.addAllNodes(ViewCodec.names(a.nodes())).setUntilNanos(a.untilNanos());
     }
-    return picture.build();
+    state
+        .health()
+        .tolerance()
+        .ifPresent(t -> picture.getToleranceBuilder().setNodes(t.nodes()).setZones(t.zones()));
+    return picture.setBlocked(state.health().blocked()).build();
   }
 
   private static WorkPicture of(RepairState.Work work) {
@@ -59,7 +63,9 @@ final class RepairStateCodec {
         TreePSet.from(NodeDraft.names(picture.getDrainingList())),
         TreePSet.from(NodeDraft.names(picture.getDrainedList())),
         picture.getDrainingIndex(),
-        picture.hasAwaited() ? Optional.of(awaited(picture.getAwaited())) : Optional.empty());
+        picture.hasAwaited() ? Optional.of(awaited(picture.getAwaited())) : Optional.empty(),
+        RepairState.ChunkHealth.of(
+            picture.hasTolerance() ? picture.getTolerance() : null, picture.getBlocked()));
   }
 
   private static RepairState.GracePeriod awaited(AwaitedPicture picture) {

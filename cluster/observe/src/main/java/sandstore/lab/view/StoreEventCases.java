@@ -60,7 +60,28 @@ final class StoreEventCases {
     view.namespaceIndex = count.getAppliedIndex();
     view.files = OptionalLong.of(count.getFiles());
     view.chunks = OptionalLong.of(count.getChunks());
-    view.underReplicated = OptionalLong.of(count.getUnderReplicated());
+    view.underReplicated =
+        missesReturnedZone(view.before(), node.id, count)
+            ? OptionalLong.empty()
+            : OptionalLong.of(count.getUnderReplicated());
+    view.repair =
+        view.repair.withHealth(
+            RepairState.ChunkHealth.of(
+                count.hasTolerance() ? count.getTolerance() : null, count.getBlocked()));
+  }
+
+  /**
+   * With zones, a node that returns can raise the number, because chunks must spread to it. So 0
+   * says nothing until the leader has heard that node.
+   */
+  private static boolean missesReturnedZone(
+      ClusterView view, NodeId leader, ReplicationCounted count) {
+    return count.hasTolerance()
+        && count.getUnderReplicated() == 0
+        && view.hasSharedZones()
+        && view.nodeIds(n -> n.alive() || n.process() == NodeView.Process.STARTING).stream()
+            .anyMatch(
+                n -> view.connected(n, leader) && !count.getBelievedAliveList().contains(n.name()));
   }
 
   private static boolean isLeader(ViewDraft view, NodeDraft node) {

@@ -81,6 +81,7 @@ final class ViewDraft {
 
   /** Marks the leader's last count as out of date. */
   void forgetCounts() {
+    repair = repair.withHealth(RepairState.ChunkHealth.UNKNOWN);
     files = OptionalLong.empty();
     chunks = OptionalLong.empty();
     underReplicated = OptionalLong.empty();

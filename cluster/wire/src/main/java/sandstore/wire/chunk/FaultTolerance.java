@@ -1,9 +1,12 @@
 package sandstore.wire.chunk;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import sandstore.wire.NodeId;
 
@@ -19,6 +22,9 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
   public static final FaultTolerance NOTHING_TO_LOSE =
       new FaultTolerance(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
+  /** Too few copies or voters are left already. */
+  public static final FaultTolerance LOST = new FaultTolerance(-1, -1);
+
   /** Worst first. */
   private static final Comparator<FaultTolerance> ORDER =
       Comparator.comparingInt(FaultTolerance::zones).thenComparingInt(FaultTolerance::nodes);
@@ -31,7 +37,7 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
    */
   public static FaultTolerance of(Collection<String> alive, int needed) {
     if (alive.size() < needed) {
-      return new FaultTolerance(-1, -1);
+      return LOST;
     }
     Map<String, Long> perZone =
         alive.stream().collect(Collectors.groupingBy(zone -> zone, Collectors.counting()));
@@ -43,6 +49,34 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
       zones++;
     }
     return new FaultTolerance(alive.size() - needed, zones);
+  }
+
+  /**
+   * Returns the highest tolerance that a placement can reach. It takes nodes from the zones in
+   * turn.
+   *
+   * @param usable the zone of each node that can be chosen
+   * @param count how many nodes are chosen, if there are as many
+   * @param needed how many of them must remain
+   */
+  public static FaultTolerance best(Collection<String> usable, int count, int needed) {
+    List<String> left = new ArrayList<>(usable);
+    List<String> chosen = new ArrayList<>();
+    while (!left.isEmpty()) {
+      for (String zone : new TreeSet<>(left)) {
+        left.remove(zone);
+        chosen.add(zone);
+      }
+    }
+    return of(chosen.subList(0, Math.min(count, chosen.size())), needed);
+  }
+
+  /** Like {@link #best}, but returns the lowest tolerance. It fills the largest zones first. */
+  public static FaultTolerance worst(Collection<String> usable, int count, int needed) {
+    Comparator<String> largestFirst =
+        Comparator.comparingInt((String zone) -> -Collections.frequency(usable, zone))
+            .thenComparing(Comparator.naturalOrder());
+    return of(usable.stream().sorted(largestFirst).limit(count).toList(), needed);
   }
 
   /** Returns the tolerance of a chunk that has copies on these nodes. */
@@ -84,13 +118,18 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
 
   /** Returns a text such as {@code survives any one zone}. */
   public String survives(boolean byZone) {
+    return "survives " + losses(byZone);
+  }
+
+  /** Returns {@code any one zone}, {@code any two nodes} or {@code nothing}. */
+  public String losses(boolean byZone) {
     int count = byZone && zones > 0 ? zones : nodes;
     String unit = byZone && zones > 0 ? "zone" : "node";
     if (count <= 0) {
-      return "survives nothing";
+      return "nothing";
     }
     String number = count < NUMBERS.size() ? NUMBERS.get(count) : Integer.toString(count);
-    return "survives any " + number + " " + unit + (count == 1 ? "" : "s");
+    return "any " + number + " " + unit + (count == 1 ? "" : "s");
   }
 
   @Override

@@ -14,6 +14,18 @@ public interface PlacementName {
   /** As typed after {@code --placement}. */
   String name();
 
+  /** Whether the policy spreads a chunk over the zones. If so, repair keeps it spread. */
+  default boolean usesZones() {
+    return true;
+  }
+
+  /** Whether the policy of this name uses zones; false if there is no such policy. */
+  static boolean usesZones(String name) {
+    return ServiceLoader.load(PlacementName.class, PlacementName.class.getClassLoader()).stream()
+        .map(ServiceLoader.Provider::get)
+        .anyMatch(policy -> policy.name().equals(name) && policy.usesZones());
+  }
+
   /** Returns all names: the default first, then in alphabetical order. */
   static List<String> all() {
     return ServiceLoader.load(PlacementName.class, PlacementName.class.getClassLoader()).stream()

@@ -2,16 +2,19 @@
 package sandstore.shell.view.network;
 
 import com.google.common.collect.ImmutableMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.BlockedRepairText;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
+import sandstore.lab.view.SurvivalText;
 import sandstore.proto.LinkRule;
 import sandstore.proto.Role;
 import sandstore.shell.view.FaultSummary;
@@ -88,6 +91,11 @@ public final class ClusterSection implements PageSection {
     view.files().ifPresent(n -> fields.put("files", n));
     view.chunks().ifPresent(n -> fields.put("chunks", n));
     view.underReplicated().ifPresent(n -> fields.put("underReplicated", n));
+    List<String> safety = new ArrayList<>(SurvivalText.ofStore(view));
+    safety.addAll(BlockedRepairText.lines(view.repairState().health().blocked()));
+    if (!safety.isEmpty()) {
+      fields.put("safety", safety);
+    }
     if (!view.elections().isEmpty()) {
       fields.put("election", election(view.elections().get(view.elections().size() - 1)));
     }

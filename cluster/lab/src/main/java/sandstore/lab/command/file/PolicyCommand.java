@@ -26,9 +26,15 @@ import sandstore.lab.command.shared.StorageOptions;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.lab.view.Survival;
+import sandstore.lab.view.SurvivalText;
 import sandstore.proto.Policy;
 import sandstore.proto.StatResponse;
 import sandstore.proto.UsageResponse;
+import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 
@@ -109,7 +115,7 @@ public final class PolicyCommand implements LabCommand {
       client.policies().inherit(path, options.call(context));
     } else if (!changes.equals(Policy.getDefaultInstance())
         && !(before.isDefault() && after.isDefault())) {
-      requirePossible(after, changes, cluster.spec());
+      requirePossible(after, cluster.spec());
       cluster.format().require(StoragePolicy.FORMAT);
       client.policies().set(path, changes, options.call(context));
     }
@@ -147,16 +153,9 @@ public final class PolicyCommand implements LabCommand {
     return changes.mergeFrom(named).build();
   }
 
-  private static void requirePossible(StoragePolicy policy, Policy changes, ClusterSpec spec) {
+  private static void requirePossible(StoragePolicy policy, ClusterSpec spec) {
     Redundancy code = policy.redundancy();
-    if (code.isCoded() && changes.hasData() && code.nodes(0) > spec.nodes()) {
-      throw new UsageException(
-          "%s needs %s nodes, one for each fragment, and the cluster has %s"
-              .formatted(code.describe(0), code.nodes(0), spec.nodes()),
-          spec.nodes() < 3
-              ? "member add"
-              : "--code %s+1, or: member add".formatted(spec.nodes() - 1));
-    }
+
     int chunkSize = policy.chunkSize() == 0 ? spec.chunkSize() : policy.chunkSize();
     if (code.isCoded() && chunkSize < code.minCodedBytes()) {
       throw new UsageException(
@@ -167,6 +166,20 @@ public final class PolicyCommand implements LabCommand {
                   Quantities.bytes(chunkSize)),
           "add --chunk-size 1MiB");
     }
+  }
+
+  /** What the chunks of each new file survive. A draining node gets none of them. */
+  private static FaultTolerance tolerance(
+      Redundancy redundancy, ClusterSpec spec, ClusterView view) {
+    List<String> zones =
+        view.nodes().values().stream()
+            .filter(node -> !view.repairState().draining().contains(node.id()))
+            .map(NodeView::zone)
+            .toList();
+    int nodes = redundancy.nodes(spec.replicas());
+    return PlacementName.usesZones(spec.placement())
+        ? FaultTolerance.best(zones, nodes, redundancy.needed())
+        : FaultTolerance.worst(zones, nodes, redundancy.needed());
   }
 
   /**
@@ -181,8 +194,8 @@ public final class PolicyCommand implements LabCommand {
     StoragePolicy policy = StoragePolicy.of(folder.getPolicy());
     Redundancy redundancy = policy.redundancy();
     int nodes = Math.min(spec.nodes(), redundancy.nodes(spec.replicas()));
-    int chunks = nodes - redundancy.needed();
-    int metadata = StorageText.metadataSurvives(context.view(), node -> true);
+    ClusterView view = context.view();
+    Survival survival = Survival.withAllNodes(tolerance(redundancy, spec, view), view);
     double cost = (double) nodes / redundancy.needed();
     String from = folder.getPolicyFolder();
     String source =
@@ -203,7 +216,7 @@ public final class PolicyCommand implements LabCommand {
                         Quantities.bytes(redundancy.minCodedBytes()),
                         redundancy.forLength(1).describe(0))
                 : ""));
-    text.add("with all nodes up, a file " + StorageText.promise(chunks, metadata, context.view()));
+    text.addAll(SurvivalText.inNumbers("with all nodes up, a file", survival, view));
     if (usage.getFiles() + usage.getOlderVersions() > 0) {
       text.add(
           Quantities.count(usage.getFiles(), "file", "files")
@@ -221,9 +234,10 @@ public final class PolicyCommand implements LabCommand {
     fields.putAll(StorageText.fields(policy, spec));
     fields.put("from", from);
     fields.put("cost", cost);
-    fields.put("survivesNodes", Math.min(chunks, metadata));
-    fields.put("chunksSurvive", chunks);
-    fields.put("metadataSurvives", metadata);
+    fields.put("survivesNodes", survival.available().nodes());
+    fields.put("chunksSurvive", survival.bytes().nodes());
+    fields.put("metadataSurvives", survival.metadata().nodes());
+    fields.put("survives", survival.fields(view));
     fields.put("files", usage.getFiles());
     fields.put("bytes", usage.getFileBytes());
     fields.put("olderVersions", usage.getOlderVersions());

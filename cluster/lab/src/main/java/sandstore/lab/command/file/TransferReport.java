@@ -16,10 +16,13 @@ import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
-import sandstore.lab.view.NodeView;
+import sandstore.lab.view.Survival;
+import sandstore.lab.view.SurvivalText;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.FileInfo;
+import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 
@@ -82,6 +85,9 @@ final class TransferReport implements Progress {
       text.add(
           Style.WARN.of("on " + nodes + " so far, of " + replicas + ": repair makes the others"));
     }
+    if (!chunks.isEmpty()) {
+      describeSurvival(info, text, fields);
+    }
     if (!remark.isEmpty()) {
       text.add(Style.WARN.of(Style.sanitize(remark)));
       fields.put("remark", remark);
@@ -93,9 +99,8 @@ final class TransferReport implements Progress {
     ClusterSpec spec = context.cluster().spec();
     StoragePolicy policy = StoragePolicy.of(info.getPolicy());
     text.add(StorageText.asStored(policy, chunks, spec) + ": " + StorageText.cost(chunks, spec));
-    ChunkRef worst = Collections.min(chunks, Comparator.comparingInt(TransferReport::survives));
-    ClusterView view = context.view();
-    int metadata = StorageText.metadataSurvives(view, node -> view.hasNode(node, NodeView::alive));
+    ChunkRef worst = Collections.min(chunks, Comparator.comparingInt(TransferReport::spare));
+
     int wanted = Redundancy.of(worst).nodes(spec.replicas());
     int have = ChunkRefs.nodes(worst).size();
     if (have < wanted) {
@@ -104,13 +109,31 @@ final class TransferReport implements Progress {
               "%s of %s %s so far; repair makes the others when it has nodes for them"
                   .formatted(have, wanted, worst.getData() > 1 ? "fragments" : "copies")));
     }
-    text.add("it now " + StorageText.promise(survives(worst), metadata, view));
+
     fields.put("policy", StorageText.fields(policy, spec));
     fields.put("storedBytes", StorageText.storedBytes(chunks));
-    fields.put("survivesNodes", Math.min(survives(worst), metadata));
   }
 
-  private static int survives(ChunkRef chunk) {
+  /** A plain file in a cluster without zones gets only the fields, to keep its reply short. */
+  private void describeSurvival(FileInfo info, List<String> text, Map<String, Object> fields) {
+    ClusterView view = context.view();
+    Map<NodeId, String> zones = view.zones();
+    FaultTolerance bytes = FaultTolerance.NOTHING_TO_LOSE;
+    for (ChunkRef chunk : chunks) {
+      List<NodeId> alive =
+          view.nodeIds(n -> n.alive() && chunk.getReplicasList().contains(n.id().name()));
+      bytes = bytes.and(FaultTolerance.ofChunk(Redundancy.of(chunk), alive, zones));
+    }
+    Survival survival = Survival.now(bytes, view);
+    if (info.hasPolicy() || view.hasSharedZones()) {
+      boolean whole = chunks.stream().mapToLong(ChunkRefs::plainLength).sum() == info.getLength();
+      text.addAll(SurvivalText.inNumbers(whole ? "it now" : "the new part", survival, view));
+    }
+    fields.put("survivesNodes", survival.available().nodes());
+    fields.put("survives", survival.fields(view));
+  }
+
+  private static int spare(ChunkRef chunk) {
     return ChunkRefs.nodes(chunk).size() - Redundancy.of(chunk).needed();
   }
 

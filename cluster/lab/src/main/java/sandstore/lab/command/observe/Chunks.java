@@ -3,6 +3,7 @@ package sandstore.lab.command.observe;
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,16 +95,20 @@ public final class Chunks implements LabCommand {
     List<ChunkRef> chunks = answer.getManifest().getChunksList();
     ClusterView view = context.view();
     Map<NodeId, Map<ChunkKey, ChunkState.Condition>> found = new HashMap<>();
-    view.running().forEach(n -> found.put(n.id(), conditions(cluster, n.id(), chunks)));
+    Map<NodeId, Map<ChunkKey, ChunkState>> states = new HashMap<>();
+    view.running().forEach(n -> states.put(n.id(), states(cluster, n.id(), chunks)));
+    states.forEach(
+        (node, on) -> found.put(node, Maps.transformValues(on, ChunkState::getCondition)));
     FaultToleranceText toleranceText = new FaultToleranceText(view);
-    FaultTolerance tolerance = toleranceText.of(chunks, c -> stored(c, found));
+    FaultTolerance tolerance = toleranceText.of(chunks, states);
     boolean coded = chunks.stream().anyMatch(c -> c.getData() > 1);
     String headline = RemoteFiles.describe(info) + ": " + toleranceText.words(tolerance, coded);
     Map<String, Object> fields = RemoteFiles.fields(info);
-    List<String> storage =
-        cluster.format().has(StoragePolicy.FORMAT)
-            ? storage(context, answer.getManifest(), tolerance, fields)
-            : List.of();
+    List<String> storage = new ArrayList<>();
+    toleranceText.availability(tolerance).ifPresent(storage::add);
+    if (cluster.format().has(StoragePolicy.FORMAT)) {
+      storage.addAll(storage(context, answer.getManifest(), fields));
+    }
     String source =
         "list of chunks as of log entry %s, answered by %s"
             .formatted(answer.getStamp().getAppliedIndex(), answer.getStamp().getNode());
@@ -124,9 +129,8 @@ public final class Chunks implements LabCommand {
     context.result("chunks", fields, text);
   }
 
-  /** Says what the file's policy costs and promises, and which files share its chunks. */
-  private List<String> storage(
-      CommandContext context, Manifest file, FaultTolerance tolerance, Map<String, Object> fields)
+  /** Says what the file's policy costs, and which files share its chunks. */
+  private List<String> storage(CommandContext context, Manifest file, Map<String, Object> fields)
       throws InterruptedException {
     List<String> text = new ArrayList<>();
     List<ChunkRef> chunks = file.getChunksList();
@@ -134,14 +138,7 @@ public final class Chunks implements LabCommand {
       ClusterSpec spec = context.cluster().spec();
       StoragePolicy policy = StoragePolicy.of(file.getInfo().getPolicy());
       text.add(StorageText.asStored(policy, chunks, spec) + ": " + StorageText.cost(chunks, spec));
-      ClusterView view = context.view();
-      int metadata =
-          StorageText.metadataSurvives(view, node -> view.hasNode(node, NodeView::alive));
-      if (metadata < tolerance.nodes()) {
-        text.add(
-            Style.WARN.of(
-                "with its metadata, it " + StorageText.promise(tolerance.nodes(), metadata, view)));
-      }
+
       fields.put("policy", StorageText.fields(policy, spec));
       fields.put("storedBytes", StorageText.storedBytes(chunks));
     }
@@ -193,17 +190,17 @@ public final class Chunks implements LabCommand {
         + (more > 0 ? " and " + more + " more" : "");
   }
 
-  /** The condition of each chunk on a node, as the node reports it. */
-  private static Map<ChunkKey, ChunkState.Condition> conditions(
+  /** The state of each chunk on a node, as the node reports it. */
+  private static Map<ChunkKey, ChunkState> states(
       Cluster cluster, NodeId node, List<ChunkRef> chunks) {
-    Map<ChunkKey, ChunkState.Condition> conditions = new HashMap<>();
+    Map<ChunkKey, ChunkState> byChunk = new HashMap<>();
     for (List<ChunkRef> part : Lists.partition(chunks, CHUNKS_PER_REQUEST)) {
       StatChunksRequest.Builder request = StatChunksRequest.newBuilder();
       part.forEach(c -> request.addIds(ChunkRefs.idOn(c, node.name())));
       var states = cluster.calls().chunks(node).stat(request.build()).getStatesList();
-      states.forEach(s -> conditions.put(ChunkKey.of(s.getId()).whole(), s.getCondition()));
+      states.forEach(s -> byChunk.put(ChunkKey.of(s.getId()).whole(), s));
     }
-    return conditions;
+    return byChunk;
   }
 
   private static Map<String, Object> placement(

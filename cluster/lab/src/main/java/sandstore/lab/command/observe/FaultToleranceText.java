@@ -1,60 +1,94 @@
 package sandstore.lab.command.observe;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Function;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lab.view.Survival;
+import sandstore.lab.view.SurvivalText;
 import sandstore.proto.ChunkRef;
+import sandstore.proto.ChunkState;
 import sandstore.proto.Consistency;
 import sandstore.proto.PromiseCount;
 import sandstore.proto.PromisesRequest;
 import sandstore.proto.PromisesResponse;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.erasure.FragmentChecksums;
 
 /** Describes how many nodes or zones may fail before data is lost, from the nodes that run now. */
 final class FaultToleranceText {
   private final ClusterView view;
-  private final Map<NodeId, String> zones = new TreeMap<>();
+  private final Map<NodeId, String> zones;
 
   FaultToleranceText(ClusterView view) {
     this.view = view;
-    view.nodes().values().forEach(n -> zones.put(n.id(), n.zone()));
-  }
-
-  /** Whether some zone has several nodes. */
-  private boolean zonesMatter() {
-    return Set.copyOf(zones.values()).size() < zones.size();
+    this.zones = view.zones();
   }
 
   /**
    * The fault tolerance of a file.
    *
-   * @param copies for each chunk, the nodes that have an intact copy or fragment
+   * @param found what each running node reports about the chunks
    */
-  FaultTolerance of(List<ChunkRef> chunks, Function<ChunkRef, List<NodeId>> copies) {
+  FaultTolerance of(List<ChunkRef> chunks, Map<NodeId, Map<ChunkKey, ChunkState>> found) {
     return chunks.stream()
-        .map(chunk -> FaultTolerance.ofChunk(Redundancy.of(chunk), copies.apply(chunk), zones))
+        .map(chunk -> of(chunk, found))
         .reduce(FaultTolerance.NOTHING_TO_LOSE, FaultTolerance::and);
   }
 
+  /** Only listed replicas count, because a reader asks no other node. */
+  private FaultTolerance of(ChunkRef chunk, Map<NodeId, Map<ChunkKey, ChunkState>> found) {
+    Set<NodeId> sound = new HashSet<>();
+    Map<Integer, Integer> checksums = new HashMap<>();
+    for (String name : ChunkRefs.nodes(chunk)) {
+      NodeId node = new NodeId(name);
+      ChunkState state = found.getOrDefault(node, Map.of()).get(ChunkKey.of(chunk.getId()));
+      if (state != null && ChunkRefs.isSound(chunk, state)) {
+        sound.add(node);
+        checksums.put(state.getId().getFragment(), state.getCrc32C());
+      }
+    }
+    Redundancy redundancy = Redundancy.of(chunk);
+    FaultTolerance tolerance = FaultTolerance.ofChunk(redundancy, sound, zones);
+    if (redundancy.isCoded() && !FragmentChecksums.fit(chunk, checksums)) {
+      for (NodeId wrong : sound) { // a fragment is wrong, and it can be any of them
+        tolerance =
+            tolerance.and(
+                FaultTolerance.ofChunk(redundancy, Sets.difference(sound, Set.of(wrong)), zones));
+      }
+    }
+    return tolerance;
+  }
+
+  /** What the bytes survive. It says "the data" if the file's availability is another answer. */
   String words(FaultTolerance tolerance, boolean coded) {
-    return style(tolerance).of(withLoss(describe(tolerance, coded)));
+    String subject =
+        tolerance.nodes() > 0 && availability(tolerance).isPresent() ? "the data " : "";
+    return style(tolerance).of(subject + withLoss(describe(tolerance, coded)));
+  }
+
+  /** The second answer, if the metadata survives less than these chunks. */
+  Optional<String> availability(FaultTolerance tolerance) {
+    return SurvivalText.availability(Survival.now(tolerance, view), view);
   }
 
   /** A coded chunk is lost before its last fragment is, so it needs other words than copies. */
   private String describe(FaultTolerance tolerance, boolean coded) {
     if (!coded || tolerance.nodes() > 0) {
-      return tolerance.describe(zonesMatter());
+      return tolerance.describe(view.hasSharedZones());
     }
     return tolerance.isAvailable()
         ? "readable, but survives no further loss"
@@ -80,6 +114,7 @@ final class FaultToleranceText {
     fields.put("promise", describe(tolerance, coded));
     fields.put("survivesNodes", empty ? zones.size() : tolerance.nodes());
     fields.put("survivesZones", empty ? Set.copyOf(zones.values()).size() : tolerance.zones());
+    fields.put("survives", Survival.now(tolerance, view).fields(view));
     return fields;
   }
 
@@ -107,6 +142,7 @@ final class FaultToleranceText {
               : new FaultTolerance(count.getNodes(), count.getZones());
       String noun = count.getFiles() == 1 ? "file " : "files";
       text.add("%8s %s  %s".formatted(count.getFiles(), noun, words(tolerance, count.getCoded())));
+      availability(tolerance).ifPresent(line -> text.add(" ".repeat(16) + line));
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("files", count.getFiles());
       fields.putAll(fields(tolerance, count.getCoded()));
@@ -124,14 +160,11 @@ final class FaultToleranceText {
 
   /** Without a majority of the voters, clients cannot find the chunks of a file. */
   private String metadata(List<NodeId> voters) {
-    List<String> alive =
-        voters.stream()
-            .filter(v -> view.hasNode(v, NodeView::alive))
-            .map(v -> zones.getOrDefault(v, v.name()))
-            .toList();
-    FaultTolerance tolerance = FaultTolerance.of(alive, voters.size() / 2 + 1);
-    String words = tolerance.isAvailable() ? tolerance.survives(zonesMatter()) : "no majority";
+    long alive = voters.stream().filter(v -> view.hasNode(v, NodeView::alive)).count();
+    FaultTolerance tolerance = Survival.now(FaultTolerance.NOTHING_TO_LOSE, view).metadata();
+    String words =
+        tolerance.isAvailable() ? tolerance.survives(view.hasSharedZones()) : "no majority";
     return "metadata: %s of %s voters run, %s"
-        .formatted(alive.size(), voters.size(), style(tolerance).of(withLoss(words)));
+        .formatted(alive, voters.size(), style(tolerance).of(withLoss(words)));
   }
 }

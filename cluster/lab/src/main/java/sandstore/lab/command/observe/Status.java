@@ -30,6 +30,8 @@ import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.lab.view.SafetySetting;
+import sandstore.lab.view.Survival;
+import sandstore.lab.view.SurvivalText;
 import sandstore.proto.Consistency;
 import sandstore.proto.Role;
 import sandstore.proto.UsageRequest;
@@ -51,7 +53,7 @@ import sandstore.wire.chunk.StoragePolicy;
       "  committed: the last entry that the node knows a majority has",
       "  applied: the last entry whose change the node has made",
       "  chunks: the pieces in which files are stored",
-      "  under-replicated: chunks with too few copies on live nodes",
+      "  under-replicated: chunks with too few copies on live nodes, or in too few zones",
       "  corrupt: copies with a wrong checksum",
       "  orphans: chunks of failed uploads, which belong to no file",
       "",
@@ -80,20 +82,21 @@ public final class Status implements LabCommand {
                   Stream.of("files", "chunks", "underReplicated", "corrupt", "orphans")
                       .map(field -> Objects.requireNonNullElse(fields.get(field), "not known yet"))
                       .toArray()));
-      Optional<UsageResponse> used = usage(context.cluster(), view);
-      used.ifPresent(
-          usage -> {
-            text.add(StorageText.cost(usage, context.cluster().spec()));
-            fields.put("bytes", usage.getFileBytes());
-            fields.put("storedBytes", usage.getStoredBytes());
-          });
+      text.addAll(SurvivalText.ofStore(view));
+      Survival.ofStore(view).ifPresent(survival -> fields.put("survives", survival.fields(view)));
+      usage(context.cluster(), view)
+          .ifPresent(
+              usage -> {
+                text.add(StorageText.cost(usage, context.cluster().spec()));
+                fields.put("bytes", usage.getFileBytes());
+                fields.put("storedBytes", usage.getStoredBytes());
+              });
       view.heldMessages()
           .held()
           .forEach(h -> text.add(Style.WARN.of("held: ") + HeldMessageNames.line(h)));
       repair.underWay().forEach(w -> text.add(RepairText.describe(w)));
-      RepairText.obstacle(view, context.cluster().spec(), System.nanoTime())
-          .or(() -> used.flatMap(usage -> RepairText.fragmentObstacle(view, usage)))
-          .ifPresent(obstacle -> text.add(Style.WARN.of(obstacle)));
+      RepairText.obstacles(view, System.nanoTime())
+          .forEach(obstacle -> text.add(Style.WARN.of(obstacle)));
       repair.drained().forEach(n -> text.add(Style.GOOD.of(n + " is drained; you may remove it")));
     }
     LabServer server = context.lab().server().get();

@@ -82,13 +82,14 @@ public final class Repair implements LabCommand {
             .formatted(Quantities.bytes(bytes), seconds(millis)));
     works.forEach(w -> text.add(RepairText.describe(w)));
     long nowNanos = System.nanoTime();
-    RepairText.obstacle(view, cluster.spec(), nowNanos).ifPresent(text::add);
+    text.addAll(RepairText.obstacles(view, nowNanos));
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("bytesPerSecond", bytes);
     fields.put("graceMillis", millis);
     fields.put("works", works.stream().map(Status::fields).toList());
     fields.put(
         "awaits", view.repairState().awaited().map(a -> fields(a, nowNanos)).orElse(Map.of()));
+    fields.put("blocked", RepairText.blockedFields(view));
     context.result("repair", fields, text);
   }
 

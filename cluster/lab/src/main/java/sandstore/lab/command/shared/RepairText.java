@@ -1,10 +1,13 @@
 package sandstore.lab.command.shared;
 
+import com.google.common.collect.ImmutableMap;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import sandstore.lab.CommandContext;
-import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.eventtext.BlockedRepairText;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -12,7 +15,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
-import sandstore.proto.UsageResponse;
+import sandstore.proto.RepairBlocked;
 
 /** Describes repair, scrub, drain and rebalance, and waits for their end. */
 public final class RepairText {
@@ -50,37 +53,32 @@ public final class RepairText {
     return line.toString();
   }
 
-  /**
-   * Why missing copies are not made now: the grace period of a node that is away, or too few nodes.
-   * Empty if nothing prevents it.
-   */
-  public static Optional<String> obstacle(ClusterView view, ClusterSpec spec, long nowNanos) {
-    RepairState state = view.repairState();
-    if (state.awaited().isPresent()) {
-      return state.awaited().map(a -> gracePeriod(a, nowNanos));
+  /** Why missing copies are not made now, one line for each cause; none if nothing prevents it. */
+  public static List<String> obstacles(ClusterView view, long nowNanos) {
+    List<String> lines = new ArrayList<>();
+    view.repairState().awaited().ifPresent(awaited -> lines.add(gracePeriod(awaited, nowNanos)));
+    RepairBlocked blocked = view.repairState().health().blocked();
+    lines.addAll(BlockedRepairText.lines(blocked));
+    if (blocked.getNoTarget() > 0) {
+      lines.add(
+          "repair needs another node: start one"
+              + (view.topology().equals("raft") ? ", or: member add" : ""));
     }
-    int replicas = spec.replicas();
-    long candidates =
-        view.running().stream().filter(n -> !state.draining().contains(n.id())).count();
-    boolean idle = state.underWay().stream().noneMatch(w -> w.what().equals("repair"));
-    if (!idle || view.underReplicated().orElse(0) == 0 || candidates >= replicas) {
-      return Optional.empty();
-    }
-    String remedy = spec.topology().equals("raft") ? "start one, or: member add" : "start one";
-    return Optional.of(
-        "repair: %s copies need %s nodes, and %s can take them; %s"
-            .formatted(replicas, replicas, candidates, remedy));
+    return lines;
   }
 
-  /** What a coded chunk needs, if some chunks are short and no repair runs. */
-  public static Optional<String> fragmentObstacle(ClusterView view, UsageResponse usage) {
-    boolean waits =
-        usage.getCodedChunks() > 0
-            && view.underReplicated().orElse(0) > 0
-            && view.repairState().underWay().isEmpty();
-    return waits
-        ? Optional.of("repair: a fragment needs a live node of its own; start one, or: member add")
-        : Optional.empty();
+  /** For {@code --json}: the numbers of chunks that the leader cannot repair, by cause. */
+  public static Map<String, Object> blockedFields(ClusterView view) {
+    RepairBlocked blocked = view.repairState().health().blocked();
+    return ImmutableMap.of(
+        "noSource",
+        blocked.getNoSource(),
+        "noTarget",
+        blocked.getNoTarget(),
+        "failing",
+        blocked.getFailing(),
+        "problem",
+        blocked.getProblem());
   }
 
   /** {@code repair waits for node3 for 8 s more; without it 12 chunks are copied}. */

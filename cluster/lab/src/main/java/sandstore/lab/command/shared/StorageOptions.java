@@ -96,6 +96,15 @@ public final class StorageOptions {
       throw new UsageException(
           "erasure coding needs the topology raft", "reset; up raft --nodes " + (data + parity));
     }
+    if (data + parity > spec.nodes()) {
+      throw new UsageException(
+          "%s+%s needs %s nodes, one for each fragment, and the cluster has %s"
+              .formatted(data, parity, data + parity, spec.nodes()),
+          spec.nodes() < 3
+              ? "member add"
+              : "--code %s+1, or: member add"
+                  .formatted(Math.min(Redundancy.MAX_DATA, spec.nodes() - 1)));
+    }
     return new Redundancy(data, parity);
   }
 }

@@ -4,17 +4,14 @@ package sandstore.lab.command.shared;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import sandstore.lab.cluster.ClusterSpec;
-import sandstore.lab.view.ClusterView;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.UsageResponse;
-import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 
-/** Describes how files are stored, what that costs, and what they survive. */
+/** Describes how files are stored, and what that costs. */
 public final class StorageText {
   private StorageText() {}
 
@@ -86,29 +83,5 @@ public final class StorageText {
     return chunks.stream()
         .mapToLong(c -> (long) ChunkRefs.bytesOnNode(c) * ChunkRefs.nodes(c).size())
         .sum();
-  }
-
-  /**
-   * How many more nodes may fail before the metadata is unavailable.
-   *
-   * @param counts which nodes count as running
-   */
-  public static int metadataSurvives(ClusterView view, Predicate<NodeId> counts) {
-    return view.voters().isEmpty()
-        ? (int) view.nodes().keySet().stream().filter(counts).count() - 1
-        : (int) view.voters().stream().filter(counts).count() - (view.voters().size() / 2 + 1);
-  }
-
-  /** A file needs its chunks and its metadata, so the smaller number is the promise. */
-  public static String promise(int chunks, int metadata, ClusterView view) {
-    int nodes = Math.min(chunks, metadata);
-    return "survives %s: the chunks survive %s, the %s %s"
-        .formatted(
-            nodes <= 0
-                ? "no loss of a node"
-                : "the loss of any " + Quantities.count(nodes, "node", "nodes"),
-            Math.max(0, chunks),
-            view.voters().isEmpty() ? "metadata" : "voters",
-            Math.max(0, metadata));
   }
 }
