@@ -99,7 +99,7 @@ public final class InvariantsCommand implements LabCommand {
           case BROKEN -> Style.BAD.of("broken");
           case UNKNOWN -> Style.WARN.of("not judged");
         };
-    return report.id() + "  " + state + "  " + report.says();
+    return "%-3s  ".formatted(report.id()) + state + "  " + report.says();
   }
 
   /** For completion. */

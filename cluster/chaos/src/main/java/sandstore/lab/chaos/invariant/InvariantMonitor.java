@@ -2,6 +2,7 @@ package sandstore.lab.chaos.invariant;
 
 import com.google.common.primitives.Longs;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,6 +12,7 @@ import sandstore.lab.chaos.workload.ClientObservation;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.InvariantSummary;
 import sandstore.proto.InvariantJudged;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.transport.DaemonThreads;
@@ -106,6 +108,7 @@ public final class InvariantMonitor implements AutoCloseable {
     this.trackers =
         Invariant.CATALOG.all().stream()
             .filter(i -> i.appliesTo(cluster.spec().topology()))
+            .sorted(Comparator.comparing(Invariant::name, InvariantSummary.NAME_ORDER))
             .map(Tracker::new)
             .toList();
     trackers.forEach(t -> t.publish(false, t.invariant.description()));

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
@@ -26,6 +27,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.erasure.FragmentChecksums;
 
 /** Asks each node which replicas are on its disk. It does not trust the metadata for that. */
 final class ReplicaInspection {
@@ -37,17 +39,33 @@ final class ReplicaInspection {
   /**
    * A chunk of a file.
    *
-   * @param sound the running nodes of the manifest that have it with the right checksum
+   * @param current false for an older version
+   * @param checksums as stored by the running nodes of the manifest that have it intact
    */
-  record Chunk(String path, ChunkRef ref, List<String> sound) {
+  record Chunk(String path, boolean current, ChunkRef ref, Map<String, Integer> checksums) {
+    /** The nodes with a sound copy or fragment. */
+    List<String> sound() {
+      return List.copyOf(checksums.keySet());
+    }
+
+    /** How many of those a read needs: one more, if the checksums prove a fragment wrong. */
+    int needed() {
+      Redundancy redundancy = Redundancy.of(ref);
+      Map<Integer, Integer> byFragment = new TreeMap<>();
+      checksums.forEach(
+          (node, crc) -> byFragment.put(ChunkRefs.idOn(ref, node).getFragment(), crc));
+      boolean forged = redundancy.isCoded() && !FragmentChecksums.fit(ref, byFragment);
+      return redundancy.needed() + (forged ? 1 : 0);
+    }
+
     /** Whether the sound copies or fragments give the chunk. */
     boolean isReadable() {
-      return sound.size() >= Redundancy.of(ref).needed();
+      return checksums.size() >= needed();
     }
 
     String describe() {
       String listed = String.join(" ", ref.getReplicasList());
-      String intact = sound.isEmpty() ? "none" : String.join(" ", sound);
+      String intact = checksums.isEmpty() ? "none" : String.join(" ", sound());
       return "%s, chunk %s, listed on %s, sound on %s"
           .formatted(path, ChunkKey.of(ref.getId()), listed, intact);
     }
@@ -77,7 +95,7 @@ final class ReplicaInspection {
           if (!version.getCurrent()) {
             for (ChunkRef ref :
                 client.versions().manifest(after, number, CALL).getManifest().getChunksList()) {
-              chunks.add(new Chunk(after + " version " + number, ref, new ArrayList<>()));
+              chunks.add(new Chunk(after + " version " + number, false, ref, new TreeMap<>()));
             }
           }
         }
@@ -100,7 +118,7 @@ final class ReplicaInspection {
           } else if (info.getLength() > 0) {
             for (ChunkRef ref :
                 client.manifest(info.getPath(), CALL).getManifest().getChunksList()) {
-              chunks.add(new Chunk(info.getPath(), ref, new ArrayList<>()));
+              chunks.add(new Chunk(info.getPath(), true, ref, new TreeMap<>()));
             }
           }
           after = info.getPath().substring(info.getPath().lastIndexOf('/') + 1);
@@ -133,7 +151,7 @@ final class ReplicaInspection {
     List<ChunkState> states = cluster.calls().chunks(node).stat(request.build()).getStatesList();
     for (int i = 0; i < listed.size(); i++) {
       if (ChunkRefs.isSound(listed.get(i).ref, states.get(i))) {
-        listed.get(i).sound.add(node.name());
+        listed.get(i).checksums.put(node.name(), states.get(i).getCrc32C());
       }
     }
   }

@@ -18,6 +18,8 @@
  * <tr><td>I7</td><td>only garbage is deleted, and all garbage is deleted</td></tr>
  * <tr><td>I8</td><td>writes succeed 10 s after all was healed, 5 s after a leader died</td></tr>
  * <tr><td>I9</td><td>one leader a term; terms and commits do not fall</td></tr>
+ * <tr><td>I10</td><td>a file survives what the screens say that it survives</td></tr>
+ * <tr><td>I11</td><td>repair gives every readable chunk its nodes and zones back</td></tr>
  * </table>
  *
  * <p>Only the first four apply to {@code replicated}. It does not keep them all, and that is its

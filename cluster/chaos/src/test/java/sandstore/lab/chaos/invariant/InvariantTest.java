@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import sandstore.lab.chaos.workload.ClientObservation;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.InvariantSummary;
 import sandstore.proto.Applied;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkLost;
@@ -46,10 +47,11 @@ final class InvariantTest {
   }
 
   @Test
-  void thereAreNine() {
-    TreeSet<String> ids = new TreeSet<>();
+  void thereAreEleven() {
+    TreeSet<String> ids = new TreeSet<>(InvariantSummary.NAME_ORDER);
     ServiceLoader.load(Invariant.class).forEach(i -> ids.add(i.name()));
-    assertThat(ids).containsExactly("I1", "I2", "I3", "I4", "I5", "I6", "I7", "I8", "I9");
+    assertThat(ids)
+        .containsExactly("I1", "I2", "I3", "I4", "I5", "I6", "I7", "I8", "I9", "I10", "I11");
   }
 
   @Test

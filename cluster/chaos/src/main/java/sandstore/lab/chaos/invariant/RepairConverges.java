@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.chaos.invariant;
+
+import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.view.ClusterView;
+import sandstore.wire.NodeId;
+import sandstore.wire.chunk.PlacementName;
+import sandstore.wire.chunk.Redundancy;
+
+/**
+ * I11: after the faults, each chunk that can be read survives as much as the running nodes allow.
+ * Unlike {@link EnoughReplicas}, it also judges zones, and it must hold beside chunks that are
+ * lost. It asks the disks, and not the leader's count.
+ */
+@AutoService(Invariant.class)
+public final class RepairConverges extends Invariant {
+  private static final double MINUTE = 60;
+
+  public RepairConverges() {
+    super("I11", "repair converges: every readable chunk gets its promise back", Scope.RAFT);
+  }
+
+  @Override
+  void finalCheck(InvariantContext context, InvariantFindings findings)
+      throws InterruptedException {
+    long until = System.nanoTime() + context.within(MINUTE).toNanos();
+    List<String> weak = weakChunks(context.cluster());
+    while (!weak.isEmpty() && System.nanoTime() < until) {
+      TimeUnit.SECONDS.sleep(1);
+      weak = weakChunks(context.cluster());
+    }
+    if (!weak.isEmpty()) {
+      findings.broken(
+          "repair has left "
+              + EventSentence.count(weak.size(), "readable chunk")
+              + " weaker than possible; the first: "
+              + weak.get(0));
+    }
+  }
+
+  private static List<String> weakChunks(Cluster cluster) throws InterruptedException {
+    ClusterView view = cluster.view();
+    Set<String> usable =
+        view.nodeIds(n -> n.alive() && !view.repairState().draining().contains(n.id())).stream()
+            .map(NodeId::name)
+            .collect(Collectors.toSet());
+    List<ReplicaInspection.Chunk> chunks = ReplicaInspection.of(cluster);
+    int copies = cluster.spec().replicas();
+    List<String> weak = weakChunks(chunks, LossSearch.ofNodes(view), usable, copies);
+    return weak.isEmpty() && PlacementName.usesZones(cluster.spec().placement())
+        ? weakChunks(chunks, LossSearch.ofZones(view), usable, copies)
+        : weak;
+  }
+
+  /** Describes each readable chunk that would survive more on other usable nodes. */
+  static List<String> weakChunks(
+      List<ReplicaInspection.Chunk> chunks,
+      LossSearch search,
+      Set<String> usable,
+      int defaultCopies) {
+    Map<Redundancy, Integer> possible = new HashMap<>();
+    List<String> weak = new ArrayList<>();
+    for (ReplicaInspection.Chunk chunk : chunks) {
+      if (chunk.isReadable()) {
+        int losses =
+            possible.computeIfAbsent(
+                Redundancy.of(chunk.ref()),
+                r -> search.mostLosses(usable, r.nodes(defaultCopies), r.needed()));
+        search
+            .fatalLoss(chunk.sound(), chunk.needed(), losses)
+            .ifPresent(lost -> weak.add(chunk.describe() + ", is lost without " + lost));
+      }
+    }
+    return weak;
+  }
+}
