@@ -166,7 +166,7 @@ public record RepairState(
   /** Accepts reports about draining from this index on, because later entries were undone. */
   RepairState rewoundTo(long index) {
     return new RepairState(
-        works, orphans, draining, drained, Math.min(index, drainingIndex), awaited);
+        works, orphans, draining, drained, Math.min(index, drainingIndex), awaited, health);
   }
 
   RepairState withDrained(NodeId node) {
