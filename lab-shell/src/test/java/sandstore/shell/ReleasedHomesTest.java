@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What the released version 1930f01 wrote can be opened, and what programs read of its answers is
- * there. The files in {@code released/} were written by that version and are never edited.
+ * What the released versions wrote can be opened, and what programs read of its answers is there.
+ * The files in {@code released/} were written by those versions and are never edited.
  */
 class ReleasedHomesTest {
   /** Of each type in conditions. */
@@ -135,6 +135,40 @@ class ReleasedHomesTest {
     copyIsWhole();
     Set<String> fields = JsonFields.of(answer.out().lines());
     assertThat(fields).containsAll(JsonFields.listed(lines("json-fields.txt")));
+  }
+
+  @Test
+  void homesOfFormats2And3AreWholeAndTheirEntriesReplayAsTheyDid() throws Exception {
+    Path properties = folder.resolve("home/cluster.properties");
+    unpack("56c78128/format2");
+    List<String> objects = new ArrayList<>(lines("56c78128/format2.lab"));
+    objects.replaceAll(line -> line.equals("serve s3") ? "serve s3 --port 0" : line);
+    assertThat(run(objects).status()).isZero();
+    assertThat(properties).content().contains("format=2");
+
+    Files.move(folder.resolve("home"), folder.resolve("format2"));
+    unpack("56c78128/format3");
+    List<String> script = new ArrayList<>(lines("56c78128/format3.lab"));
+    script.add(
+        script.indexOf("down"),
+        "ls --versions /m; ls --versions /w/x; restore /m --version 1; ls --versions /m");
+    LabProcess.Answer answer = run(script);
+    assertThat(answer.status()).as(answer.err()).isZero();
+    assertThat(
+            answer
+                .out()
+                .lines()
+                .filter(line -> line.startsWith("  version "))
+                .map(line -> line.substring(10, 11)))
+        .containsExactly("3", "1", "2", "4", "3", "1");
+    assertThat(properties).content().contains("format=4");
+
+    for (String line : lines("56c78128/files.sha256")) {
+      String[] sumAndName = line.split(" +", 2);
+      assertThat(Hashing.sha256().hashBytes(Files.readAllBytes(folder.resolve(sumAndName[1]))))
+          .as(line)
+          .hasToString(sumAndName[0]);
+    }
   }
 
   /** A condition that is true whatever the cluster is like, if the name has this type. */

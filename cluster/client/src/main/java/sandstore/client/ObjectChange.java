@@ -79,7 +79,7 @@ public final class ObjectChange {
   }
 
   /**
-   * Deletes one version for good, or undoes one removal. It needs format 3 of the home.
+   * Deletes one version for good, or undoes one removal. It needs format 4 of the home.
    *
    * @param id the etag of the version, or the index of the removal
    */
@@ -89,7 +89,7 @@ public final class ObjectChange {
     return new ObjectChange(Operation.newBuilder().setRemoveVersions(remove.setId(id)));
   }
 
-  /** Sets how many older versions a bucket keeps of each object. It needs format 3 of the home. */
+  /** Sets how many older versions a bucket keeps of each object. It needs format 4 of the home. */
   public static ObjectChange keepVersions(String bucket, int count) {
     var set =
         SetPolicy.newBuilder().setPath(bucket).setChanges(Policy.newBuilder().setVersions(count));

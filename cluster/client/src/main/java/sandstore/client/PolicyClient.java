@@ -16,7 +16,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 /**
- * Sets how folders store their files, and converts existing files. A change needs format 3 of the
+ * Sets how folders store their files, and converts existing files. A change needs format 4 of the
  * home. Operations fail as those of {@link StoreClient} do. Thread-safe.
  */
 public final class PolicyClient {

@@ -175,7 +175,7 @@ public final class StoreClient implements AutoCloseable {
   /**
    * Like the other {@code put}, but stores this file in another way than its folder says.
    *
-   * @param changes to the folder's policy; they need format 3 of the home
+   * @param changes to the folder's policy; they need format 4 of the home
    */
   public FileInfo put(
       InputStream from,

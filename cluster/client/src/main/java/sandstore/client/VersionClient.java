@@ -21,7 +21,7 @@ import sandstore.wire.NodeId;
 
 /**
  * Copies files, and reads, restores and deletes older versions. All of them share chunks, so no
- * byte moves. A change needs format 3 of the home. Operations fail as those of {@link StoreClient}
+ * byte moves. A change needs format 4 of the home. Operations fail as those of {@link StoreClient}
  * do. Thread-safe.
  */
 public final class VersionClient {

@@ -130,7 +130,8 @@ public final class ClusterLifecycle {
     }
     Optional<StoredCluster> before = storedCluster();
     before.ifPresent(other -> other.requireCompatible(spec, settings.home()));
-    StoredCluster stored = before.orElseGet(() -> StoredCluster.fresh(spec)).withSpec(spec);
+    StoredCluster stored =
+        before.orElseGet(() -> StoredCluster.fresh(spec)).withSpec(spec).upgraded();
     List<String> flags = new ArrayList<>(compiler.addTo(settings.nodeFlags(), spec.nodes()));
     flags.add("-D" + NodeSettings.LAB_ELECTS_FIRST + "=true");
     if (endpoints.certificates().isPresent()) {
@@ -143,6 +144,13 @@ public final class ClusterLifecycle {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Whether the next {@code up} raises the format of the home. */
+  public boolean upgradesHome() {
+    return storedCluster()
+        .filter(stored -> stored.upgraded().format() != stored.format())
+        .isPresent();
   }
 
   private Cluster start(Cluster.Config config, StartupListener progress)

@@ -70,7 +70,10 @@ final class ClientExamplesTest {
         assertThatThrownBy(() -> store.stat("/cancelled", Call.DEFAULT))
             .satisfies(ClientExamplesTest::assertNotFound);
       }
-      releasedProgram(token.hex(), addresses(lab));
+      List<String> arguments = new ArrayList<>(List.of(token.hex()));
+      addresses(lab).forEach(n -> arguments.add(n.getNode() + "=" + n.getPort()));
+      releasedProgram("ReleasedClient", arguments);
+      releasedProgram("OneLineClient", List.of(folder.resolve("home").toString()));
       commands(lab);
       ViewIsTrue.at("the examples are done", lab);
     }
@@ -111,9 +114,9 @@ final class ClientExamplesTest {
     return nodes;
   }
 
-  /** A program that was written for version 1930f01 compiles and runs unchanged. */
-  private void releasedProgram(String token, List<Address> nodes) throws Exception {
-    Path source = folder.resolve("ReleasedClient.java");
+  /** A program that was written for a released version compiles and runs unchanged. */
+  private void releasedProgram(String name, List<String> arguments) throws Exception {
+    Path source = folder.resolve(name + ".java");
     try (InputStream in =
         ClientExamplesTest.class.getResourceAsStream("/released/" + source.getFileName())) {
       Files.copy(requireNonNull(in), source);
@@ -122,11 +125,10 @@ final class ClientExamplesTest {
         ToolProvider.getSystemJavaCompiler()
             .run(null, null, null, "-cp", System.getProperty("java.class.path"), source.toString());
     assertThat(errors).isZero();
-    List<String> arguments = new ArrayList<>(List.of(token));
-    nodes.forEach(n -> arguments.add(n.getNode() + "=" + n.getPort()));
+
     try (URLClassLoader loader = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
       loader
-          .loadClass("ReleasedClient")
+          .loadClass(name)
           .getMethod("main", String[].class)
           .invoke(null, (Object) arguments.toArray(String[]::new));
     }

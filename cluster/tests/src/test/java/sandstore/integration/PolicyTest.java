@@ -109,7 +109,7 @@ final class PolicyTest {
     lab.ok("policy /d; policy /d --default; ls --versions /d/a; rm --older /d/a");
     var unasked = Policy.newBuilder().setCompress(true).build();
     assertThatThrownBy(() -> lab.cluster().client().policies().set("/d", unasked, Call.DEFAULT))
-        .hasMessageContaining("format 3");
+        .hasMessageContaining("format 4");
     assertThat(lab.cluster().format().has(2)).isFalse();
   }
 

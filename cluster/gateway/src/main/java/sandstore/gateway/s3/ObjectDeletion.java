@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.ObjectChange;
 import sandstore.client.ObjectName;
+import sandstore.gateway.protocol.S3Error;
 import sandstore.gateway.protocol.S3Exception;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
@@ -20,6 +21,10 @@ import sandstore.wire.DefiniteFailure;
  */
 record ObjectDeletion(
     @Nullable ObjectChange change, boolean conditional, Map<String, String> headers) {
+  private static final String NO_NULL_VERSION =
+      "Nothing was deleted: each version of this key has a number as its id, also one from before"
+          + " versioning. ListObjectVersions shows the ids.";
+
   static S3Response one(S3Request request) throws IOException, InterruptedException {
     S3Target target = request.target;
     return request.commit(
@@ -33,10 +38,35 @@ record ObjectDeletion(
   static ObjectDeletion of(S3Request request, String key, String id, String match)
       throws InterruptedException {
     ObjectName name = request.target.object(key);
-    if (!id.isEmpty()
-        && (!id.equals(ObjectVersions.NULL) || ObjectVersions.areKept(request, name.bucket()))) {
-      return ofVersion(request, name, id, match);
+    if (id.equals(ObjectVersions.NULL)) {
+      return ofNullVersion(request, name, match);
     }
+    return id.isEmpty() ? ofObject(request, name, match) : ofVersion(request, name, id, match);
+  }
+
+  /** The store does not know which version is from before versioning, so it must not guess. */
+  private static ObjectDeletion ofNullVersion(S3Request request, ObjectName name, String match)
+      throws InterruptedException {
+    boolean kept = ObjectVersions.areKept(request, name.bucket());
+    FileInfo current;
+    try {
+      current = request.objects.stat(name);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_FOUND || !match.isEmpty()) {
+        throw e;
+      }
+      S3Error.INVALID_ARGUMENT.unless(!ObjectVersions.isMarker(e), NO_NULL_VERSION);
+      return new ObjectDeletion(
+          null, false, kept ? Map.of(ObjectVersions.ID, ObjectVersions.NULL) : Map.of());
+    }
+    S3Error.INVALID_ARGUMENT.unless(!kept, NO_NULL_VERSION);
+    return current.getVersioned() // by the policy of a folder inside the bucket
+        ? ofVersion(request, name, Long.toString(current.getEtag()), match)
+        : ofObject(request, name, match);
+  }
+
+  private static ObjectDeletion ofObject(S3Request request, ObjectName name, String match)
+      throws InterruptedException {
     if (match.isEmpty() || match.equals("*")) {
       return new ObjectDeletion(ObjectChange.remove(name, null), !match.isEmpty(), Map.of());
     }
@@ -54,9 +84,7 @@ record ObjectDeletion(
   private static ObjectDeletion ofVersion(
       S3Request request, ObjectName name, String id, String match) throws InterruptedException {
     Map<String, String> headers = Map.of(ObjectVersions.ID, id);
-    if (id.equals(ObjectVersions.NULL)) {
-      return new ObjectDeletion(null, false, headers);
-    }
+
     long number = ObjectVersions.parse(id);
     try {
       requireMatch(request.objects.open(name, number).getInfo(), match.isEmpty() ? "*" : match);

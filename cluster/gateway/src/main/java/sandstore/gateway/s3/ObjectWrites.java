@@ -91,8 +91,9 @@ final class ObjectWrites {
     var before = ChecksumAlgorithm.in(attributes);
     var algorithm =
         ChecksumAlgorithm.named(request.header("x-amz-checksum-algorithm")).or(() -> before);
-    Long ifEtag = checkTarget(request, info.getLength());
-    if (source.name().equals(name) && source.current() && algorithm.equals(before)) {
+    boolean sameChunks = source.name().equals(name) && source.current() && algorithm.equals(before);
+    Long ifEtag = checkTarget(request, sameChunks ? 0 : info.getLength());
+    if (sameChunks) {
       S3Error.INVALID_REQUEST.unless(
           newMetadata || !request.header("x-amz-storage-class").isEmpty(),
           "A copy onto itself must replace the metadata.");

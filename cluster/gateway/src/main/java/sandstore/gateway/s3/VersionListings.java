@@ -109,6 +109,9 @@ final class VersionListings {
                 true,
                 version));
       }
+      if (!version.hasInfo()) {
+        continue;
+      }
       boolean plain = !kept && version.getCurrent() && object.getVersionsCount() == 1;
       entries.add(
           new Entry(

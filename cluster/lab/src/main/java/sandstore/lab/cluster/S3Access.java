@@ -78,7 +78,7 @@ public final class S3Access {
     }
   }
 
-  /** Gives the home format 3. Then the nodes accept policies and versions. */
+  /** Gives the home format 4. Then the nodes accept policies and versions. */
   public void allowVersions() throws InterruptedException {
     if (!closed) {
       format.require(StoragePolicy.FORMAT);

@@ -15,7 +15,6 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
 import sandstore.wire.chunk.PlacementName;
-import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * The content of {@code cluster.properties}: the cluster that the folders of a home belong to. It
@@ -28,6 +27,9 @@ import sandstore.wire.chunk.StoragePolicy;
 public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList, int format) {
 
   private static final int MAX_BYTES = 1 << 20;
+
+  /** The newest format that this version can open. */
+  private static final int NEWEST_FORMAT = 4;
 
   public static StoredCluster fresh(ClusterSpec spec) {
     byte[] id = new byte[8];
@@ -47,7 +49,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
     try {
       p.load(new StringReader(TextFile.read(file, MAX_BYTES).text()));
       int format = number(p, "format");
-      if (format < 1 || format > StoragePolicy.FORMAT) {
+      if (format < 1 || format > NEWEST_FORMAT) {
         throw new IllegalArgumentException(
             "format " + format + ", which this version does not know");
       }
@@ -108,6 +110,11 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
     StringWriter text = new StringWriter();
     p.store(text, "the cluster whose data is in the folders beside");
     LabHome.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Raises format 3 to 4, because the rules of format 3 can lose versions. Other formats stay. */
+  public StoredCluster upgraded() {
+    return format == 3 ? new StoredCluster(cluster, spec, nodeList, 4) : this;
   }
 
   public StoredCluster withSpec(ClusterSpec newSpec) {

@@ -59,7 +59,7 @@ final class ApplyCommitFile {
     }
     if (request.getKeepModified()
         && before != null
-        && draft.tree.policy(path.parent()).versions() > 0
+        && hasVersionId(draft, path)
         && hasSameChunks(before, after)) {
       after = after.as(before.id(), before.version(), before.etag(), before.modifiedMillis());
     }
@@ -69,6 +69,14 @@ final class ApplyCommitFile {
     }
     Origin origin = request.getConvert() ? Origin.CONVERTED : Origin.WRITTEN;
     return OperationResult.newBuilder().setFile(draft.reportCommitted(path, after, origin)).build();
+  }
+
+  /** Whether S3 shows the etag of this file as a version id, which new tags must not change. */
+  private static boolean hasVersionId(NamespaceDraft draft, CheckedPath path) {
+    return draft.tree.policy(path.parent()).versions() > 0
+        || (!draft.legacy
+            && (draft.tree.policy(path.prefix(1)).versions() > 0
+                || !draft.versions.of(VersionTable.key(path)).isEmpty()));
   }
 
   private static boolean hasSameChunks(FileVersion before, FileVersion after) {
@@ -120,6 +128,13 @@ final class ApplyCommitFile {
             List.of(),
             List.of(),
             StoragePolicy.DEFAULT);
+    if (before != null) { // a quota counts the older versions as they will be
+      int limit = FileReplacement.limit(path, draft.tree.policy(path.parent()));
+      if (limit > 0 || !draft.versions.of(VersionTable.key(path)).isEmpty()) {
+        draft.tree = draft.tree.without(path);
+        new FileReplacement(draft).retire(path, before, limit, false);
+      }
+    }
     draft.put(path, file);
     draft.checkQuotas(path);
     return before;

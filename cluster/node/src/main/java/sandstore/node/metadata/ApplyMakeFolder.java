@@ -38,6 +38,7 @@ final class ApplyMakeFolder {
 
   private static void make(NamespaceDraft draft, CheckedPath path) {
     draft.tree.requireFolder(path.parent());
+    draft.refuseReservedName(path);
     draft.put(path, Folder.empty(draft.newInode(), draft.nowMillis));
   }
 }

@@ -55,7 +55,7 @@ final class ApplyRemove {
     if (request.hasIfEtag() && request.getIfEtag() != draft.tree.require(path).info("").getEtag()) {
       throw new DefiniteFailure(Failure.Code.ETAG_MISMATCH, path + " has another etag");
     }
-    long files = new FileReplacement(draft).remove(path, false);
+    long files = SubtreeRemoval.remove(draft, path, false);
     draft.effects.add(new Namespace.Effect.Removed(path.toString(), files, draft.index));
   }
 }

@@ -2,7 +2,9 @@
 package sandstore.node.metadata;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.Failure;
@@ -31,14 +33,18 @@ final class ApplyRemoveVersions {
       throw Results.badRequest("the root folder stays");
     }
     Inode there = draft.tree.find(path);
-    List<String> files = draft.versions.filesWithin(path);
+    String own = draft.legacy || there instanceof Folder ? path.toString() : VersionTable.key(path);
+    Set<String> files = new LinkedHashSet<>(draft.versions.filesWithin(path));
+    if (!draft.versions.of(own).isEmpty()) {
+      files.add(own);
+    }
     List<String> folders = draft.versions.foldersWithin(path);
     if (files.isEmpty() && folders.isEmpty()) {
       there = draft.tree.require(path);
     }
     boolean hasMore =
         (there instanceof Folder folder && !folder.entries().isEmpty())
-            || files.stream().anyMatch(key -> !key.equals(path.toString()));
+            || files.stream().anyMatch(key -> !key.equals(own));
     if (hasMore && !request.getRecursive()) {
       throw new DefiniteFailure(
           Failure.Code.NOT_EMPTY,
@@ -87,23 +93,35 @@ final class ApplyRemoveVersions {
       var unused = ApplyCommitFile.current(draft, at); // refuses a folder
       var reported =
           draft.reportCommitted(at, new FileReplacement(draft).revive(at), Origin.RESTORED);
+      if (!draft.legacy) {
+        draft.checkQuotas(at);
+      }
     } else if (object != null && isCurrent) {
       object.removeParents(draft, at);
     }
   }
 
-  /** A file that was removed stays removed when its newest version is deleted. */
+  /** Deletes a version or a delete marker. The other of the two stays. */
   private static void removeOlder(
       NamespaceDraft draft, List<OlderVersion> older, long id, CheckedPath path) {
     for (int i = 0; i < older.size(); i++) {
       OlderVersion version = older.get(i);
       if (version.removedIndex() == id) {
-        older.set(i, version.removed(0, 0));
+        if (version.hasContent()) {
+          older.set(i, version.removed(0, 0));
+        } else {
+          older.remove(i);
+        }
         return;
       }
       if (version.file().etag() == id) {
         draft.release(older.remove(i).file());
-        if (i < older.size() && version.removedIndex() != 0) {
+        if (!draft.legacy && version.removedIndex() != 0) {
+          older.add(
+              i,
+              OlderVersion.marker(
+                  version.file().version(), version.removedIndex(), version.removedMillis()));
+        } else if (i < older.size() && version.removedIndex() != 0) {
           older.set(i, older.get(i).removed(version.removedIndex(), version.removedMillis()));
         }
         return;

@@ -46,13 +46,16 @@ final class ApplyRename {
     if (to.depth() > from.depth() || to.bytes() > from.bytes()) {
       checkBelow(to, to.depth(), to.bytes(), moving);
     }
+    if (moving instanceof Folder) {
+      draft.refuseReservedName(to);
+    }
     long filesBefore = draft.tree.files();
     if (target != null) {
       checkReplaceable(to, moving, target);
-      var unused = new FileReplacement(draft).remove(to, true);
+      var unused = SubtreeRemoval.remove(draft, to, true);
     }
     draft.tree = draft.tree.moved(from, to);
-    new FileReplacement(draft).renamed(from, to);
+    new VersionRename(draft, from, to).apply();
     draft.checkQuotas(to);
     long replaced = filesBefore - draft.tree.files();
     draft.effects.add(

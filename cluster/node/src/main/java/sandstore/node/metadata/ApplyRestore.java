@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.node.metadata;
 
+import com.google.common.base.CharMatcher;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
@@ -11,8 +14,10 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.OperationResult;
 import sandstore.proto.Origin;
+import sandstore.proto.Policy;
 import sandstore.proto.Restore;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
 
 /**
@@ -32,7 +37,9 @@ final class ApplyRestore {
     Inode there = draft.tree.find(path);
     boolean folder =
         there == null
-            ? older.isEmpty() || (removed != null && removed.index() > older.get(0).removedIndex())
+            ? older.stream().noneMatch(OlderVersion::hasContent)
+                || (removed != null
+                    && wasFolderLast(draft, removed.index(), older.get(0).removedIndex()))
             : there instanceof Folder;
     FileInfo info =
         request.getVersion() == 0 && folder
@@ -46,10 +53,16 @@ final class ApplyRestore {
     return OperationResult.newBuilder().setFile(info).build();
   }
 
+  /** The two removals are one entry if the folder held the object of its own name. */
+  private static boolean wasFolderLast(NamespaceDraft draft, long folderIndex, long fileIndex) {
+    return folderIndex > fileIndex || (folderIndex == fileIndex && !draft.legacy);
+  }
+
   private static FileInfo restoreFile(
       NamespaceDraft draft, CheckedPath path, List<OlderVersion> older, long version) {
     FileVersion wanted =
         older.stream()
+            .filter(OlderVersion::hasContent)
             .map(OlderVersion::file)
             .filter(file -> version == 0 || file.version() == version)
             .findFirst()
@@ -62,7 +75,7 @@ final class ApplyRestore {
     FileVersion after =
         before == null && wanted.version() == older.get(0).file().version()
             ? replacement.revive(path)
-            : replacement.share(path, before, wanted);
+            : replacement.restore(path, before, wanted);
     draft.checkQuotas(path);
     return draft.reportCommitted(path, after, Origin.RESTORED);
   }
@@ -73,25 +86,33 @@ final class ApplyRestore {
    * @param index of that entry; -1 for all entries
    */
   private static FileInfo restoreFolder(NamespaceDraft draft, CheckedPath path, long index) {
-    long before = draft.tree.files() + draft.tree.folders();
+    long before = draft.tree.hash();
     for (String key : draft.versions.foldersWithin(path)) {
-      long removedBy = Objects.requireNonNull(draft.versions.folders().get(key)).index();
-      if ((index < 0 || removedBy == index) && !isBlocked(draft, CheckedPath.trusted(key))) {
-        makeFolders(draft, CheckedPath.parse(key));
+      var removed = Objects.requireNonNull(draft.versions.folders().get(key));
+      if ((index < 0 || removed.index() == index) && !isBlocked(draft, CheckedPath.trusted(key))) {
+        CheckedPath at = CheckedPath.parse(key);
+        if (!draft.legacy && draft.tree.find(at) != null) {
+          restoreSettings(draft, at, removed.folder());
+        }
+        makeFolders(draft, at);
         draft.versions = draft.versions.withFolder(key, null);
       }
     }
     List<CheckedPath> restored = new ArrayList<>();
-    for (String key : draft.versions.filesWithin(path)) {
-      long removedBy = draft.versions.of(key).get(0).removedIndex();
-      if (removedBy != 0
-          && (index < 0 || removedBy == index)
+    List<String> keys = new ArrayList<>(draft.versions.filesWithin(path));
+    if (!draft.legacy) { // the deepest first, or the object a would block the object a/b
+      keys.sort(Comparator.comparingInt(key -> -CharMatcher.is('/').countIn(key)));
+    }
+    for (String key : keys) {
+      OlderVersion newest = draft.versions.of(key).get(0);
+      if (newest.isRemovedFile()
+          && (index < 0 || newest.removedIndex() == index)
           && VersionTable.current(draft.tree, key) == null
           && !isBlocked(draft, CheckedPath.trusted(key))) {
-        restored.add(revive(draft, CheckedPath.parse(key)));
+        revive(draft, key).ifPresent(restored::add);
       }
     }
-    if (draft.tree.files() + draft.tree.folders() == before) {
+    if (draft.tree.hash() == before) {
       throw notFound(
           "nothing to restore at " + path + " (ls --versions " + path + " shows what is kept)");
     }
@@ -99,14 +120,39 @@ final class ApplyRestore {
     return draft.tree.require(path).info(path.toString());
   }
 
-  private static CheckedPath revive(NamespaceDraft draft, CheckedPath at) {
-    makeFolders(draft, at.parent());
+  /**
+   * Gives a folder that was made again the quota and the policy of the removed one, unless it has
+   * its own. It never keeps fewer versions than now, and it keeps some if the removed one did.
+   */
+  private static void restoreSettings(NamespaceDraft draft, CheckedPath path, Folder removed) {
+    Folder folder = draft.tree.requireFolder(path);
+    StoragePolicy old = removed.policy();
+    StoragePolicy own = folder.policy();
+    if (old != null && (own == null || own.versions() == 0)) {
+      int versions = Math.max(old.versions(), draft.tree.policy(path).versions());
+      folder =
+          folder.withPolicy(
+              (own == null ? old : own).with(Policy.newBuilder().setVersions(versions).build()));
+    }
+    draft.tree =
+        draft.tree.limited(
+            path, folder.limits().isNone() ? folder.limited(removed.limits()) : folder);
+  }
+
+  private static Optional<CheckedPath> revive(NamespaceDraft draft, String key) {
+    CheckedPath at = CheckedPath.parse(key);
     CheckedPath path = draft.tree.find(at) instanceof Folder ? at.resolve(ObjectKeys.SELF) : at;
+    // A rename to the name %self can leave versions under a key that is not that of their path.
+    String own = VersionTable.key(path);
+    if (draft.legacy ? draft.versions.of(own).isEmpty() : !own.equals(key)) {
+      return Optional.empty();
+    }
+    makeFolders(draft, at.parent());
     FileVersion file = new FileReplacement(draft).revive(path);
     if (draft.effects.size() < MAX_REPORTED) {
       var unused = draft.reportCommitted(path, file, Origin.RESTORED);
     }
-    return path;
+    return Optional.of(path);
   }
 
   /** Whether a file is at this path or above it. */

@@ -5,16 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
-import sandstore.node.metadata.Inode.Folder;
 import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
 
 /**
- * Replaces and removes files in a draft. The version that leaves the tree becomes an older version
- * if the folder's policy says so. Otherwise it releases its chunks.
+ * Replaces files in a draft. The version that leaves the tree becomes an older version if the
+ * folder's policy says so. Otherwise it releases its chunks.
  */
 record FileReplacement(NamespaceDraft draft) {
   private static final String UPLOADS = ObjectKeys.UPLOADS.substring(1);
+
+  /** For one key: all versions, and a delete marker alone above, between and below them. */
+  private static final int MAX_RECORDS = 2 * StoragePolicy.MAX_VERSIONS + 1;
 
   /** The number for the next version at a path. It is above those of all kept versions. */
   long nextVersion(CheckedPath path, @Nullable FileVersion current) {
@@ -48,6 +50,18 @@ record FileReplacement(NamespaceDraft draft) {
 
   /** Makes a new version at a path from the chunks of an existing one. */
   FileVersion share(CheckedPath path, @Nullable FileVersion before, FileVersion content) {
+    return share(path, before, content, limit(path, draft.tree.policy(path)));
+  }
+
+  /** Like {@link #share}, but keeps the replaced version also if the folder keeps no more. */
+  FileVersion restore(CheckedPath path, @Nullable FileVersion before, FileVersion content) {
+    int limit = limit(path, draft.tree.policy(path));
+    return share(
+        path, before, content, limit > 0 || draft.legacy ? limit : StoragePolicy.MAX_VERSIONS);
+  }
+
+  private FileVersion share(
+      CheckedPath path, @Nullable FileVersion before, FileVersion content, int limit) {
     long id = before == null ? draft.newInode() : before.id();
     FileVersion after = content.as(id, nextVersion(path, before), draft.index, draft.nowMillis);
     draft.share(after);
@@ -55,7 +69,7 @@ record FileReplacement(NamespaceDraft draft) {
     if (before == null) {
       recount(path);
     } else {
-      retire(path, before, draft.tree.policy(path), false);
+      retire(path, before, limit, false);
     }
     draft.reportReleased();
     draft.checkQuotas(path);
@@ -63,53 +77,35 @@ record FileReplacement(NamespaceDraft draft) {
   }
 
   /**
-   * Removes a subtree, and returns its number of files.
+   * Keeps or releases a version that has left the tree.
    *
-   * @param replaced whether another file or folder takes its place
+   * @param limit how many older versions the path keeps
+   * @param removed false if another version takes its place
    */
-  long remove(CheckedPath path, boolean replaced) {
-    Inode gone = draft.tree.require(path);
-    draft.tree = draft.tree.without(path);
-    var unused = retireAll(path, gone, draft.tree.policy(path), !replaced);
-    draft.reportReleased();
-    return gone.files();
-  }
-
-  /** Returns whether anything was kept. */
-  private boolean retireAll(
-      CheckedPath path, Inode inode, StoragePolicy inherited, boolean removed) {
-    if (!(inode instanceof Folder folder)) {
-      return retire(path, (FileVersion) inode, inherited, removed);
-    }
-    StoragePolicy policy = folder.policy() == null ? inherited : folder.policy();
-    boolean kept = false;
-    for (var entry : folder.entries()) {
-      kept |= retireAll(path.resolve(entry.getKey()), entry.getValue(), policy, removed);
-    }
-    // An empty folder must not hide an earlier one of the same name that had files.
-    kept |= limit(path, policy) > 0 && !draft.versions.folders().containsKey(path.toString());
-    if (kept && removed) {
-      var record = new VersionTable.RemovedFolder(folder.emptied(), draft.index);
-      draft.versions = draft.versions.withFolder(path.toString(), record);
-    }
-    return kept;
-  }
-
-  private boolean retire(
-      CheckedPath path, FileVersion file, StoragePolicy policy, boolean removed) {
-    int limit = limit(path, policy);
-    if (limit == 0) {
-      draft.release(file);
-      recount(path);
-    } else {
+  void retire(CheckedPath path, FileVersion file, int limit, boolean removed) {
+    if (limit > 0) {
       OlderVersion older = OlderVersion.of(file);
       keep(path, removed ? older.removed(draft.index, draft.nowMillis) : older, limit);
+      return;
     }
-    return limit > 0;
+    draft.release(file);
+    if (removed) {
+      markGone(VersionTable.key(path), file);
+    }
+    recount(path);
+  }
+
+  /** Puts a delete marker above the older versions of a file that has left without a trace. */
+  void markGone(String key, FileVersion file) {
+    List<OlderVersion> older = new ArrayList<>(draft.versions.of(key));
+    if (!draft.legacy && !older.isEmpty()) {
+      older.add(0, OlderVersion.marker(file.version(), draft.index, draft.nowMillis));
+      store(key, older);
+    }
   }
 
   /** The parts of unfinished uploads have no versions. */
-  private static int limit(CheckedPath path, StoragePolicy policy) {
+  static int limit(CheckedPath path, StoragePolicy policy) {
     return path.names().get(0).equals(UPLOADS) ? 0 : policy.versions();
   }
 
@@ -117,8 +113,22 @@ record FileReplacement(NamespaceDraft draft) {
     String key = VersionTable.key(path);
     List<OlderVersion> all = new ArrayList<>(draft.versions.of(key));
     all.add(0, newest);
-    while (all.size() > limit) {
-      draft.release(all.remove(all.size() - 1).file());
+    List<OlderVersion> readable = all.stream().filter(OlderVersion::hasContent).toList();
+    if (readable.size() > limit) {
+      long oldest = readable.get(limit - 1).file().etag();
+      while (all.get(all.size() - 1).file().etag() != oldest) {
+        draft.release(all.remove(all.size() - 1).file());
+      }
+    }
+    store(key, all);
+  }
+
+  /** Beyond {@link #MAX_RECORDS}, this drops the oldest markers that hide no version. */
+  private void store(String key, List<OlderVersion> all) {
+    for (int i = all.size() - 1; i > 0 && all.size() > MAX_RECORDS; i--) {
+      if (!all.get(i).hasContent() && (i == all.size() - 1 || all.get(i + 1).removedIndex() != 0)) {
+        all.remove(i);
+      }
     }
     draft.versions = draft.versions.with(key, all, draft.tree);
   }
@@ -142,47 +152,5 @@ record FileReplacement(NamespaceDraft draft) {
     draft.put(path, revived);
     draft.versions = draft.versions.with(key, older.subList(1, older.size()), draft.tree);
     return revived;
-  }
-
-  /**
-   * Lets older versions follow a rename. If the new path has older versions already, those stay and
-   * the moved file continues their numbers; its own stay at the old path.
-   */
-  void renamed(CheckedPath from, CheckedPath to) {
-    for (String key : draft.versions.filesWithin(to)) {
-      continueNumbers(key);
-    }
-    int prefix = from.toString().length();
-    for (String key : draft.versions.filesWithin(from)) {
-      String target = to + key.substring(prefix);
-      List<OlderVersion> older = draft.versions.of(key);
-      boolean moves = draft.versions.of(target).isEmpty();
-      draft.versions = draft.versions.with(key, moves ? List.of() : older, draft.tree);
-      if (moves) {
-        draft.versions = draft.versions.with(target, older, draft.tree);
-        continueNumbers(target);
-      }
-    }
-    for (String path : draft.versions.foldersWithin(from)) {
-      String target = to + path.substring(prefix);
-      var removed = draft.versions.folders().get(path);
-      if (!draft.versions.folders().containsKey(target)) {
-        draft.versions = draft.versions.withFolder(path, null).withFolder(target, removed);
-      }
-    }
-    if (!draft.versions.isEmpty()) { // the key of an object in a folder is that folder's path
-      recount(from);
-      continueNumbers(VersionTable.key(to));
-    }
-  }
-
-  private void continueNumbers(String key) {
-    CheckedPath at = CheckedPath.trusted(key);
-    CheckedPath path = draft.tree.find(at) instanceof Folder ? at.resolve(ObjectKeys.SELF) : at;
-    long next = nextVersion(path, null);
-    if (draft.tree.find(path) instanceof FileVersion file && file.version() < next) {
-      draft.put(path, file.as(file.id(), next, file.etag(), file.modifiedMillis()));
-    }
-    recount(path);
   }
 }

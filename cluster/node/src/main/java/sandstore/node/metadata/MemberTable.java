@@ -56,7 +56,7 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
   public MemberTable after(Operation operation, long index) {
     NamespaceDraft draft =
         new NamespaceDraft(
-            FolderTree.EMPTY, VersionTable.EMPTY, ChunkRecords.EMPTY, this, 0, index, 0);
+            FolderTree.EMPTY, VersionTable.EMPTY, ChunkRecords.EMPTY, this, 0, index, 0, false);
     try {
       switch (operation.getKindCase()) {
         case REGISTER_NODE -> ApplyMembers.register(draft, operation.getRegisterNode());

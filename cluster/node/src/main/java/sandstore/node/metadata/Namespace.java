@@ -195,7 +195,8 @@ public final class Namespace {
       throw badRequest("no file has " + Long.toUnsignedString(length) + " bytes");
     }
     NamespaceDraft draft =
-        new NamespaceDraft(tree, versions, chunks, members, nextInode, lastIndex + 1, lastAtMillis);
+        new NamespaceDraft(
+            tree, versions, chunks, members, nextInode, lastIndex + 1, lastAtMillis, false);
     CheckedPath parsed = ApplyCommitFile.target(draft, path, bucketDepth);
     FileVersion before = ApplyCommitFile.dryRun(draft, parsed, length);
     return before == null ? FileInfo.getDefaultInstance() : before.info(parsed.toString());

@@ -15,6 +15,7 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.Origin;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * The files and chunks of a namespace while one operation is being applied. Thrown away when the
@@ -23,6 +24,13 @@ import sandstore.wire.chunk.PackedChunkList;
 final class NamespaceDraft {
   final long index;
   final long nowMillis;
+
+  /**
+   * Whether the entry is from before format 4. It must give the state that it gave then, also where
+   * that was wrong: later entries depend on it, and the chunks that it released are deleted.
+   */
+  final boolean legacy;
+
   final List<Namespace.Effect> effects = new ArrayList<>();
   private final FolderTree before;
   private final VersionTable versionsBefore;
@@ -41,7 +49,9 @@ final class NamespaceDraft {
       MemberTable members,
       long nextInode,
       long index,
-      long nowMillis) {
+      long nowMillis,
+      boolean legacy) {
+    this.legacy = legacy;
     this.before = tree;
     this.tree = tree;
     this.versionsBefore = versions;
@@ -59,6 +69,14 @@ final class NamespaceDraft {
 
   long nextInode() {
     return nextInode;
+  }
+
+  /** Refuses the name that an object has in a folder, because both would have the same versions. */
+  void refuseReservedName(CheckedPath path) {
+    if (!legacy && path.names().contains(ObjectKeys.SELF)) {
+      throw new DefiniteFailure(
+          Failure.Code.BAD_PATH, "only a file may have the name " + ObjectKeys.SELF + ": " + path);
+    }
   }
 
   void put(CheckedPath path, Inode inode) {
@@ -80,6 +98,9 @@ final class NamespaceDraft {
         continue;
       }
       Inode then = before.find(at);
+      if (!legacy && !(then instanceof Folder old && old.limits().equals(limits))) {
+        continue; // a restored quota does not refuse the files that return with it
+      }
       if (exceeds(limits.files(), now.files(), then == null ? 0 : then.files())) {
         throw exceeded(at, counted(now.files(), "file"), counted(limits.files(), "file"));
       }

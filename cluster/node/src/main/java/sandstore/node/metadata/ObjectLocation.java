@@ -50,6 +50,7 @@ record ObjectLocation(CheckedPath path, int bucketDepth) {
 
   /** Makes the missing folders, and returns the path of the file. */
   CheckedPath makeParents(NamespaceDraft draft) {
+    draft.refuseReservedName(path);
     for (int depth = bucketDepth + 1; depth < path.depth(); depth++) {
       CheckedPath at = path.prefix(depth);
       Inode there = draft.tree.find(at);

@@ -110,7 +110,15 @@ final class OperationApplier {
   /** A failure leaves tree, chunks and effects as they were. */
   private OperationResult perform() {
     NamespaceDraft draft =
-        new NamespaceDraft(tree, versions, chunks, members, nextInode, index, nowMillis);
+        new NamespaceDraft(
+            tree,
+            versions,
+            chunks,
+            members,
+            nextInode,
+            index,
+            nowMillis,
+            operation.getFormat() == 0);
     OperationResult result;
     try {
       result = dispatch(draft);

@@ -49,7 +49,7 @@ public final class VersionQueries {
     FileVersion file =
         Stream.concat(
                 Stream.ofNullable(VersionTable.current(tree, key)),
-                versions.of(key).stream().map(OlderVersion::file))
+                versions.readable(key).stream().map(OlderVersion::file))
             .filter(
                 f ->
                     request.getEtag() == 0
@@ -83,7 +83,8 @@ public final class VersionQueries {
     CheckedPath path = CheckedPath.parse(request.getPath());
     VersionsResponse.Builder page = VersionsResponse.newBuilder();
     if (request.getAfter().isEmpty()
-        && tree.find(path) instanceof FileVersion
+        && (tree.find(path) instanceof FileVersion
+            || !versions.readable(VersionTable.key(path)).isEmpty())
         && versions.of(path.toString()).isEmpty()) {
       page.addFiles(history(VersionTable.key(path), request));
     }
@@ -94,7 +95,9 @@ public final class VersionQueries {
       }
       FileHistory history = history(key, request);
       bytes += history.getSerializedSize();
-      page.addFiles(history);
+      if (history.getVersionsCount() > 0) {
+        page.addFiles(history);
+      }
     }
     return page.build();
   }
@@ -108,7 +111,7 @@ public final class VersionQueries {
           .setInfo(current.listed(request.getAttributesList()))
           .setCurrent(true);
     }
-    for (OlderVersion older : versions.of(key)) {
+    for (OlderVersion older : versions.readable(key)) {
       history.addVersions(older.toProto(request.getAttributesList()));
     }
     return history.build();
@@ -122,7 +125,7 @@ public final class VersionQueries {
         UsageResponse.newBuilder().setFiles(inode.files()).setFileBytes(inode.bytes());
     List<FileVersion> older =
         versions.filesWithin(path).stream()
-            .flatMap(key -> versions.of(key).stream())
+            .flatMap(key -> versions.readable(key).stream())
             .map(OlderVersion::file)
             .toList();
     usage.setOlderVersions(older.size()).setOlderBytes(versions.bytesBelow(path));

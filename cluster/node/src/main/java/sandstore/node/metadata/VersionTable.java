@@ -3,9 +3,11 @@ package sandstore.node.metadata;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -76,6 +78,16 @@ record VersionTable(
   List<OlderVersion> of(String key) {
     History history = files.get(key);
     return history == null ? List.of() : history.versions();
+  }
+
+  /** Like {@link #of}, without the delete markers that are alone. */
+  List<OlderVersion> readable(String key) {
+    return of(key).stream().filter(OlderVersion::hasContent).toList();
+  }
+
+  /** The newest older version of each key at or below a path. */
+  Stream<OlderVersion> newestWithin(CheckedPath path) {
+    return Streams.stream(within(files, path, "")).map(key -> of(key).get(0));
   }
 
   long bytesBelow(CheckedPath path) {

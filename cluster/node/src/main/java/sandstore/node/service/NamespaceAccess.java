@@ -28,7 +28,7 @@ import sandstore.wire.object.ObjectKeys;
  */
 public record NamespaceAccess(
     NodeId self, Journal journal, LongSupplier clock, IntSupplier format) {
-  /** Proposes an operation, stamped with the time of this node. */
+  /** Proposes an operation, stamped with the time of this node and the format of the home. */
   CompletableFuture<ProposeResponse> propose(Operation operation) {
     if (usesObjects(operation) && format.getAsInt() < ObjectKeys.FORMAT) {
       throw new DefiniteFailure(
@@ -41,8 +41,13 @@ public record NamespaceAccess(
     if (operation.hasSetPolicy()) {
       requireSupported(StoragePolicy.of(operation.getSetPolicy().getChanges()).redundancy());
     }
+    int home = format.getAsInt();
+    Operation.Builder stamped =
+        operation.toBuilder()
+            .setAtMillis(clock.getAsLong())
+            .setFormat(home < StoragePolicy.FORMAT ? 0 : home);
     return journal
-        .propose(operation.toBuilder().setAtMillis(clock.getAsLong()).build())
+        .propose(stamped.build())
         .thenApply(
             outcome ->
                 ProposeResponse.newBuilder()
@@ -86,7 +91,7 @@ public record NamespaceAccess(
     if (format.getAsInt() < StoragePolicy.FORMAT) {
       throw new DefiniteFailure(
           Failure.Code.UNSUPPORTED,
-          "policies, copies and versions need format 3 of the home; the lab's first policy or cp sets it");
+          "policies, copies and versions need format 4 of the home; the lab's first policy or cp sets it");
     }
   }
 

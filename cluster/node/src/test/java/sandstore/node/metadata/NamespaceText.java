@@ -43,7 +43,10 @@ public final class NamespaceText {
                     .forEach(
                         older -> {
                           text.out
-                              .append(older.removedIndex() == 0 ? "older " : "removed ")
+                              .append(
+                                  older.removedIndex() == 0
+                                      ? "older "
+                                      : older.hasContent() ? "removed " : "marker ")
                               .append(path);
                           text.draw(older.file(), "  ");
                         }));

@@ -41,6 +41,7 @@ import sandstore.wire.chunk.ChunkKey;
  * drain NODE [off]           admit NODE GENERATION            retire NODE GENERATION
  * in SESSION                 seq NUMBER      ack NUMBER       again (the last operation, unchanged)
  * show                       reapply (the last operation, with deduplication off)
+ * format NUMBER (of the entries from here on)
  * </pre>
  */
 final class Trace {
@@ -53,6 +54,7 @@ final class Trace {
   private long session;
   private long sequence = 1;
   private long acknowledged;
+  private int format;
   private Operation last = Operation.getDefaultInstance();
 
   /**
@@ -77,6 +79,7 @@ final class Trace {
     String[] words = line.split(" +");
     switch (words[0]) {
       case "at" -> atMillis = Long.parseLong(words[1]);
+      case "format" -> format = Integer.parseInt(words[1]);
       case "in" -> session = Long.parseLong(words[1]);
       case "seq" -> sequence = Long.parseLong(words[1]);
       case "ack" -> acknowledged = Long.parseLong(words[1]);
@@ -100,7 +103,7 @@ final class Trace {
   }
 
   Operation operation(String... words) {
-    Operation.Builder operation = Operation.newBuilder().setAtMillis(atMillis);
+    Operation.Builder operation = Operation.newBuilder().setAtMillis(atMillis).setFormat(format);
     boolean flag = words.length > 1 && words[1].startsWith("-");
     String first = words.length < 2 ? "" : words[flag ? 2 : 1];
     switch (words[0]) {

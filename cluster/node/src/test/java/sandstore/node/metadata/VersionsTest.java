@@ -2,6 +2,7 @@
 package sandstore.node.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
@@ -28,6 +29,9 @@ final class VersionsTest {
         "copy",
         "versions",
         "restore-folder",
+        "restore-keeps-current",
+        "restore-settings",
+        "delete-markers",
         "versions-rename",
         "versions-quota",
         "fragments",
@@ -53,6 +57,41 @@ final class VersionsTest {
         .isEqualTo(new StoragePolicy(new Redundancy(4, 1), false, 0, 0));
     assertThat(trace.run("policy /a code=11+2\npolicy /a versions=1001").split("BAD_REQUEST", -1))
         .hasSize(3);
+  }
+
+  @Test
+  void theCheckBeforeAPutCountsTheVersionThatItDrops() {
+    Trace trace = new Trace();
+    trace.run(
+        "format 4\nopen alice 60000\npolicy / versions=1\nquota / - 1000\nput /f a1 900\nput /f a2 1");
+    assertThat(trace.namespace.beforePut("/f", 0, 999).getVersion()).isEqualTo(2);
+    assertThatThrownBy(() -> trace.namespace.beforePut("/f", 0, 1000))
+        .hasMessageContaining("1001 bytes");
+  }
+
+  @Test
+  void theMarkersOfOneKeyAreLimitedAndItsVersionStays() {
+    Trace trace = new Trace();
+    trace.run(
+        "format 4\nopen alice 60000\npolicy / versions=1\nput /f a1 9\nrm /f\npolicy / versions=0");
+    for (int i = 0; i < 2010; i++) {
+      trace.run("ack " + 2 * i + "\nput /f - 0\nrm /f");
+    }
+    assertThat(trace.namespace.versions.of("/f"))
+        .hasSize(2001)
+        .last()
+        .matches(OlderVersion::isRemovedFile);
+  }
+
+  @Test
+  void theNameOfAnObjectInAFolderCannotHaltTheStateMachine() {
+    Trace trace = new Trace();
+    trace.run(
+        "open alice 60000\npolicy / versions=2\nmkdir /d\nput /f a1 1\nrm /f\nput /f a2 2\nmv /f /d/%self\nmv /d/%self /g");
+    assertThat(trace.run("restore -all /")).contains("nothing to restore");
+    assertThat(trace.run("format 4\nrestore -all /")).contains("nothing to restore");
+    assertThat(trace.run("mkdir /d/%self")).contains("BAD_PATH");
+    assertThat(trace.run("mkdir /e\nmv /e /d/%self")).contains("BAD_PATH");
   }
 
   /** A node that goes through snapshots derives all counts again, so it must agree. */

@@ -12,8 +12,8 @@ import sandstore.wire.DefiniteFailure;
  * @param chunkSize 64 KiB to 64 MiB, in bytes; 0 for the cluster's
  */
 public record StoragePolicy(Redundancy redundancy, boolean compress, int versions, int chunkSize) {
-  /** The format of a home in which policies, shared chunks and older versions may be stored. */
-  public static final int FORMAT = 3;
+  /** The format that a home needs for new policies, shared chunks and older versions. */
+  public static final int FORMAT = 4;
 
   public static final int MAX_VERSIONS = 1000;
   public static final int MIN_CHUNK_SIZE = 64 << 10;

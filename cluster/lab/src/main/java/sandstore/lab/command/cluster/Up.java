@@ -128,6 +128,7 @@ public final class Up implements LabCommand {
     AtomicBoolean noted = new AtomicBoolean();
     long started = System.nanoTime();
     ClusterLifecycle lifecycle = context.lab().lifecycle();
+    boolean upgrades = lifecycle.upgradesHome();
     lifecycle.up(
         spec,
         new NodeEndpoints(bind, Optional.ofNullable(certificates).map(context::local)),
@@ -146,6 +147,9 @@ public final class Up implements LabCommand {
         String.format(Locale.ROOT, "%s is up in %.1f s: ", running.describe(), seconds)
             + view.leader().map(l -> leader(l, view)).orElse(Style.WARN.of("no leader yet"))
             + problems(view));
+    if (upgrades) {
+      context.note("the home has format 4 now; older versions of the lab cannot open it");
+    }
     if (running.manual()) {
       text.add(MANUAL);
     }

@@ -29,6 +29,7 @@ import sandstore.wire.chunk.StoragePolicy;
       "It needs a folder that keeps versions: policy FOLDER --versions 10. A removed file returns",
       "as it was. An older version becomes a new one, so the current version is kept, too.",
       "A folder returns with what its last rm removed. A file that exists now stays.",
+      "A folder that exists now gets the old policy and quota, unless it has its own.",
       "",
       "  restore /notes/plan",
       "  restore /notes/plan --version 3",

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.metadata;
+
+import java.util.List;
+import sandstore.node.metadata.Inode.FileVersion;
+import sandstore.node.metadata.Inode.Folder;
+import sandstore.wire.object.ObjectKeys;
+
+/**
+ * Lets older versions follow a rename that the tree has already. If the new path has older
+ * versions, those stay and the moved file continues their numbers; its own stay at the old path.
+ */
+record VersionRename(NamespaceDraft draft, CheckedPath from, CheckedPath to) {
+  void apply() {
+    if (draft.versions.isEmpty()) {
+      return;
+    }
+    // A file does not take the versions of an earlier folder of its name, nor a folder those of a
+    // file.
+    if (draft.legacy || draft.tree.require(to) instanceof Folder) {
+      moveSubtree();
+    } else {
+      move(VersionTable.key(from), VersionTable.key(to));
+    }
+    // The key of an object in a folder is that folder's path.
+    new FileReplacement(draft).recount(from);
+    continueNumbers(VersionTable.key(to));
+  }
+
+  private void moveSubtree() {
+    List<String> taken = draft.versions.filesWithin(to);
+    for (String key : draft.versions.filesWithin(from)) {
+      if (draft.legacy
+          || !key.equals(from.toString())
+          || VersionTable.current(draft.tree, to.toString()) != null) {
+        move(key, renamed(key));
+      }
+    }
+    taken.forEach(this::continueNumbers);
+    for (String path : draft.versions.foldersWithin(from)) {
+      String target = renamed(path);
+      var removed = draft.versions.folders().get(path);
+      if (!draft.versions.folders().containsKey(target)) {
+        draft.versions = draft.versions.withFolder(path, null).withFolder(target, removed);
+      }
+    }
+  }
+
+  /** Refuses a path that is too long, because no request could name its versions. */
+  private String renamed(String path) {
+    String target = to + path.substring(from.toString().length());
+    return draft.legacy ? target : CheckedPath.parse(target).toString();
+  }
+
+  private void move(String key, String target) {
+    List<OlderVersion> older = draft.versions.of(key);
+    boolean moves = draft.versions.of(target).isEmpty();
+    draft.versions = draft.versions.with(key, moves ? List.of() : older, draft.tree);
+    FileVersion file = VersionTable.current(draft.tree, target);
+    if (moves) {
+      draft.versions = draft.versions.with(target, older, draft.tree);
+      continueNumbers(target);
+    } else if (file != null) {
+      new FileReplacement(draft).markGone(key, file);
+    }
+  }
+
+  private void continueNumbers(String key) {
+    CheckedPath at = CheckedPath.trusted(key);
+    CheckedPath path = draft.tree.find(at) instanceof Folder ? at.resolve(ObjectKeys.SELF) : at;
+    FileReplacement replacement = new FileReplacement(draft);
+    long next = replacement.nextVersion(path, null);
+    if (draft.tree.find(path) instanceof FileVersion file && file.version() < next) {
+      draft.put(path, file.as(file.id(), next, file.etag(), file.modifiedMillis()));
+    }
+    replacement.recount(path);
+  }
+}
