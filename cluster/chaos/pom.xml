@@ -20,6 +20,11 @@
       <artifactId>sandstore-lab</artifactId>
     </dependency>
 
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-gateway</artifactId>
+    </dependency>
+
     <!-- tests -->
     <dependency>
       <groupId>org.sandstore</groupId>

@@ -14,6 +14,7 @@ import sandstore.client.ObjectClient;
 import sandstore.client.ObjectName;
 import sandstore.client.Range;
 import sandstore.client.StoreClient;
+import sandstore.gateway.auth.SignedClient;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.HttpListener;
 import sandstore.proto.Manifest;

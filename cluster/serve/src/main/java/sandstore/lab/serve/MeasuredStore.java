@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
+import sandstore.gateway.auth.SignedClient;
 import sandstore.gateway.protocol.XmlElement;
 import sandstore.gateway.protocol.XmlWriter;
 import sandstore.lab.figures.RandomBytes;

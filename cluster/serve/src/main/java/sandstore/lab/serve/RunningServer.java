@@ -20,6 +20,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import sandstore.gateway.auth.SignedClient;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.HostNames;
 import sandstore.gateway.http.HttpListener;
@@ -154,6 +155,11 @@ final class RunningServer implements LabServer {
           "the page is open at " + open.address() + " with other options", "serve stop first");
     }
     return open;
+  }
+
+  /** A client of this server, with the key pair {@code main}. */
+  SignedClient client() {
+    return new SignedClient(names().address(), settings.pair("main"), tls);
   }
 
   HostNames names() {

@@ -34,6 +34,8 @@ import sandstore.lab.syntax.UsageException;
       "  s3 put s3://demo/big big.iso",
       "  s3 get s3://demo/note",
       "  s3 ls s3://demo/",
+      "  s3 ls s3://demo/ --versions",
+      "  s3 get s3://demo/note --version-id ~2",
       "  s3 rm s3://demo/note"
     })
 public final class S3Command implements LabCommand {
@@ -75,6 +77,17 @@ public final class S3Command implements LabCommand {
       description = "the server treats requests with the same id as one")
   private String invocation = "";
 
+  @Option(
+      names = "--versions",
+      description = "with ls: list versions and delete markers, with their ids")
+  private boolean versions;
+
+  @Option(
+      names = "--version-id",
+      paramLabel = "ID",
+      description = "with get and rm: this version or delete marker; ~1 is the newest, ~2 the next")
+  private String versionId = "";
+
   /** For completion. */
   static final class Actions implements Iterable<String> {
     @Override
@@ -110,10 +123,18 @@ public final class S3Command implements LabCommand {
         RunningServer.of(context.lab())
             .filter(s -> s.addresses().containsKey("s3"))
             .orElseThrow(() -> new UsageException("the S3 server is off", "serve s3 starts it"));
-    var requests = new TypedRequests(context, SignedClient.of(server), parts[0], key, headers);
+    var requests =
+        new TypedRequests(context, server.client(), parts[0], key, headers, "")
+            .ofVersion(versionId);
     switch (action) {
       case "get" -> requests.get(local);
-      case "ls" -> requests.list();
+      case "ls" -> {
+        if (versions) {
+          requests.listVersions();
+        } else {
+          requests.list();
+        }
+      }
       case "rm" -> requests.remove();
       default -> {
         try (LocalSource source =
@@ -140,6 +161,15 @@ public final class S3Command implements LabCommand {
       throw new UsageException(
           "these arguments do not fit s3 " + action,
           "like this: s3 " + action + " s3://BUCKET" + form);
+    }
+    if (versions && (!action.equals("ls") || bucket.isEmpty())) {
+      throw new UsageException(
+          "--versions lists a bucket", "like this: s3 ls s3://BUCKET --versions");
+    }
+    if (!versionId.isEmpty() && (key.isEmpty() || !List.of("get", "rm").contains(action))) {
+      throw new UsageException(
+          "--version-id is for get and rm of a key",
+          "like this: s3 get s3://BUCKET/KEY --version-id ~2");
     }
     if (!(ifMatch + ifNoneMatch + invocation).matches("[ -~]*")) {
       throw new UsageException("an ETag or an id has only ASCII characters");

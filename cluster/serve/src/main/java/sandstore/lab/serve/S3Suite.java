@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import sandstore.client.StoreClient;
 import sandstore.gateway.auth.AccessKey;
+import sandstore.gateway.auth.SignedClient;
 import sandstore.lab.figures.BenchmarkSuite;
 import sandstore.lab.figures.MeasuredFigure;
 import sandstore.lab.figures.TestBed;
@@ -57,8 +58,7 @@ public final class S3Suite implements BenchmarkSuite {
           lab.run("mkdir /bench; serve s3 --port 0", reply -> {});
           StoreClient client = cluster.s3().client();
           List<MeasuredStore> stores = new ArrayList<>();
-          stores.add(
-              new MeasuredStore.OverS3("S3", SignedClient.of(RunningServer.of(lab).orElseThrow())));
+          stores.add(new MeasuredStore.OverS3("S3", RunningServer.of(lab).orElseThrow().client()));
           stores.add(new MeasuredStore.Direct(client));
           peer().ifPresent(stores::add);
           List<MeasuredFigure> figures = new ArrayList<>();

@@ -14,6 +14,7 @@ import java.util.Map;
 import sandstore.client.ObjectChange;
 import sandstore.client.ObjectClient;
 import sandstore.client.ObjectName;
+import sandstore.gateway.auth.SignedClient;
 import sandstore.lab.figures.BenchmarkSuite;
 import sandstore.lab.figures.MeasuredFigure;
 import sandstore.lab.figures.RandomBytes;
@@ -48,7 +49,7 @@ public final class ServerCostSuite implements BenchmarkSuite {
           double before = liveHeapMiB();
           lab.run("mkdir /bench; serve all --port 0", reply -> {});
           RunningServer server = RunningServer.of(lab).orElseThrow();
-          SignedClient client = SignedClient.of(server);
+          SignedClient client = server.client();
           bed.progress().accept("storing 512 MiB");
           MeasuredFigure heap = heapDuringPut(client, before);
           bed.progress().accept("copying it " + COPIES + " times at once");

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -17,9 +18,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import sandstore.gateway.auth.SignedClient;
 import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.S3Exception;
 import sandstore.gateway.protocol.XmlElement;
+import sandstore.gateway.s3.VersionPage;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.file.LocalSource;
 import sandstore.lab.command.file.LocalTarget;
@@ -27,6 +30,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.error.ErrorText;
@@ -38,9 +42,81 @@ record TypedRequests(
     SignedClient client,
     String bucket,
     String key,
-    Map<String, String> headers) {
+    Map<String, String> headers,
+    String query) {
   private static final int MAX_PRINTED_BYTES = 64 << 10;
+  private static final int PAGE = 1000;
   private static final int PROGRESS_BYTES = 4 << 20;
+
+  /**
+   * The same requests for one version.
+   *
+   * @param id of a version or delete marker; {@code ~N} for the N-th newest; empty for the object
+   */
+  TypedRequests ofVersion(String id) throws IOException, InterruptedException {
+    if (id.matches("~[1-9][0-9]{0,3}")) {
+      return ofVersion(idAt(Integer.parseInt(id.substring(1))));
+    }
+    return id.isEmpty()
+        ? this
+        : new TypedRequests(
+            context, client, bucket, key, headers, "?versionId=" + UriText.encode(id));
+  }
+
+  /** A key is listed before all others that begin with it. */
+  private String idAt(int position) throws IOException, InterruptedException {
+    List<VersionPage.Entry> entries = new ArrayList<>();
+    for (String next = VersionPage.query(key, PAGE);
+        !next.isEmpty() && entries.size() < position; ) {
+      VersionPage page = versionPage(next);
+      entries.addAll(page.entries());
+      next = page.nextQuery();
+    }
+    if (entries.size() < position || !entries.get(position - 1).key().equals(key)) {
+      throw new DefiniteFailure(
+          Failure.Code.NOT_FOUND, Style.sanitize(key) + " has no version ~" + position);
+    }
+    return entries.get(position - 1).id();
+  }
+
+  private VersionPage versionPage(String pageQuery) throws IOException, InterruptedException {
+    return VersionPage.parse(
+        body(client.open("GET", "/" + UriText.encode(bucket) + pageQuery, Map.of())));
+  }
+
+  /** Prints the versions and delete markers of the keys with a prefix, one result for each page. */
+  void listVersions() throws IOException, InterruptedException {
+    for (String next = VersionPage.query(key, PAGE); !next.isEmpty(); ) {
+      VersionPage page = versionPage(next);
+      List<Map<String, Object>> rows = new ArrayList<>();
+      List<String> lines = new ArrayList<>();
+      for (VersionPage.Entry entry : page.entries()) {
+        rows.add(
+            Map.of(
+                "key",
+                entry.key(),
+                "id",
+                entry.id(),
+                "marker",
+                entry.marker(),
+                "latest",
+                entry.latest(),
+                "bytes",
+                entry.bytes()));
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "%13s  id %-6s %-6s  %s",
+                entry.marker() ? "delete marker" : Quantities.bytes(entry.bytes()),
+                entry.id(),
+                entry.latest() ? "latest" : "",
+                Style.sanitize(entry.key())));
+      }
+      context.result(
+          "s3", Map.of("versions", rows), lines.isEmpty() ? List.of("no versions") : lines);
+      next = page.nextQuery();
+    }
+  }
 
   void put(LocalSource source) throws IOException, InterruptedException {
     HttpURLConnection request = open("PUT");
@@ -132,7 +208,9 @@ record TypedRequests(
 
   private HttpURLConnection open(String method) throws IOException {
     return client.open(
-        method, UriText.encodePath("/" + bucket + (key.isEmpty() ? "" : "/" + key)), headers);
+        method,
+        UriText.encodePath("/" + bucket + (key.isEmpty() ? "" : "/" + key)) + query,
+        headers);
   }
 
   private byte[] body(HttpURLConnection request) throws InterruptedException {

@@ -263,7 +263,8 @@ final class S3RulesTest {
   void onlyAnEtagResumesADownload() throws IOException {
     String etag = header(lab.s3("PUT", "/abc/resumed", "abcd"), "etag");
     String date =
-        SignedClient.of(lab.server())
+        lab.server()
+            .client()
             .open("HEAD", "/abc/resumed", Map.of())
             .getHeaderField("last-modified");
     String[] byDate = {"range", "bytes=2-", "if-range", date};

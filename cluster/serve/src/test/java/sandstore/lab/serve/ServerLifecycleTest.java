@@ -87,7 +87,8 @@ final class ServerLifecycleTest {
             folder,
             "up basic; mkdir /abc; sample 8MiB a; put a /abc/a; hold CommitFile s3 -> node1")) {
       var copy =
-          SignedClient.of(lab.server())
+          lab.server()
+              .client()
               .open("PUT", "/abc/b", Map.of("x-amz-copy-source", "abc/a", "if-none-match", "*"));
       assertThat(copy.getResponseCode()).isEqualTo(200);
       assertThat(lab.lab.idleTime()).isZero();

@@ -1,6 +1,7 @@
 package sandstore.lab.chaos.invariant;
 
 import com.google.auto.service.AutoService;
+import sandstore.lab.chaos.workload.ClientObservation;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.linearizability.CheckResult;
@@ -18,6 +19,15 @@ public final class LinearizableHistory extends Invariant {
 
   public LinearizableHistory() {
     super("I1", "each path is linearizable", Scope.ALL);
+  }
+
+  @Override
+  void onObservation(ClientObservation observation, InvariantFindings findings) {
+    if (observation instanceof ClientObservation.Differs differs) {
+      findings.broken(differs.detail());
+    } else if (observation instanceof ClientObservation.NotCompared open) {
+      findings.unknown(open.detail());
+    }
   }
 
   @Override

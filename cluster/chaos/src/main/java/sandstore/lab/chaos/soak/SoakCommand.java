@@ -183,6 +183,7 @@ public final class SoakCommand implements LabCommand {
     fields.put("during", summary.sum(TrialResult::during));
     fields.put("lost", summary.sum(TrialResult::lost));
     fields.put("unknown", summary.sum(TrialResult::unknown));
+    fields.put("compared", summary.sum(TrialResult::compared));
     fields.put("faults", summary.faults());
     fields.put("broken", summary.violated().size());
     fields.put("vain", summary.vacuous().size());

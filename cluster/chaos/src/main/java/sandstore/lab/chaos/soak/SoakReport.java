@@ -39,6 +39,9 @@ final class SoakReport {
         List.of("of these while a fault was in force", summary.sum(TrialResult::during)),
         List.of("acknowledged writes lost", summary.sum(TrialResult::lost)),
         List.of("operations with an unknown outcome", summary.sum(TrialResult::unknown)),
+        List.of(
+            "further operations compared with the reference model",
+            summary.sum(TrialResult::compared)),
         List.of("faults", summary.faults()),
         List.of("trials with a broken invariant", summary.violated().size()),
         List.of("trials that could have found nothing", summary.vacuous().size()),

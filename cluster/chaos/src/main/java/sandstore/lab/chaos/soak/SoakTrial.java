@@ -17,6 +17,7 @@ import sandstore.lab.chaos.nemesis.NodeRecovery;
 import sandstore.lab.chaos.nemesis.SchedulePlayer;
 import sandstore.lab.chaos.nemesis.ScheduleStep;
 import sandstore.lab.chaos.nemesis.StepResult;
+import sandstore.lab.chaos.workload.ModelWorkload;
 import sandstore.lab.chaos.workload.RunningWorkload;
 import sandstore.lab.chaos.workload.Workload;
 import sandstore.lab.cluster.Cluster;
@@ -72,7 +73,14 @@ public final class SoakTrial {
     try {
       progress.accept("starting");
       String topology = plan.schedule().topology();
-      runOrThrow("up " + topology + " --nodes " + plan.schedule().nodes() + " --chunk-size 64KiB");
+      runOrThrow(
+          "up "
+              + topology
+              + " --nodes "
+              + plan.schedule().nodes()
+              + " --zones "
+              + plan.zones()
+              + " --chunk-size 64KiB");
       runOrThrow("repair --grace 2s");
       return runOn(lab.cluster().orElseThrow());
     } finally {
@@ -183,6 +191,14 @@ public final class SoakTrial {
         vacuous.add(step.nemesis() + ": " + step.what() + ": no effect was seen" + problem);
       }
     }
+    long compared =
+        ChaosSession.of(lab, cluster).loads().stream()
+            .filter(load -> load.name().equals(ModelWorkload.NAME))
+            .mapToLong(load -> load.status().ok())
+            .sum();
+    if (compared == 0) {
+      vacuous.add("no operation was compared with the reference model");
+    }
     long during = HistoryStatistics.writesDuringFaults(operations, played);
     if (during == 0) {
       vacuous.add("no write was acknowledged while something was wrong");
@@ -199,6 +215,7 @@ public final class SoakTrial {
         HistoryStatistics.unknown(operations),
         warmUpRate,
         monitor.lost(),
+        compared,
         faults,
         broken,
         vacuous,

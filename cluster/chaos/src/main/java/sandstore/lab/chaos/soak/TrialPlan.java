@@ -11,15 +11,17 @@ import sandstore.lab.chaos.nemesis.ScriptedSchedules;
  * The input of one trial.
  *
  * @param name the prefix of its files, for example {@code seed-000017}
+ * @param zones of the cluster, at most one for each node
  * @param rate operations per second of each workload; 0 means no limit
  * @param slack factor for time limits
  */
-public record TrialPlan(String name, Schedule schedule, double rate, double slack) {
+public record TrialPlan(String name, Schedule schedule, int zones, double rate, double slack) {
   private static final int KINDS = 4;
   private static final double ELECTION_SECONDS = 1;
 
   /**
-   * A trial with random faults, of at least three kinds if there are so many.
+   * A trial with random faults, of at least three kinds if there are so many. The seed chooses two
+   * zones, three, or one for each node.
    *
    * @param only the nemeses to use; if empty, the seed chooses four
    */
@@ -35,13 +37,16 @@ public record TrialPlan(String name, Schedule schedule, double rate, double slac
     List<String> kinds = only.isEmpty() ? SchedulePlanner.sample(seed, fitting, KINDS) : only;
     Schedule schedule =
         new SchedulePlanner(topology, nodes, seconds, ELECTION_SECONDS).plan(seed, kinds);
-    return new TrialPlan(String.format(Locale.ROOT, "seed-%06d", seed), schedule, rate, slack);
+    int zones = List.of(nodes, 2, 3).get(Math.floorMod(seed, 3));
+    return new TrialPlan(
+        String.format(Locale.ROOT, "seed-%06d", seed), schedule, zones, rate, slack);
   }
 
   /** A trial with one of the {@link ScriptedSchedules}, 0 to 3. */
   public static TrialPlan scripted(
       int script, long seed, String topology, double rate, double slack) {
     String name = String.format(Locale.ROOT, "script-%d-%06d", script + 1, seed);
-    return new TrialPlan(name, ScriptedSchedules.all(seed, topology).get(script), rate, slack);
+    Schedule schedule = ScriptedSchedules.all(seed, topology).get(script);
+    return new TrialPlan(name, schedule, schedule.nodes(), rate, slack);
   }
 }

@@ -19,6 +19,7 @@ import sandstore.lab.process.LabHome;
  * @param unknown operations with an unknown outcome
  * @param before acknowledged writes per second before the first fault
  * @param lost a lower bound for the acknowledged writes that were lost
+ * @param compared further operations, which were compared with the reference model
  * @param faults in the order in which they ended
  * @param broken the broken invariants, each with its first violation
  * @param vain why the trial is vacuous, that is, could not have found a bug; otherwise empty
@@ -38,6 +39,7 @@ public record TrialResult(
     long unknown,
     double before,
     long lost,
+    long compared,
     List<Fault> faults,
     List<Broken> broken,
     List<String> vain,
@@ -72,6 +74,7 @@ public record TrialResult(
         plan.schedule().seed(),
         plan.schedule().topology(),
         plan.schedule().nodes(),
+        0,
         0,
         0,
         0,

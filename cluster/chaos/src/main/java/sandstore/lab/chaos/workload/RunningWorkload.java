@@ -176,6 +176,7 @@ public final class RunningWorkload implements AutoCloseable {
 
   private void end() {
     endNanos = System.nanoTime();
+    workload.release();
     connections.forEach(UnrecordedClient::close);
   }
 

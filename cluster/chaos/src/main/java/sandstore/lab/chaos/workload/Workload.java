@@ -36,4 +36,7 @@ public abstract class Workload extends CatalogEntry {
 
   /** Reads the writes back, after all clients have stopped. */
   abstract void readBack(ClientActions actions) throws InterruptedException;
+
+  /** Frees what the workload has opened. Interrupted clients may still run. */
+  void release() {}
 }

@@ -25,6 +25,7 @@ final class SoakReportTest {
         3,
         120,
         broken.isEmpty() ? 0 : 1,
+        150,
         List.of(new TrialResult.Fault("kills", "kill node1", 1, 3, true, "")),
         broken,
         vacuous,

@@ -1,4 +1,4 @@
-package sandstore.lab.serve;
+package sandstore.gateway.auth;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,24 +15,18 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
-import sandstore.gateway.auth.AccessKey;
-import sandstore.gateway.auth.SignatureV4;
 import sandstore.gateway.protocol.S3Exception;
 
 /** Sends signed requests to an S3 server, as any client would. It does not retry an upload. */
-record SignedClient(String address, AccessKey key, Optional<SSLContext> tls) {
+public record SignedClient(String address, AccessKey key, Optional<SSLContext> tls) {
   private static final int BUFFER_BYTES = 128 << 10;
-
-  static SignedClient of(RunningServer server) {
-    return new SignedClient(server.names().address(), server.settings.pair("main"), server.tls);
-  }
 
   /**
    * Prepares a request.
    *
    * @param target the path and the query, percent-encoded
    */
-  HttpURLConnection open(String method, String target, Map<String, String> headers)
+  public HttpURLConnection open(String method, String target, Map<String, String> headers)
       throws IOException {
     URI uri = URI.create(address + target);
     var request = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
@@ -45,7 +39,9 @@ record SignedClient(String address, AccessKey key, Optional<SSLContext> tls) {
     return request;
   }
 
-  static void send(HttpURLConnection request, InputStream body, long length, LongConsumer progress)
+  /** Sends a body of this many bytes. {@code progress} gets the bytes so far. */
+  public static void send(
+      HttpURLConnection request, InputStream body, long length, LongConsumer progress)
       throws IOException {
     request.setDoOutput(true);
     request.setRequestProperty("content-type", "application/octet-stream");
@@ -60,7 +56,7 @@ record SignedClient(String address, AccessKey key, Optional<SSLContext> tls) {
    *
    * @throws S3Exception if the answer is an error
    */
-  static long receive(HttpURLConnection request, OutputStream to, LongConsumer progress)
+  public static long receive(HttpURLConnection request, OutputStream to, LongConsumer progress)
       throws IOException {
     if (request.getResponseCode() >= 400) {
       try (InputStream in =

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.chaos.model;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import sandstore.client.Call;
+import sandstore.client.Progress;
+import sandstore.client.Range;
+import sandstore.client.StoreClient;
+import sandstore.proto.FileHistory;
+import sandstore.proto.FileInfo;
+import sandstore.proto.Manifest;
+import sandstore.proto.Policy;
+import sandstore.wire.chunk.StoragePolicy;
+
+/** A running cluster, used through the client library and through S3. Not thread-safe. */
+public final class ClusterTarget implements ModelTarget, AutoCloseable {
+  private static final FileInfo NO_VERSION = FileInfo.getDefaultInstance();
+
+  private final StoreClient client;
+  private final Call call;
+  private final PrivateS3 s3;
+  private long invocation;
+
+  /**
+   * Starts an S3 server for the client. The home must have the format of policies.
+   *
+   * @param client no other code may use it, because this class settles its unknown outcomes
+   */
+  public ClusterTarget(StoreClient client, Call call) throws IOException {
+    this.client = client;
+    this.call = call;
+    this.s3 = new PrivateS3(client);
+  }
+
+  @Override
+  public FileInfo run(ModelStep step, ModelBytes bytes, long id) throws InterruptedException {
+    for (StoreClient.OpenQuestion earlier : client.openQuestions()) {
+      FileInfo settled = client.settle(earlier, call).getFile();
+      if (step.kind() != ModelStep.Kind.CONVERT) {
+        return settled;
+      } // a conversion goes on with the next file
+    }
+    String path = step.path();
+    return switch (step.kind()) {
+      case PUT ->
+          client.put(
+              new ByteArrayInputStream(bytes.toArray()),
+              bytes.length(),
+              path,
+              null,
+              call,
+              Progress.NONE);
+      case APPEND ->
+          client.append(new ByteArrayInputStream(bytes.toArray()), path, call, Progress.NONE);
+      case MKDIR -> client.makeFolder(path, true, call);
+      case COPY -> client.versions().copy(path, step.to(), null, call);
+      case COPY_NEW -> client.versions().copy(path, step.to(), 0L, call);
+      case MOVE, MOVE_REPLACE -> {
+        client.rename(path, step.to(), step.kind() == ModelStep.Kind.MOVE_REPLACE, call);
+        yield NO_VERSION;
+      }
+      case REMOVE, REMOVE_TREE -> {
+        client.remove(path, step.kind() == ModelStep.Kind.REMOVE_TREE, call);
+        yield NO_VERSION;
+      }
+      case PURGE, PURGE_OLDER -> {
+        client.versions().remove(step.operation().getRemoveVersions(), call);
+        yield NO_VERSION;
+      }
+      case RESTORE, RESTORE_VERSION, RESTORE_ALL ->
+          client.versions().restore(step.operation().getRestore(), call);
+      case POLICY -> client.policies().set(path, step.policy(), call);
+      case INHERIT -> client.policies().inherit(path, call);
+      case QUOTA_FILES, QUOTA_BYTES, QUOTA_OFF -> client.setQuota(path, step.quota(), call);
+      case CONVERT -> convert(path);
+      case S3_PUT -> change(path, bytes.toArray());
+      case S3_DELETE -> change(path, null);
+      case S3_DELETE_VERSION -> {
+        ModelDifferenceException.check(
+            "the id in the answer", id, change(path + "?versionId=" + id, null).getEtag());
+        yield NO_VERSION;
+      }
+    };
+  }
+
+  /** Only a success ends an invocation. The server keeps no refusal, so its id can serve again. */
+  private FileInfo change(String target, byte @Nullable [] body) {
+    long id = s3.change(target, body, invocation);
+    invocation++;
+    return FileInfo.newBuilder().setEtag(id).build();
+  }
+
+  private FileInfo convert(String folder) throws InterruptedException {
+    for (FileInfo file : walk(folder)) {
+      if (!file.getFolder()) {
+        Policy policy = client.stat(ModelState.parent(file.getPath()), call).getPolicy();
+        client.policies().convert(file.getPath(), StoragePolicy.of(policy), call, Progress.NONE);
+      }
+    }
+    return NO_VERSION;
+  }
+
+  @Override
+  public FileInfo stat(String path) throws InterruptedException {
+    return client.stat(path, call).getInfo();
+  }
+
+  @Override
+  public List<FileInfo> list(String folder) throws InterruptedException {
+    return client.list(folder, "", 0, call).getEntriesList();
+  }
+
+  @Override
+  public List<FileHistory> histories(String folder) throws InterruptedException {
+    return client.versions().list(folder, "", call).getFilesList();
+  }
+
+  @Override
+  public List<Listed> versions(String bucket) {
+    return s3.versions(bucket);
+  }
+
+  @Override
+  public Manifest manifest(String key, long number) throws InterruptedException {
+    return client.versions().manifest(key, number, call).getManifest();
+  }
+
+  @Override
+  public boolean holds(Manifest version, ModelBytes bytes) throws InterruptedException {
+    FileInfo info = version.getInfo();
+    ByteArrayOutputStream read = new ByteArrayOutputStream();
+    client
+        .versions()
+        .get(
+            info.getPath(),
+            info.getVersion(),
+            Range.WHOLE,
+            read,
+            Optional.empty(),
+            call,
+            Progress.NONE);
+    byte[] expected = bytes.toArray();
+    return Arrays.equals(expected, read.toByteArray())
+        && Arrays.equals(expected, s3.get(info.getPath() + "?versionId=" + info.getEtag()));
+  }
+
+  @Override
+  public void close() {
+    s3.close();
+  }
+}

@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.chaos.model;
+
+import static sandstore.lab.chaos.model.ModelDifferenceException.check;
+
+import java.util.List;
+import java.util.Set;
+import sandstore.proto.ChunkId;
+import sandstore.proto.Failure.Code;
+import sandstore.proto.FileInfo;
+import sandstore.wire.DefiniteFailure;
+
+/**
+ * Runs steps on the model and on a store, and compares them after each. A difference throws {@link
+ * ModelDifferenceException}. Not thread-safe.
+ */
+public final class ModelRun {
+  /** Failures that are answers. All others come from faults. */
+  private static final Set<Code> REFUSALS =
+      Set.of(
+          Code.NOT_FOUND,
+          Code.NOT_A_FOLDER,
+          Code.IS_A_FOLDER,
+          Code.ALREADY_EXISTS,
+          Code.NOT_EMPTY,
+          Code.BAD_REQUEST,
+          Code.ETAG_MISMATCH,
+          Code.QUOTA_EXCEEDED);
+
+  private static final String OK = "OK";
+  private static final long NO_SUCH_ID = 1L << 50;
+
+  private final ModelTarget store;
+  private final StoreModel model;
+  private final StateComparison comparison;
+  private ModelState compared = new ModelState();
+  private long steps;
+
+  /**
+   * Starts with an empty top-level folder that no other client changes.
+   *
+   * @param chunkSize that of the cluster, in bytes
+   */
+  public ModelRun(ModelTarget store, String bucket, int chunkSize) {
+    this.store = store;
+    this.model = new StoreModel(bucket, chunkSize);
+    this.comparison = new StateComparison(store, bucket);
+  }
+
+  /**
+   * Runs a step, and compares the answers. {@link #compareChanges} must succeed before the next
+   * step.
+   *
+   * @return false if both refused it
+   * @throws sandstore.wire.StoreException if a fault kept the answer away; run the same step again
+   */
+  public boolean run(ModelStep step) throws InterruptedException {
+    FileInfo info = FileInfo.getDefaultInstance();
+    String answer = OK;
+    String reason = "";
+    try {
+      info = store.run(step, ModelBytes.of(steps + 1, step.number()), idFor(step));
+    } catch (DefiniteFailure e) {
+      answer = refusal(e);
+      reason = " (" + e.getMessage() + ")";
+    }
+    String expected = OK;
+    try {
+      model.apply(step, ++steps);
+    } catch (DefiniteFailure e) {
+      expected = refusal(e);
+    }
+    check("the answer" + reason, expected, answer);
+    if (info.getEtag() != 0) {
+      String key = ModelState.key(step.to().isEmpty() ? step.path() : step.to());
+      List<ModelVersion> history = model.state().history(key);
+      check("a version of " + key, !history.isEmpty(), true);
+      comparison.checkEtag(key, history.get(0), info.getEtag());
+      if (info.getVersion() != 0) {
+        check("the version in the answer", history.get(0).number(), info.getVersion());
+      }
+    }
+    return answer.equals(OK);
+  }
+
+  /** The manual does not say which of two codes a path through a file gets. */
+  private static String refusal(DefiniteFailure e) {
+    if (!REFUSALS.contains(e.code())) {
+      throw e;
+    }
+    return (e.code() == Code.NOT_A_FOLDER ? Code.NOT_FOUND : e.code()).name();
+  }
+
+  private long idFor(ModelStep step) {
+    List<ModelVersion> history = model.state().history(step.path());
+    return step.kind() == ModelStep.Kind.S3_DELETE_VERSION && step.number() <= history.size()
+        ? comparison.etag(history.get(step.number() - 1))
+        : NO_SUCH_ID;
+  }
+
+  /**
+   * Compares all listings, and reads the new and moved versions. It can be repeated after a fault.
+   */
+  public void compareChanges() throws InterruptedException {
+    try {
+      comparison.compare(model.state(), compared);
+    } catch (DefiniteFailure e) {
+      check("a read (" + e.getMessage() + ")", OK, refusal(e));
+    }
+    compared = model.state();
+  }
+
+  /** Like {@link #compareChanges}, but reads every version. */
+  public void compareAll() throws InterruptedException {
+    compared = new ModelState();
+    compareChanges();
+  }
+
+  /** The chunks that the store must have in this bucket, as of the last comparison. */
+  public Set<ChunkId> liveChunks() {
+    return comparison.chunks(compared);
+  }
+}

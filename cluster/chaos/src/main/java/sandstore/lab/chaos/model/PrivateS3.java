@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.chaos.model;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import sandstore.client.StoreClient;
+import sandstore.gateway.auth.AccessKey;
+import sandstore.gateway.auth.SignedClient;
+import sandstore.gateway.http.HttpListener;
+import sandstore.gateway.protocol.S3Exception;
+import sandstore.gateway.s3.S3Backend;
+import sandstore.gateway.s3.S3Handler;
+import sandstore.gateway.s3.VersionPage;
+import sandstore.lab.chaos.model.ModelTarget.Listed;
+import sandstore.lab.cluster.NodeEndpoints;
+import sandstore.proto.Failure;
+import sandstore.proto.RequestServed;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.StoreException;
+import sandstore.wire.UnknownOutcome;
+import sandstore.wire.error.ErrorText;
+
+/**
+ * An S3 server on loopback for one client of the store, and requests to it. Only this object has
+ * its key, so the lab's own server and its settings stay as they are.
+ */
+final class PrivateS3 implements AutoCloseable {
+  private static final Duration SILENCE = Duration.ofSeconds(15);
+
+  /** Small, so that pages end between the versions of a key. */
+  private static final int PAGE = 17;
+
+  private final S3Handler handler;
+  private final HttpListener listener;
+  private final SignedClient http;
+
+  /** The home has its format already, and the workload counts the requests. */
+  private record Backend(StoreClient client) implements S3Backend {
+    @Override
+    public void beforeWrite(String bucket) {}
+
+    @Override
+    public void allowVersions() {}
+
+    @Override
+    public void served(RequestServed request, long nanos) {}
+  }
+
+  PrivateS3(StoreClient client) throws IOException {
+    AccessKey key = new AccessKey("model", UUID.randomUUID().toString(), false);
+    handler = new S3Handler(new Backend(client), List.of(key));
+    String host = NodeEndpoints.LOOPBACK.host();
+    listener =
+        new HttpListener(
+            new InetSocketAddress(host, 0),
+            Optional.empty(),
+            SILENCE,
+            exchange -> handler.handle(exchange, ""));
+    http = new SignedClient("http://" + host + ":" + listener.port(), key, Optional.empty());
+  }
+
+  /**
+   * Puts or deletes, and returns the version id of the answer; 0 if it has none.
+   *
+   * @param body null to delete
+   * @param invocation the same for all attempts of one request
+   */
+  long change(String target, byte @Nullable [] body, long invocation) {
+    try {
+      HttpURLConnection request =
+          http.open(
+              body == null ? "DELETE" : "PUT",
+              target,
+              Map.of("amz-sdk-invocation-id", Long.toString(invocation)));
+      if (body != null) {
+        SignedClient.send(request, new ByteArrayInputStream(body), body.length, done -> {});
+      }
+      SignedClient.receive(request, OutputStream.nullOutputStream(), done -> {});
+      return request.getHeaderFieldLong("x-amz-version-id", 0);
+    } catch (IOException | S3Exception e) {
+      throw failure(e);
+    }
+  }
+
+  byte[] get(String target) {
+    try {
+      ByteArrayOutputStream body = new ByteArrayOutputStream();
+      SignedClient.receive(http.open("GET", target, Map.of()), body, done -> {});
+      return body.toByteArray();
+    } catch (IOException | S3Exception e) {
+      throw failure(e);
+    }
+  }
+
+  private static StoreException failure(Exception e) {
+    if (e instanceof S3Exception error && error.status() < 500) {
+      return new DefiniteFailure(
+          error.code().equals("QuotaExceeded")
+              ? Failure.Code.QUOTA_EXCEEDED
+              : Failure.Code.BAD_REQUEST,
+          error.code() + ": " + error.sentence(),
+          e);
+    }
+    return new UnknownOutcome(Failure.Code.UNREACHABLE, ErrorText.of(e), e);
+  }
+
+  List<Listed> versions(String bucket) {
+    List<Listed> all = new ArrayList<>();
+    for (String query = VersionPage.query("", PAGE); !query.isEmpty(); ) {
+      VersionPage page = VersionPage.parse(get(bucket + query));
+      for (VersionPage.Entry entry : page.entries()) {
+        long id = entry.id().equals("null") ? 0 : Long.parseLong(entry.id());
+        all.add(
+            new Listed(
+                bucket + "/" + entry.key(), id, entry.marker(), entry.latest(), entry.bytes()));
+      }
+      query = page.nextQuery();
+    }
+    return all;
+  }
+
+  @Override
+  public void close() {
+    listener.close();
+    handler.close();
+  }
+}

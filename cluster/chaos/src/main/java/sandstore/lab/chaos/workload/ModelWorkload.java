@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.chaos.workload;
+
+import com.google.auto.service.AutoService;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import sandstore.client.Call;
+import sandstore.lab.cluster.Cluster;
+import sandstore.wire.chunk.StoragePolicy;
+
+/** Runs the sequences of the reference model on the cluster. Each client has its own bucket. */
+@AutoService(Workload.class)
+public final class ModelWorkload extends Workload {
+  /** Its name in commands. */
+  public static final String NAME = "model";
+
+  private static final int NODES_OF_CODE = 5;
+
+  private final Map<Integer, ModelClient> clients = new ConcurrentHashMap<>();
+  private int chunkSize;
+  private boolean codes;
+  private boolean closed;
+
+  public ModelWorkload() {
+    super(NAME, "compares all file operations and S3 versions with a reference model", 1);
+  }
+
+  @Override
+  void prepare(Cluster cluster, ClientActions actions, Call call) throws InterruptedException {
+    chunkSize = cluster.spec().chunkSize();
+    codes = cluster.spec().isRaft() && cluster.nodes().size() >= NODES_OF_CODE;
+    cluster.format().require(StoragePolicy.FORMAT);
+  }
+
+  @Override
+  void runOperation(ClientActions actions) throws InterruptedException {
+    clientOf(actions).advance();
+  }
+
+  private synchronized ModelClient clientOf(ClientActions actions) throws InterruptedException {
+    if (closed) {
+      throw new InterruptedException();
+    }
+    return clients.computeIfAbsent(
+        actions.number(), number -> new ModelClient(actions, chunkSize, codes));
+  }
+
+  @Override
+  void readBack(ClientActions actions) throws InterruptedException {
+    for (ModelClient client : clients.values()) {
+      client.finish();
+    }
+  }
+
+  @Override
+  synchronized void release() {
+    closed = true;
+    clients.values().forEach(ModelClient::close);
+  }
+}

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.model;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import sandstore.client.PolicyClient;
+import sandstore.lab.chaos.model.ModelBytes;
+import sandstore.lab.chaos.model.ModelStep;
+import sandstore.lab.chaos.model.ModelTarget;
+import sandstore.node.metadata.Namespace;
+import sandstore.node.metadata.NamespaceCodec;
+import sandstore.proto.ChunkId;
+import sandstore.proto.CommitFile;
+import sandstore.proto.Failure;
+import sandstore.proto.FileHistory;
+import sandstore.proto.FileInfo;
+import sandstore.proto.ListObjectsRequest;
+import sandstore.proto.ListObjectsResponse;
+import sandstore.proto.ListedObject;
+import sandstore.proto.ListedVersion;
+import sandstore.proto.MakeFolder;
+import sandstore.proto.Manifest;
+import sandstore.proto.ManifestRequest;
+import sandstore.proto.Operation;
+import sandstore.proto.Remove;
+import sandstore.proto.RemoveVersions;
+import sandstore.proto.VersionsRequest;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
+
+/**
+ * A node's state machine in memory. It sends the entries of a client, and keeps chunks in a map.
+ */
+final class NamespaceTarget implements ModelTarget {
+  static final String BUCKET = "/model";
+  static final int CHUNK_SIZE = 64 << 10;
+
+  private final Map<ChunkId, ModelBytes> disk = new HashMap<>();
+  private final int format;
+  private Namespace namespace = Namespace.EMPTY;
+  private long uploads;
+
+  /** With format 0, the entries are those of format 3. */
+  NamespaceTarget(int format) {
+    this.format = format;
+    Operation.Builder open = Operation.newBuilder();
+    open.getOpenSessionBuilder().setClient("model").setTimeoutMillis(600_000);
+    namespace = namespace.apply(open.build(), 1).next();
+    apply(Operation.newBuilder().setMakeFolder(MakeFolder.newBuilder().setPath(BUCKET)));
+  }
+
+  /** Goes on from a snapshot. */
+  void reload() throws IOException {
+    ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+    NamespaceCodec.write(namespace, snapshot);
+    namespace = NamespaceCodec.read(new ByteArrayInputStream(snapshot.toByteArray()));
+  }
+
+  /** The chunks that the state machine lists. */
+  Set<ChunkId> listedChunks() {
+    Set<ChunkId> ids = new HashSet<>();
+    namespace.forEachChunk(chunk -> ids.add(chunk.toProto().getId()));
+    return ids;
+  }
+
+  /** The committed chunks that it has not reported as garbage. */
+  Set<ChunkId> storedChunks() {
+    return disk.keySet();
+  }
+
+  private FileInfo apply(Operation.Builder entry) {
+    long index = namespace.lastIndex() + 1;
+    entry
+        .setSession(1)
+        .setSequence(index)
+        .setAcknowledgedBelow(index)
+        .setAtMillis(index)
+        .setFormat(format);
+    Namespace.Step step = namespace.apply(entry.build(), index);
+    namespace = step.next();
+    for (Namespace.Effect effect : step.effects()) {
+      if (effect instanceof Namespace.Effect.Garbage garbage) {
+        garbage.chunks().forEach(disk::remove);
+      }
+    }
+    if (step.result().hasFailure()) {
+      throw new DefiniteFailure(step.result().getFailure());
+    }
+    return step.result().getFile();
+  }
+
+  @Override
+  public FileInfo run(ModelStep step, ModelBytes bytes, long id) throws InterruptedException {
+    String path = step.path();
+    return switch (step.kind()) {
+      case PUT, S3_PUT -> put(path, step.kind().isS3() ? 1 : 0, bytes);
+      case APPEND -> append(path, bytes);
+      case CONVERT -> convert(path);
+      case S3_DELETE ->
+          delete(
+              Operation.newBuilder()
+                  .setRemove(Remove.newBuilder().setPath(path).setBucketDepth(1)));
+      case S3_DELETE_VERSION ->
+          delete(
+              Operation.newBuilder()
+                  .setRemoveVersions(
+                      RemoveVersions.newBuilder().setPath(path).setBucketDepth(1).setId(id)));
+      default -> apply(step.operation());
+    };
+  }
+
+  private FileInfo delete(Operation.Builder entry) {
+    try {
+      return apply(entry);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_FOUND) {
+        throw e;
+      }
+      return FileInfo.getDefaultInstance();
+    }
+  }
+
+  /** The check before the upload must refuse exactly what the commit would. */
+  private FileInfo put(String path, int bucketDepth, ModelBytes bytes) {
+    var unused = namespace.beforePut(path, bucketDepth, bytes.length());
+    try {
+      return commit(
+          CommitFile.newBuilder().setPath(path).setBucketDepth(bucketDepth),
+          bytes,
+          namespace.policy(path));
+    } catch (DefiniteFailure e) {
+      throw new IllegalStateException("refused only after the upload: " + e.getMessage(), e);
+    }
+  }
+
+  private FileInfo append(String path, ModelBytes bytes) {
+    Manifest old = unpacked(namespace.manifest(path));
+    FileInfo info = old.getInfo();
+    var commit = CommitFile.newBuilder().setPath(path).setIfEtag(info.getEtag());
+    old.getChunksList().stream()
+        .filter(chunk -> ChunkRefs.plainLength(chunk) == info.getChunkSize())
+        .forEach(commit::addChunks);
+    return commit(
+        commit,
+        read(old).plus(bytes),
+        info.getLength() == 0 ? namespace.policy(path) : StoragePolicy.of(info.getPolicy()));
+  }
+
+  private FileInfo convert(String folder) throws InterruptedException {
+    for (FileInfo file : walk(folder)) {
+      String path = file.getPath();
+      if (PolicyClient.differs(file, namespace.policy(path))) {
+        commit(
+            CommitFile.newBuilder().setPath(path).setConvert(true).setIfEtag(file.getEtag()),
+            read(unpacked(namespace.manifest(path))),
+            namespace.policy(path));
+      }
+    }
+    return FileInfo.getDefaultInstance();
+  }
+
+  /** Adds the chunks that the commit does not have yet. */
+  private FileInfo commit(CommitFile.Builder commit, ModelBytes bytes, StoragePolicy policy) {
+    int size = policy.chunkSize() == 0 ? CHUNK_SIZE : policy.chunkSize();
+    String upload = HexFormat.of().toHexDigits(++uploads);
+    Map<ChunkId, ModelBytes> written = new HashMap<>();
+    for (int i = commit.getChunksCount(); i * size < bytes.length(); i++) {
+      ModelBytes part = bytes.slice(i * size, size);
+      ChunkId id = ChunkKey.parse(upload + "-" + i + "-0").toProto();
+      var chunk = commit.addChunksBuilder().setId(id).setLength(part.length());
+      if (policy.compress() && part.length() > 100) {
+        chunk.setPlain(part.length()).setLength(part.length() / 2);
+      }
+      Redundancy form = policy.redundancy().forLength(chunk.getLength());
+      chunk.setData(form.data()).setParity(form.parity());
+      IntStream.rangeClosed(1, form.nodes(3)).forEach(node -> chunk.addReplicas("node" + node));
+      written.put(id, part);
+    }
+    if (bytes.length() > 0) {
+      commit.setLength(bytes.length()).setChunkSize(size).setPolicy(policy.toProto());
+    }
+    FileInfo info = apply(Operation.newBuilder().setCommitFile(commit));
+    disk.putAll(written);
+    return info;
+  }
+
+  private ModelBytes read(Manifest version) {
+    return version.getChunksList().stream()
+        .map(chunk -> disk.getOrDefault(chunk.getId(), ModelBytes.EMPTY))
+        .reduce(ModelBytes.EMPTY, ModelBytes::plus);
+  }
+
+  private static Manifest unpacked(Manifest manifest) {
+    FileInfo info = manifest.getInfo();
+    return Manifest.newBuilder()
+        .setInfo(info)
+        .addAllChunks(
+            PackedChunkList.plainOrPacked(
+                manifest.getChunksList(),
+                manifest.getPacked(),
+                info.getChunkSize(),
+                info.getLength()))
+        .build();
+  }
+
+  @Override
+  public FileInfo stat(String path) {
+    return namespace.stat(path);
+  }
+
+  @Override
+  public List<FileInfo> list(String folder) {
+    return namespace.list(folder, "", 0);
+  }
+
+  @Override
+  public List<FileHistory> histories(String folder) {
+    return namespace
+        .versionQueries()
+        .list(VersionsRequest.newBuilder().setPath(folder).build())
+        .getFilesList();
+  }
+
+  @Override
+  public List<Listed> versions(String bucket) {
+    List<Listed> all = new ArrayList<>();
+    var request = ListObjectsRequest.newBuilder().setBucket(bucket).setVersions(true).setLimit(7);
+    ListObjectsResponse page;
+    do {
+      page = namespace.listObjects(request.build());
+      for (ListedObject object : page.getObjectsList()) {
+        request.setAfter(object.getKey());
+        String key = bucket + "/" + object.getKey();
+        int first = all.size();
+        for (ListedVersion version : object.getVersionsList()) {
+          if (version.getRemovedIndex() != 0) {
+            all.add(new Listed(key, version.getRemovedIndex(), true, all.size() == first, 0));
+          }
+          if (version.hasInfo()) {
+            all.add(
+                new Listed(
+                    key,
+                    version.getInfo().getEtag(),
+                    false,
+                    version.getCurrent(),
+                    version.getInfo().getLength()));
+          }
+        }
+      }
+    } while (page.getMore());
+    return all;
+  }
+
+  @Override
+  public Manifest manifest(String key, long number) {
+    return unpacked(
+        namespace
+            .versionQueries()
+            .manifest(ManifestRequest.newBuilder().setPath(key).setVersion(number).build()));
+  }
+
+  @Override
+  public boolean holds(Manifest version, ModelBytes bytes) {
+    return read(version).equals(bytes);
+  }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import sandstore.lab.chaos.model.ModelStep;
+import sandstore.wire.chunk.StoragePolicy;
+
+/** The state machine answers as the reference model does. */
+final class ReferenceModelTest {
+  @Test
+  void twentyThousandOperationsGiveNoDifference() throws InterruptedException {
+    compare(20_000);
+  }
+
+  @Test
+  @Tag("prove")
+  void aMillionOperationsGiveNoDifference() throws InterruptedException {
+    compare(1_000_000);
+  }
+
+  private static void compare(int operations) throws InterruptedException {
+    Multiset<ModelStep.Kind> accepted = HashMultiset.create();
+    for (int seed = 1; seed <= operations / ModelSequence.LENGTH; seed++) {
+      ModelSequence sequence = ModelSequence.of(seed, StoragePolicy.FORMAT);
+      if (sequence.difference(step -> accepted.add(step.kind())).isPresent()) {
+        throw new AssertionError("seed " + seed + " shrinks to:\n" + sequence.shrunk().script());
+      }
+    }
+    assertThat(ModelStep.Kind.values())
+        .allSatisfy(
+            kind ->
+                assertThat(accepted.count(kind)).as("%s", kind).isGreaterThan(operations / 1000));
+  }
+
+  @Test
+  void aFaultOfFormat3ShrinksToAShortScript() throws InterruptedException {
+    ModelSequence shrunk = ModelSequence.of(1, 0).shrunk();
+    assertThat(shrunk.steps()).hasSizeLessThan(10);
+    assertThat(shrunk.script()).startsWith("up raft").contains("the model has");
+  }
+}
