@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
+import sandstore.wire.file.HomeIdentity;
 import sandstore.wire.settings.AddressFile;
 
 /**
@@ -40,7 +41,8 @@ final class LabAddresses implements Supplier<List<NodeId>> {
     String down = "no cluster is up in " + home + "; start one in the lab: up raft";
     try {
       AddressFile file = AddressFile.parse(Files.readString(path));
-      if (file.nodes().isEmpty() || ProcessHandle.of(file.pid()).isEmpty()) {
+      boolean copied = !file.home().isEmpty() && !file.home().equals(HomeIdentity.of(home));
+      if (copied || file.nodes().isEmpty() || ProcessHandle.of(file.pid()).isEmpty()) {
         throw new IOException(down);
       }
       return file;

@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +28,7 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.TlsCredentials;
 import sandstore.wire.Token;
+import sandstore.wire.file.DurableFiles;
 import sandstore.wire.settings.AddressFile;
 
 /**
@@ -124,7 +124,7 @@ public final class Sandstore implements AutoCloseable {
         }
         info = get(path, to);
       }
-      Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.renameDownload(part, target);
       return info;
     } finally {
       Files.deleteIfExists(part);

@@ -4,7 +4,6 @@ package sandstore.shell.web;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.file.DurableFiles;
 
 /**
  * Writes the page and a part of a timeline as one HTML file. A cut keeps the times of the whole
@@ -78,7 +78,7 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
     Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
     try {
       Files.write(unfinished, html);
-      Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+      DurableFiles.rename(unfinished, file);
     } finally {
       Files.deleteIfExists(unfinished);
     }

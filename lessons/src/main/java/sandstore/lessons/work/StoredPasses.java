@@ -16,6 +16,7 @@ import sandstore.lab.record.Recording;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lessons.script.Lesson;
+import sandstore.wire.file.DurableFiles;
 
 /**
  * The passes in a lab's home, as {@code lesson-work/elections/02/}. A lesson goes on even if its
@@ -61,8 +62,13 @@ public record StoredPasses(Path folder) {
     Path kept = passFile(lesson, screen);
     try {
       if (recorder.close(completed) && isBetter(kept, lesson, completed)) {
+        try (var files = Files.newDirectoryStream(open)) {
+          for (Path file : files) {
+            DurableFiles.force(file);
+          }
+        }
         remove(kept);
-        Files.move(open, kept);
+        DurableFiles.rename(open, kept);
       } else {
         remove(open);
       }

@@ -26,21 +26,6 @@ public record Validators(String etag, long modifiedMillis) {
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
           .withZone(ZoneOffset.UTC);
 
-  /**
-   * The preferred form, and the two obsolete forms that a recipient must accept (section 5.6.7).
-   */
-  private static final List<DateTimeFormatter> DATE_FORMS =
-      List.of(
-          DateTimeFormatter.RFC_1123_DATE_TIME,
-          new DateTimeFormatterBuilder()
-              .appendPattern("EEEE, dd-MMM-")
-              .appendValueReduced(ChronoField.YEAR, 2, 2, Year.now(ZoneOffset.UTC).getValue() - 49)
-              .appendPattern(" HH:mm:ss 'GMT'")
-              .toFormatter(Locale.US)
-              .withZone(ZoneOffset.UTC),
-          DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US)
-              .withZone(ZoneOffset.UTC));
-
   /** A member of a list of etags. A comma between quotes belongs to the etag. */
   private static final Pattern MEMBER = Pattern.compile("(?:W/)?\"[^\"]*\"|[^,\\s]+");
 
@@ -118,7 +103,7 @@ public record Validators(String etag, long modifiedMillis) {
   public static Optional<Instant> parseDate(String text) {
     return text.isEmpty()
         ? Optional.empty()
-        : DATE_FORMS.stream().flatMap(form -> parseDate(text, form).stream()).findFirst();
+        : dateForms().stream().flatMap(form -> parseDate(text, form).stream()).findFirst();
   }
 
   private static Optional<Instant> parseDate(String text, DateTimeFormatter form) {
@@ -127,5 +112,21 @@ public record Validators(String etag, long modifiedMillis) {
     } catch (DateTimeParseException invalid) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * The preferred form, and the two obsolete forms that a recipient must accept (section 5.6.7).
+   */
+  private static List<DateTimeFormatter> dateForms() {
+    return List.of(
+        DateTimeFormatter.RFC_1123_DATE_TIME,
+        new DateTimeFormatterBuilder()
+            .appendPattern("EEEE, dd-MMM-")
+            .appendValueReduced(ChronoField.YEAR, 2, 2, Year.now(ZoneOffset.UTC).getValue() - 49)
+            .appendPattern(" HH:mm:ss 'GMT'")
+            .toFormatter(Locale.US)
+            .withZone(ZoneOffset.UTC),
+        DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US)
+            .withZone(ZoneOffset.UTC));
   }
 }

@@ -12,24 +12,28 @@ import sandstore.wire.settings.AddressFile;
 
 /** Keeps the {@link AddressFile} of a home up to date. */
 final class AddressPublisher {
+  private final LabHome home;
   private final Path file;
   private final Optional<Path> certificates;
   private List<Address> written = List.of();
   private boolean closed;
 
-  AddressPublisher(Path home, Optional<Path> certificates) {
-    this.file = home.resolve(AddressFile.NAME);
+  AddressPublisher(LabHome home, Optional<Path> certificates) {
+    this.home = home;
+    this.file = home.root().resolve(AddressFile.NAME);
     this.certificates = certificates;
   }
 
   /** Only logs a failure: the lab must still stop and start nodes when its disk is full. */
   synchronized void publish(List<Address> nodes) {
-    if (closed || nodes.equals(written)) {
+    if (closed || nodes.equals(written) || !home.isInPlace()) {
       return;
     }
     try {
-      String text = new AddressFile(ProcessHandle.current().pid(), nodes, certificates).format();
-      LabHome.replace(file, text.getBytes(StandardCharsets.UTF_8));
+      String text =
+          new AddressFile(ProcessHandle.current().pid(), nodes, certificates, home.identity())
+              .format();
+      LabHome.replaceTransient(file, text.getBytes(StandardCharsets.UTF_8));
       written = nodes;
     } catch (IOException e) {
       LoggerFactory.getLogger(AddressPublisher.class).warn("failed to write {}", file, e);

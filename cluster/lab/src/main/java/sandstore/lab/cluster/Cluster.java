@@ -108,7 +108,7 @@ public final class Cluster implements AutoCloseable {
     fresh = config.fresh();
     Token token = home.token();
     NodeEndpoints endpoints = config.endpoints();
-    addresses = new AddressPublisher(home.root(), endpoints.certificates());
+    addresses = new AddressPublisher(home, endpoints.certificates());
     stateFile = new ClusterStateFile(home.clusterFile(), config.stored());
     timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("lab-timer"));
     feed = new EventFeed(ClusterView.EMPTY, this::fold, listeners);

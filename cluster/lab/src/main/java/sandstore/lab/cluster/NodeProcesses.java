@@ -105,13 +105,14 @@ final class NodeProcesses {
     if (children.containsKey(node)) {
       throw new UsageException(node + " is running already", "restart " + node + " ends it first");
     }
+    home.requireInPlace();
     Files.createDirectories(home.folder(node));
     writeSettings(node);
     if (ports.containsKey(node)) {
       faults.expect(List.of(address(node, port(node))));
     }
     Orders config = faults.config();
-    LabHome.replace(home.faultConfigFile(node), config.toByteArray());
+    LabHome.replaceTransient(home.faultConfigFile(node), config.toByteArray());
     NodeProcess process = spawner.start(node);
     Child child =
         new Child(
@@ -191,7 +192,7 @@ final class NodeProcesses {
             member.generation(),
             member.founder(),
             endpoints.listening(node));
-    LabHome.replace(home.settingsFile(node), settings.toBytes());
+    LabHome.replaceTransient(home.settingsFile(node), settings.toBytes());
   }
 
   private NodeSubscription attach(Child child, Listening listening) {
@@ -319,6 +320,7 @@ final class NodeProcesses {
     if (children.containsKey(node)) {
       throw new UsageException(node + " was started meanwhile, and has its data");
     }
+    home.requireInPlace();
     PowerFailure lost =
         Files.exists(home.folder(node))
             ? PowerFailure.applyTo(home.folder(node), new Random())
@@ -330,6 +332,7 @@ final class NodeProcesses {
   }
 
   List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage) throws IOException {
+    home.requireInPlace();
     List<DiskDamage.Place> places = damage.applyTo(home.folder(node));
     for (DiskDamage.Place place : places) {
       var event = BytesFlipped.newBuilder().setNode(node.name());

@@ -26,9 +26,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.Token;
 import sandstore.wire.error.FileErrors;
+import sandstore.wire.file.DurableFiles;
+import sandstore.wire.file.HomeIdentity;
+import sandstore.wire.settings.AddressFile;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -53,7 +57,7 @@ import sandstore.wire.settings.NodeSettings;
  */
 public final class LabHome implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LabHome.class);
-  private static final String LOCK = "lab.lock";
+  private static final String LOCK = HomeIdentity.LOCK_FILE;
   private static final String STARTED_SUFFIX = ".born";
   private static final String ARCHIVE_SUFFIX = ".generation";
   private static final String ATTACH_FILE = "door";
@@ -62,7 +66,10 @@ public final class LabHome implements AutoCloseable {
   private final Path root;
   private final FileChannel lock;
 
-  private LabHome(Path root, FileChannel lock) {
+  private final String identity;
+
+  private LabHome(Path root, FileChannel lock) throws IOException {
+    this.identity = HomeIdentity.of(root);
     this.root = root;
     this.lock = lock;
   }
@@ -80,7 +87,9 @@ public final class LabHome implements AutoCloseable {
       channel.close();
       throw new HomeInUseException(root, Files.readString(root.resolve(LOCK)).strip());
     }
-    Files.deleteIfExists(root.resolve(ATTACH_FILE)); // left by a killed lab; its port is stale
+    // These ports belong to a killed lab, or to the lab whose home was copied.
+    Files.deleteIfExists(root.resolve(ATTACH_FILE));
+    Files.deleteIfExists(root.resolve(AddressFile.NAME));
     channel.truncate(0);
     channel.write(
         StandardCharsets.US_ASCII.encode(Long.toString(ProcessHandle.current().pid())), 0);
@@ -124,6 +133,29 @@ public final class LabHome implements AutoCloseable {
 
   public Path root() {
     return root;
+  }
+
+  /** The {@link HomeIdentity} of the folder that this lab has locked. */
+  public String identity() {
+    return identity;
+  }
+
+  /** Whether {@link #root} still names that folder. After a move, another lab may own the path. */
+  public boolean isInPlace() {
+    try {
+      return identity.equals(HomeIdentity.of(root));
+    } catch (IOException gone) {
+      return false;
+    }
+  }
+
+  /** Throws {@link UsageException} unless the home {@link #isInPlace}. */
+  public void requireInPlace() {
+    if (!isInPlace()) {
+      throw new UsageException(
+          root + " was moved, removed or replaced while this lab ran",
+          "move it back, or exit and start the lab again");
+    }
   }
 
   /** The parent of the homes of lesson trials. It may not exist. */
@@ -253,6 +285,7 @@ public final class LabHome implements AutoCloseable {
 
   public void markStarted(NodeId node) throws IOException {
     Files.write(startedFile(node), new byte[0]);
+    DurableFiles.forceName(startedFile(node));
   }
 
   private Path startedFile(NodeId node) {
@@ -260,26 +293,41 @@ public final class LabHome implements AutoCloseable {
   }
 
   /**
-   * Replaces a small file atomically: a reader sees the old content or the new one.
+   * Replaces a small file atomically: a reader sees the old content or the new one, also after a
+   * power failure.
    *
    * @throws IOException naming the file; the old one is still there
    */
   public static void replace(Path file, byte[] bytes) throws IOException {
+    replace(file, bytes, true);
+  }
+
+  /** Like {@link #replace} without fsync, for a file that matters only while its processes run. */
+  public static void replaceTransient(Path file, byte[] bytes) throws IOException {
+    replace(file, bytes, false);
+  }
+
+  private static void replace(Path file, byte[] bytes, boolean durable) throws IOException {
     Path temporary = temporary(file);
     try {
       Files.write(temporary, bytes);
+      if (durable) {
+        DurableFiles.rename(temporary, file);
+      } else {
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      }
     } catch (IOException e) {
       Files.deleteIfExists(temporary);
       throw FileErrors.at(file, e);
     }
-    Files.move(
-        temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   /** Marks the folder of a removed node, so that no process starts on it again. */
   public void retire(NodeId node, long generation) throws IOException {
-    Files.writeString(
-        folder(node).resolve(NodeSettings.RETIRED_FILE), "generation " + generation + "\n");
+    requireInPlace();
+    replace(
+        folder(node).resolve(NodeSettings.RETIRED_FILE),
+        ("generation " + generation + "\n").getBytes(StandardCharsets.US_ASCII));
   }
 
   /**
@@ -292,17 +340,20 @@ public final class LabHome implements AutoCloseable {
       String generation = Files.readString(retired).strip().replaceAll("[^0-9]", "");
       Files.move(folder(node), root.resolve(node + ARCHIVE_SUFFIX + generation));
       Files.deleteIfExists(startedFile(node));
+      DurableFiles.forceName(folder(node));
     }
   }
 
   /** Removes a node's folder and all in it; does nothing if there is none. */
   public void remove(NodeId node) throws IOException {
+    requireInPlace();
     Files.deleteIfExists(startedFile(node));
     removeTree(folder(node));
   }
 
   /** Removes every node's folder and the record of the cluster; token and logs stay. */
   public void removeCluster() throws IOException {
+    requireInPlace();
     Files.deleteIfExists(clusterFile());
     try (Stream<Path> entries = Files.list(root)) {
       for (Path entry : entries.toList()) {
@@ -339,9 +390,9 @@ public final class LabHome implements AutoCloseable {
    */
   @Override
   public synchronized void close() throws IOException {
-    if (lock.isOpen()) { // otherwise the file may belong to another lab
+    if (lock.isOpen() && isInPlace()) { // otherwise the file may belong to another lab
       Files.deleteIfExists(root.resolve(ATTACH_FILE));
-      lock.close();
     }
+    lock.close();
   }
 }

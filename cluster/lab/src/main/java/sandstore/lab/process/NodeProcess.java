@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 import sandstore.wire.NodeId;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -34,6 +35,7 @@ public final class NodeProcess {
   private volatile String causeByLab = "";
   private volatile String refusal = "";
   private volatile boolean paused;
+  private boolean guarded;
 
   NodeProcess(NodeId node, Process process, Path errors) {
     this.node = node;
@@ -111,14 +113,50 @@ public final class NodeProcess {
   }
 
   /** SIGSTOP. The process cannot notice it. */
-  public void pause() throws IOException, InterruptedException {
+  public synchronized void pause() throws IOException, InterruptedException {
     signal("STOP");
     paused = true;
+    if (!guarded) {
+      guarded = true;
+      new DaemonThreads(node + "-pause").newThread(this::guardPause).start();
+    }
+  }
+
+  /** Restores the pause each second, until the lab resumes the process or it ends. */
+  private void guardPause() {
+    try {
+      boolean goesOn = true;
+      while (goesOn && !process.waitFor(1, TimeUnit.SECONDS)) {
+        goesOn = guardOnce();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns whether the pause goes on. */
+  private synchronized boolean guardOnce() throws InterruptedException {
+    try {
+      restorePause();
+    } catch (IOException e) {
+      LoggerFactory.getLogger(NodeProcess.class).debug("failed to pause {} again", node, e);
+    }
+    guarded = paused;
+    return guarded;
+  }
+
+  /** False on a system without {@code /proc}. */
+  private boolean isSeenStopped() {
+    try {
+      return Files.readString(Path.of("/proc/" + pid() + "/stat")).contains(") T ");
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Repeats SIGSTOP for a paused node: a shell's {@code fg} sends SIGCONT to the whole group. */
-  public void restorePause() throws IOException, InterruptedException {
-    if (paused) {
+  public synchronized void restorePause() throws IOException, InterruptedException {
+    if (paused && alive() && !isSeenStopped()) {
       signal("STOP");
     }
   }
@@ -129,7 +167,7 @@ public final class NodeProcess {
   }
 
   /** SIGCONT. */
-  public void resume() throws IOException, InterruptedException {
+  public synchronized void resume() throws IOException, InterruptedException {
     signal("CONT");
     paused = false;
   }
@@ -149,6 +187,11 @@ public final class NodeProcess {
   /** The exit status; 128 plus the signal's number if a signal ended the process. */
   public int status() {
     return process.exitValue();
+  }
+
+  /** Whether the lab has ended the process. */
+  public boolean endedByLab() {
+    return !causeByLab.isEmpty();
   }
 
   /** Why the process ended. Includes its error message, unless the lab ended it. */

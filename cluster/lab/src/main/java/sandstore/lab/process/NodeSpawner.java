@@ -17,10 +17,6 @@ public record NodeSpawner(
     LabHome home, List<String> command, Watchdog watchdog, OrphanReaper reaper) {
   static final String MAIN = "sandstore.node.NodeMain";
 
-  /** Ignores the terminal's signals, then executes the program. The package comment says why. */
-  private static final List<String> IGNORE_SIGNALS =
-      List.of("sh", "-c", "trap '' INT QUIT HUP TSTP; exec \"$@\"", "sh");
-
   public NodeSpawner {
     command = List.copyOf(command);
   }
@@ -38,8 +34,7 @@ public record NodeSpawner(
   public NodeProcess start(NodeId node) throws IOException {
     Path errors = home.errorFile(node);
     Files.createDirectories(errors.getParent());
-    List<String> whole = new ArrayList<>(IGNORE_SIGNALS);
-    whole.addAll(command);
+    List<String> whole = DetachedCommand.of(command);
     whole.add(home.settingsFile(node).toString());
     ProcessBuilder builder = new ProcessBuilder(whole);
     builder.directory(home.folder(node).toFile());

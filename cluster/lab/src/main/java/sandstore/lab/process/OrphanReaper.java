@@ -17,14 +17,21 @@ import java.util.concurrent.TimeoutException;
 /**
  * Records the running node processes in a file, and kills those that an earlier lab left.
  * Thread-safe.
+ *
+ * <p>The file ends with the identity of its home. This lab holds the lock of that identity, so the
+ * file's writer has ended. A copy of a home has another identity, and kills nothing.
  */
 public final class OrphanReaper {
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
+  private static final String HOME = "home ";
+
+  private final LabHome home;
   private final Path file;
   private final Map<Long, ProcessIdentity> recorded = new LinkedHashMap<>();
 
   public OrphanReaper(LabHome home) {
+    this.home = home;
     this.file = home.pidFile();
   }
 
@@ -34,10 +41,15 @@ public final class OrphanReaper {
    * @return how many there were
    */
   public synchronized int reap() throws IOException, InterruptedException {
+    home.requireInPlace();
     List<ProcessHandle> left = new ArrayList<>();
     if (Files.exists(file)) {
-      for (String line : Files.readAllLines(file, StandardCharsets.US_ASCII)) {
-        ProcessIdentity.parse(line).flatMap(ProcessIdentity::alive).ifPresent(left::add);
+      List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+      for (String line : lines) {
+        ProcessIdentity.parse(line)
+            .flatMap(ProcessIdentity::alive)
+            .filter(p -> isOwn(p, lines))
+            .ifPresent(left::add);
       }
     }
     left.forEach(ProcessHandle::destroyForcibly);
@@ -47,6 +59,18 @@ public final class OrphanReaper {
     recorded.clear();
     save();
     return left.size();
+  }
+
+  /** The file of an older lab has no identity. Then the process must run in this home. */
+  private boolean isOwn(ProcessHandle process, List<String> lines) {
+    if (lines.stream().anyMatch(line -> line.startsWith(HOME))) {
+      return lines.contains(HOME + home.identity());
+    }
+    try {
+      return Files.isSameFile(Path.of("/proc/" + process.pid() + "/cwd/.."), home.root());
+    } catch (IOException withoutProc) {
+      return process.info().commandLine().orElse("").contains(" " + home.root().resolve("node"));
+    }
   }
 
   private static void awaitEnd(ProcessHandle process) throws IOException, InterruptedException {
@@ -73,10 +97,16 @@ public final class OrphanReaper {
   }
 
   private void save() {
+    if (!home.isInPlace()) {
+      return;
+    }
     StringBuilder lines = new StringBuilder();
     recorded.values().forEach(identity -> lines.append(identity.line()).append('\n'));
+    if (!recorded.isEmpty()) {
+      lines.append(HOME).append(home.identity()).append('\n');
+    }
     try {
-      LabHome.replace(file, lines.toString().getBytes(StandardCharsets.US_ASCII));
+      LabHome.replaceTransient(file, lines.toString().getBytes(StandardCharsets.US_ASCII));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

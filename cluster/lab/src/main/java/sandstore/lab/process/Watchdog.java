@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,7 +23,8 @@ public final class Watchdog implements AutoCloseable {
   }
 
   public static Watchdog start() throws IOException {
-    ProcessBuilder builder = new ProcessBuilder("sh", "-c", script(), "sandstore-watchdog");
+    ProcessBuilder builder =
+        new ProcessBuilder(DetachedCommand.of(List.of("sh", "-c", script(), "sandstore-watchdog")));
     builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
     builder.redirectError(ProcessBuilder.Redirect.DISCARD);
     return new Watchdog(builder.start());

@@ -14,11 +14,14 @@
  * </ol>
  *
  * <p>The system reuses process ids. So each record also has the start time, and a process is killed
- * only if both match.
+ * only if both match, and if the record was written in this home and not copied into it.
  *
  * <p>Signals from the terminal (Ctrl-C, Ctrl-\, Ctrl-Z, hang-up) are for the lab only. A shell
  * ignores them and then starts the node by {@code exec}, so the node ignores them too. {@code
- * pause} uses SIGSTOP, which no process can ignore.
+ * pause} uses SIGSTOP, which no process can ignore. A shell's {@code fg} sends SIGCONT to the lab's
+ * whole process group. So nodes and the watchdog get sessions of their own, where the system has
+ * {@code setsid}. In addition, the lab stops a paused node again within a second if any signal has
+ * woken it.
  *
  * <p>This package knows only a node's main class, its files, and the line that reports its port.
  */

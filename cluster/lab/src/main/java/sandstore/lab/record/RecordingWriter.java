@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.zip.CRC32C;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ViewCodec;
+import sandstore.wire.file.DurableFiles;
 
 /**
  * Writes a recording to {@code NAME.unfinished}, and renames it when it is complete. Not
@@ -96,6 +96,6 @@ public final class RecordingWriter implements Closeable {
       out.writeInt((int) crc.getValue());
       out.write(count);
     }
-    Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+    DurableFiles.rename(unfinished, file);
   }
 }

@@ -78,4 +78,25 @@ class LabHomeTest {
     assertThat(ProcessIdentity.parse("12 17000000001x")).isEmpty();
     assertThat(ProcessIdentity.parse("12")).isEmpty();
   }
+
+  @Test
+  void aLabWhoseHomeWasMovedLeavesTheNextLabAtItsPathAlone() throws Exception {
+    Path path = folder.resolve("home");
+    LabHome moved = LabHome.open(path);
+    Files.move(path, folder.resolve("elsewhere"));
+    try (LabHome next = LabHome.open(path)) {
+      next.setAttachPort(1);
+      assertThatThrownBy(moved::removeCluster).hasMessageContaining("was moved");
+      moved.close();
+      assertThat(path.resolve("door")).exists();
+    }
+  }
+
+  @Test
+  void ctrlCDoesNotStopADurableReplacement() throws Exception {
+    Thread.currentThread().interrupt();
+    LabHome.replace(folder.resolve("file"), new byte[] {1});
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(folder.resolve("file")).hasBinaryContent(new byte[] {1});
+  }
 }

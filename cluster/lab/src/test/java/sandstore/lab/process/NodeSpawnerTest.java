@@ -2,6 +2,7 @@ package sandstore.lab.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -229,5 +230,39 @@ class NodeSpawnerTest {
     try (LabHome next = LabHome.open(labHome)) {
       assertThat(new OrphanReaper(next).reap()).isZero();
     }
+  }
+
+  @Test
+  void aCopyOfTheHomeLeavesTheNodesOfTheOriginal(@TempDir Path other) throws Exception {
+    NodeProcess node = startOne();
+    node.listening().join();
+    List<String> record = Files.readAllLines(labHome.pidFile());
+    List<String> ofOlderLab = record.subList(0, 1);
+    try (LabHome copy = LabHome.open(other)) {
+      for (List<String> lines : List.of(record, ofOlderLab)) {
+        Files.write(copy.pidFile(), lines);
+        assertThat(new OrphanReaper(copy).reap()).isZero();
+      }
+    }
+    assertThat(node.alive()).isTrue();
+    Files.write(labHome.pidFile(), ofOlderLab);
+    assertThat(new OrphanReaper(labHome).reap()).isOne();
+  }
+
+  @Test
+  void aPausedNodeIsOutsideTheLabsGroupAndIsStoppedAgainAfterSigcont() throws Exception {
+    assumeTrue(Files.exists(Path.of("/usr/bin/setsid")), "needs setsid and /proc");
+    NodeProcess node = startOne();
+    node.listening().join();
+    assertThat(stat(node)[2]).as("process group").isEqualTo(Long.toString(node.pid()));
+    node.pause();
+    send("CONT", node.pid());
+    await().until(() -> stat(node)[0].equals("T"));
+  }
+
+  /** The fields behind the name: state, parent, process group, and more. */
+  private static String[] stat(NodeProcess node) throws IOException {
+    String line = Files.readString(Path.of("/proc/" + node.pid() + "/stat"));
+    return line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
   }
 }

@@ -19,8 +19,10 @@ import sandstore.wire.NodeId;
  * @param pid the lab's process id; the file is stale when that process has ended
  * @param nodes where the running nodes listen
  * @param certificates the folder of certificates, if the nodes use TLS
+ * @param home the {@link sandstore.wire.file.HomeIdentity} of the lab's home; empty from older labs
  */
-public record AddressFile(long pid, Collection<Address> nodes, Optional<Path> certificates) {
+public record AddressFile(
+    long pid, Collection<Address> nodes, Optional<Path> certificates, String home) {
   /** The name of the file in the lab's home. */
   public static final String NAME = "addresses";
 
@@ -52,13 +54,15 @@ public record AddressFile(long pid, Collection<Address> nodes, Optional<Path> ce
     return new AddressFile(
         Long.parseLong(values.getProperty("pid", "")),
         text.lines().filter(l -> l.startsWith("node")).map(AddressFile::parseAddress).toList(),
-        Optional.ofNullable(values.getProperty("certificates")).map(Path::of));
+        Optional.ofNullable(values.getProperty("certificates")).map(Path::of),
+        values.getProperty("home", ""));
   }
 
   /** Returns the text of the file: Java properties, with one line for each node. */
   public String format() throws IOException {
     Properties values = new Properties();
     values.setProperty("pid", Long.toString(pid));
+    values.setProperty("home", home);
     certificates.ifPresent(c -> values.setProperty("certificates", c.toAbsolutePath().toString()));
     StringWriter text = new StringWriter();
     values.store(text, "where the nodes of this lab listen now");

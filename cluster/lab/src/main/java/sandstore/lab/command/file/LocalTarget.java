@@ -7,7 +7,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +15,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.file.DurableFiles;
 
 /**
  * A local file that a command writes. It appears whole or not at all: the bytes go into a temporary
@@ -99,7 +99,7 @@ public final class LocalTarget implements AutoCloseable {
     try {
       out.close();
       if (temporary != null) {
-        Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
+        DurableFiles.renameDownload(temporary, file);
       }
     } catch (IOException e) {
       throw new DefiniteFailure(

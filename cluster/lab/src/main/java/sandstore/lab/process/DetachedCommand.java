@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.process;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Keeps the signals of the lab's terminal from a child process. The package comment says why. */
+final class DetachedCommand {
+  /** A new child leads no process group, so {@code setsid} does not fork, and the id stays. */
+  private static final String SCRIPT =
+      "trap '' INT QUIT HUP TSTP; command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
+
+  private DetachedCommand() {}
+
+  /** Wraps a program and its arguments. Returns a new list. */
+  static List<String> of(List<String> command) {
+    List<String> whole = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
+    whole.addAll(command);
+    return whole;
+  }
+}
