@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.CommandLineParser;
@@ -22,10 +21,6 @@ import sandstore.shell.reply.ScriptPosition;
  */
 final class Script {
   private static final Set<String> EXIT_WORDS = Set.of("exit", "quit");
-
-  /** A job's report that it failed. It may come long after the line that started the job. */
-  private static final Pattern FAILED_JOB =
-      Pattern.compile("job \\d+ (failed|refused|unknown|mistake of the lab): .*", Pattern.DOTALL);
 
   private final BiFunction<String, Consumer<Reply>, CommandResult> lab;
   private final ReplyPrinter printer;
@@ -93,9 +88,10 @@ final class Script {
     end(statement.withAmbiguityHint(lab.apply(statement.source(), replies)), position, alone);
   }
 
+  /** A job can fail long after the line that started it, so its report names that line. */
   private static Reply located(Reply reply, ScriptPosition position) {
-    return reply instanceof Reply.Note note && FAILED_JOB.matcher(note.text()).matches()
-        ? new Reply.Note(note.text() + " (" + position.words() + ")")
+    return reply instanceof Reply.Note note && note.jobFailed()
+        ? new Reply.Note(note.text() + " (" + position.words() + ")", true)
         : position.in(reply);
   }
 

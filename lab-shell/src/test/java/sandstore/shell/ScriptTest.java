@@ -38,7 +38,7 @@ class ScriptTest {
           ran.add(line);
           if (line.endsWith("&")) {
             replies.accept(new Reply.Note("job 1: " + line));
-            replies.accept(new Reply.Note("job 1 failed: b: no"));
+            replies.accept(new Reply.Note("job 1 failed: b: no", true));
           }
           return ENDINGS.getOrDefault(line, CommandResult.OK);
         },

@@ -122,13 +122,14 @@ final class CommandOutcomes {
       case BAD_PATH -> new CommandResult(2, message, "a remote path looks like /folder/file");
       case NOT_FOUND, NOT_A_FOLDER ->
           new CommandResult(
-              2, message, message.contains("mkdir") ? "" : "ls / shows what there is");
+              2, message, message.endsWith(" makes it)") ? "" : "ls / shows what there is");
       case IS_A_FOLDER -> new CommandResult(2, message, "name a file in it, or see ls");
       case NO_SPACE ->
           new CommandResult(
               2,
               message,
-              message.contains(" entries") // a folder's, not a disk's
+              message.matches(
+                      "folder .* is full: it has [0-9]+ entries") // a folder's, not a disk's
                   ? "several folders hold more than one"
                   : "free some space on the nodes' disk, then try again");
       default -> new CommandResult(1, message, "");

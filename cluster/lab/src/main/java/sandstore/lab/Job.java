@@ -42,7 +42,7 @@ public final class Job {
         end.status() == 0
             ? " done: " + source
             : " " + end.outcome() + ": " + source + ": " + end.message();
-    replies.accept(new Reply.Note("job " + number + how));
+    replies.accept(new Reply.Note("job " + number + how, end.status() != 0));
   }
 
   /** Progress is only stored, so that it does not disturb the prompt. Other replies are printed. */

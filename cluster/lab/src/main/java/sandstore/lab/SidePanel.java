@@ -10,14 +10,26 @@ import java.util.List;
  * @param view the name of the live view that the text refers to, or empty
  * @param suggestion a line that the user could type now, or empty
  * @param pieces from top to bottom
+ * @param earlier whether it is a screen that the learner has passed; its prose includes the answers
  */
 public record SidePanel(
-    String position, String title, String view, String suggestion, List<Piece> pieces) {
+    String position,
+    String title,
+    String view,
+    String suggestion,
+    List<Piece> pieces,
+    boolean earlier) {
   /** No extension is active. */
   public static final SidePanel NONE = new SidePanel("", "", "", "", List.of());
 
   public SidePanel {
     pieces = List.copyOf(pieces);
+  }
+
+  /** A panel of the present screen. */
+  public SidePanel(
+      String position, String title, String view, String suggestion, List<Piece> pieces) {
+    this(position, title, view, suggestion, pieces, false);
   }
 
   public boolean isEmpty() {

@@ -38,7 +38,7 @@ class JobsTest {
     await().until(() -> said.size() == 2);
     assertThat(said)
         .containsExactly(
-            new Reply.Note("half"), new Reply.Note("job 1 unknown: put big: no answer"));
+            new Reply.Note("half"), new Reply.Note("job 1 unknown: put big: no answer", true));
     assertThat(jobs.job(1)).contains(job);
   }
 

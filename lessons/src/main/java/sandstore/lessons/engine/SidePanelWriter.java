@@ -50,7 +50,7 @@ final class SidePanelWriter {
       Lesson.Screen screen = lesson.screens().get(passed);
       player.values().shown(passed).forEach(this::addReadOnly);
       add(Kind.ONWARD, "an earlier screen; `next` goes forward, `task` returns to your place");
-      return new SidePanel(where, screen.title(), view, "", pieces);
+      return new SidePanel(where, screen.title(), view, "", pieces, true);
     }
     List<ScreenPart> parts = player.values().shown(position.screen());
     int reached = Math.min(position.part(), parts.size() - 1);

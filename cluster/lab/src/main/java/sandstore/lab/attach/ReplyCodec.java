@@ -22,7 +22,7 @@ final class ReplyCodec {
               .addAllText(r.text())
               .setJson(r.json()));
     } else if (reply instanceof Reply.Note note) {
-      response.setNote(note.text());
+      response.setNote(note.text()).setJobFailed(note.jobFailed());
     } else if (reply instanceof Reply.Progress p) {
       response.setProgress(
           Progress.newBuilder()
@@ -58,7 +58,7 @@ final class ReplyCodec {
             new Reply.Result(
                 r.getKind(), FieldCodec.fields(r.getFieldsList()), r.getTextList(), r.getJson()));
       }
-      case NOTE -> Optional.of(new Reply.Note(response.getNote()));
+      case NOTE -> Optional.of(new Reply.Note(response.getNote(), response.getJobFailed()));
       case PROGRESS -> {
         Progress p = response.getProgress();
         yield Optional.of(

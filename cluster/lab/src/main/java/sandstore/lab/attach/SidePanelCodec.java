@@ -17,6 +17,7 @@ final class SidePanelCodec {
         SheetPicture.newBuilder()
             .setWhere(panel.position())
             .setTitle(panel.title())
+            .setEarlier(panel.earlier())
             .setView(panel.view())
             .setSuggests(panel.suggestion());
     for (SidePanel.Piece piece : panel.pieces()) {
@@ -33,6 +34,18 @@ final class SidePanelCodec {
       pieces.add(new SidePanel.Piece(kind, piece.getText()));
     }
     return new SidePanel(
-        picture.getWhere(), picture.getTitle(), picture.getView(), picture.getSuggests(), pieces);
+        picture.getWhere(),
+        picture.getTitle(),
+        picture.getView(),
+        picture.getSuggests(),
+        pieces,
+        picture.hasEarlier()
+            ? picture.getEarlier()
+            : pieces.stream().anyMatch(SidePanelCodec::isOldMark));
+  }
+
+  /** An older lab marks an earlier screen only by this text. */
+  private static boolean isOldMark(SidePanel.Piece piece) {
+    return piece.kind() == SidePanel.Kind.ONWARD && piece.text().startsWith("an earlier screen");
   }
 }

@@ -242,7 +242,10 @@ final class NodeProcesses {
     } finally {
       children.remove(node, child);
       var exited = NodeExited.newBuilder().setNode(node.name()).setPid(process.pid());
-      exited.setStatus(process.status()).setCause(process.cause() + reason);
+      exited
+          .setStatus(process.status())
+          .setByLab(process.endedByLab())
+          .setCause(process.cause() + reason);
       labEvents.report(Event.newBuilder().setNodeExited(exited));
       child.ended.complete(null);
     }

@@ -51,7 +51,8 @@ class ReplyCodecTest {
   void notesProgressAndResults() {
     for (Reply said :
         List.of(
-            new Reply.Note("a job"), new Reply.Progress("put /big", 5, 10, "bytes", "on node1"))) {
+            new Reply.Note("a job", true),
+            new Reply.Progress("put /big", 5, 10, "bytes", "on node1"))) {
       assertThat(heard(said)).isEqualTo(said);
     }
     CommandResult ending = new CommandResult(3, "perhaps", "look");

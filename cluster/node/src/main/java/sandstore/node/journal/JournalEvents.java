@@ -51,8 +51,8 @@ public record JournalEvents(EventReporter reporter) {
     report(Event.newBuilder().setLeaderElected(elected));
   }
 
-  public void steppedDown(long term, String reason) {
-    var stepped = LeaderStepped.newBuilder().setTerm(term).setReason(reason);
+  public void steppedDown(long term, String reason, boolean transfer) {
+    var stepped = LeaderStepped.newBuilder().setTerm(term).setTransfer(transfer).setReason(reason);
     report(Event.newBuilder().setLeaderStepped(stepped));
   }
 

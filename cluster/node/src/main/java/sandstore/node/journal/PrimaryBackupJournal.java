@@ -140,7 +140,7 @@ public final class PrimaryBackupJournal implements Journal {
     PrimaryRole led = leading;
     leading = null;
     if (led != null) {
-      events.steppedDown(replica().view(), reason);
+      events.steppedDown(replica().view(), reason, false);
     }
     replica().follow(newPrimary, reason);
     if (led != null) {

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -114,15 +115,15 @@ final class RoleReporter {
   }
 
   synchronized void onLeaderStop(Status why) {
-    stepDown(StepDownReason.of(why));
+    stepDown(StepDownReason.of(why), why.getRaftError() == RaftError.ETRANSFERLEADERSHIP);
   }
 
-  private void stepDown(String reason) {
+  private void stepDown(String reason, boolean transfer) {
     if (steppedDown) {
       return;
     }
     steppedDown = true;
-    events.steppedDown(ledTerm, reason);
+    events.steppedDown(ledTerm, reason, transfer);
     if (role == Role.LEADER) {
       become(Role.FOLLOWER, term, "", reason);
     }
@@ -187,7 +188,7 @@ final class RoleReporter {
       onLeading(view.term());
     } else {
       if (role == Role.LEADER) {
-        stepDown("it is no longer the leader");
+        stepDown("it is no longer the leader", false);
       }
       become(actual, view.term(), actualLeader, "");
     }

@@ -170,7 +170,7 @@ public final class EventNotifier {
   }
 
   private boolean isPartOfTransfer(Event event) {
-    return event.getLeaderStepped().getReason().equals("it hands leadership over")
+    return EventCauses.isTransfer(event.getLeaderStepped())
         || event.getElectionStarted().getTerm() == transferTerm
         || event.getRoleChanged().getTerm() == transferTerm;
   }

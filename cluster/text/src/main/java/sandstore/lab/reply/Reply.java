@@ -20,8 +20,16 @@ public sealed interface Reply {
     }
   }
 
-  /** A remark that is not part of a result. */
-  record Note(String text) implements Reply {}
+  /**
+   * A remark that is not part of a result.
+   *
+   * @param jobFailed whether it reports a job that did not succeed
+   */
+  record Note(String text, boolean jobFailed) implements Reply {
+    public Note(String text) {
+      this(text, false);
+    }
+  }
 
   /**
    * The progress of a long task.

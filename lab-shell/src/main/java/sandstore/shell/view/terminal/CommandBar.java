@@ -58,6 +58,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
   private TerminalPosition cursor = TerminalPosition.TOP_LEFT_CORNER;
   private volatile String running = "";
   private volatile String ran = "";
+  private volatile List<String> failure = List.of();
 
   /** The reply is shown in the lesson's panel. */
   private volatile boolean shownInLesson;
@@ -218,6 +219,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
 
   @Override
   public void ended(CommandResult outcome) {
+    failure = ReplyPrinter.failure(outcome).stream().map(Style::strip).toList();
     ReplyPrinter.failure(outcome).forEach(this::addReplyLine);
     if (outcome.status() == 0 && answer.isEmpty() && !shownInLesson) {
       answer.add("done: " + ran);
@@ -290,7 +292,8 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
       lines.add("… " + (progress.isEmpty() ? now : progress) + "  (Ctrl-C stops it)");
     }
     TerminalCells typed = terminal.cells();
-    Canvas canvas = ReplyPane.draw(lines, width, mostRows, typed.rowsUsed());
+    String failed = Iterables.getFirst(WrappedLines.lines(failure, Math.max(8, width - 2)), "");
+    Canvas canvas = ReplyPane.draw(lines, failed, width, mostRows, typed.rowsUsed());
     int top = canvas.height() - typed.rowsUsed();
     typed.draw(canvas, top);
     cursor =

@@ -15,8 +15,9 @@ final class ReplyPane {
    * Returns a canvas with a title, the reply, and empty rows for the command line.
    *
    * @param lines already wrapped
+   * @param failure the line that begins the report of a failure; empty after a success
    */
-  static Canvas draw(List<String> lines, int width, int mostRows, int emptyRows) {
+  static Canvas draw(List<String> lines, String failure, int width, int mostRows, int emptyRows) {
     int shown = linesToShow(lines, Math.max(0, Math.min(MAX_LINES, mostRows - emptyRows - 1)));
     Canvas canvas = new Canvas(width, shown + emptyRows + 1);
     canvas.row(0, '─', Ink.FRAME);
@@ -26,7 +27,7 @@ final class ReplyPane {
     canvas.textTo(width - 2, 0, hint, Ink.DIM);
     for (int i = 0; i < shown; i++) {
       String line = lines.get(lines.size() - shown + i);
-      boolean bad = line.matches("(refused|failed|unknown):.*");
+      boolean bad = !failure.isEmpty() && line.equals(failure);
       canvas.fitted(1, 1 + i, line, width - 2, bad ? Ink.BAD : Ink.PLAIN);
     }
     return canvas;

@@ -11,7 +11,7 @@ final class ReplyPaneTest {
   void aReplyThatIsCutBeginsWithAHeading() {
     List<String> votes = List.of("term 1", "  node1", "  node2", "term 2", "  node3", "node1");
 
-    List<String> drawn = ReplyPane.draw(votes, 80, 7, 1).lines();
+    List<String> drawn = ReplyPane.draw(votes, "", 80, 7, 1).lines();
 
     assertThat(drawn.get(0)).contains("the last 3 of 6 lines");
     assertThat(drawn.subList(1, 5))

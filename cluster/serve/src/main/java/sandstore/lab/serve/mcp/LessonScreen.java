@@ -60,10 +60,9 @@ final class LessonScreen implements McpTool {
     if (panel.isEmpty()) {
       return Map.of("active", false);
     }
+    Set<Kind> shown = panel.earlier() ? Set.of(Kind.ONWARD) : SHOWN;
     List<Piece> pieces =
-        panel.pieces().stream().anyMatch(LessonScreen::marksEarlierScreen)
-            ? panel.pieces().stream().filter(LessonScreen::marksEarlierScreen).toList()
-            : panel.pieces().stream().filter(piece -> SHOWN.contains(piece.kind())).toList();
+        panel.pieces().stream().filter(piece -> shown.contains(piece.kind())).toList();
     var parts =
         pieces.stream()
             .map(
@@ -76,10 +75,5 @@ final class LessonScreen implements McpTool {
             .toList();
     return Map.of(
         "active", true, "position", panel.position(), "title", panel.title(), "parts", parts);
-  }
-
-  /** After {@code back}, the prose of the panel includes the answers to its questions. */
-  private static boolean marksEarlierScreen(Piece piece) {
-    return piece.kind() == Kind.ONWARD && piece.text().startsWith("an earlier screen");
   }
 }
