@@ -2,6 +2,7 @@ package sandstore.lessons.engine;
 
 import java.util.List;
 import java.util.Map;
+import sandstore.lab.reply.Markup;
 import sandstore.lessons.engine.LearnerProgress.Prediction;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
@@ -45,7 +46,7 @@ public final class CourseTranscript {
             : progress.hasBegun(id) ? Course.position(lesson, progress) : "";
     String hints = progress.hints(id) < 0 ? "" : String.valueOf(progress.hints(id));
     String score = predictions.isEmpty() ? "" : right + " of " + predictions.size();
-    return "| %s | %s | %s | %s |\n".formatted(cell(lesson.title()), state, hints, score);
+    return "| %s | %s | %s | %s |\n".formatted(cell(lesson.title()), cell(state), hints, score);
   }
 
   private static void appendPredictions(
@@ -60,11 +61,11 @@ public final class CourseTranscript {
     String said = question.choice(prediction.said());
     String was = prediction.right() ? "" : "- it was " + question.choice(prediction.was()) + "\n";
     return "\n**%s.** %s\n\n- said %s\n%s- %s\n"
-        .formatted(lesson.title(), oneLine(question.text()), said, was, question.because());
+        .formatted(cell(lesson.title()), oneLine(question.text()), said, was, question.because());
   }
 
   private static String cell(String text) {
-    return oneLine(text).replace("|", "\\|");
+    return Markup.markdown(oneLine(text));
   }
 
   private static String oneLine(String text) {

@@ -3,6 +3,7 @@ package sandstore.lessons.engine;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import sandstore.lab.reply.Markup;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.NamedCondition;
@@ -24,7 +25,7 @@ public final class Handout {
     for (Lesson lesson : lessons.stream().map(LessonTexts::withoutRun).toList()) {
       String cluster = lesson.setup().up().map(up -> ", on `" + up + "`").orElse("");
       String before = String.join(", ", lesson.prerequisites());
-      page.append("\n## %s\n\n".formatted(lesson.title()));
+      page.append("\n## %s\n\n".formatted(Markup.markdown(lesson.title())));
       page.append("`lesson start %s`, %s minutes".formatted(lesson.id(), lesson.minutes()));
       page.append(cluster).append(before.isEmpty() ? "" : ", after " + before).append("\n");
       for (Lesson.Screen screen : lesson.screens()) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import sandstore.lab.reply.Markup;
 import sandstore.lessons.engine.LessonTrial.Result;
 
 /** Reports on tests of lessons, as Markdown or as XML for build servers. Pure. */
@@ -49,11 +50,13 @@ public final class TrialReport {
     double longest = paths.stream().mapToDouble(Result::seconds).max().orElse(0);
     String times = String.format(Locale.ROOT, "%.1f | %.1f", seconds(paths), longest);
     return "| %s | %s | %s | %s |"
-        .formatted(lesson, paths.size(), paths.size() - failures(paths), times);
+        .formatted(Markup.markdown(lesson), paths.size(), paths.size() - failures(paths), times);
   }
 
   private static String failure(Result r) {
-    return "- %s, %s: %s".formatted(r.lesson(), r.path(), r.problem().replaceAll("\\s+", " "));
+    return "- "
+        + Markup.markdown(
+            "%s, %s: %s".formatted(r.lesson(), r.path(), r.problem().replaceAll("\\s+", " ")));
   }
 
   /**

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sandstore.lab.reply.Markup;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
 import sandstore.lessons.script.ScreenPart;
@@ -83,14 +84,21 @@ public final class ClassReport {
             |---|---|---|---|---|
             """);
     for (GradedSubmission g : all) {
-      String who = g.who().replace("|", "\\|");
+      String who = Markup.markdown(g.who());
       String tasks = g.tasks() + " of " + tasksOf(g.lessons());
       page.append("| %s | %s | %s ".formatted(who, g.lessons().size(), tasks));
       page.append("| %s of %s | %s |\n".formatted(g.right(), g.graded(), g.hintsTaken()));
     }
     if (withRemarks() > 0) {
       page.append("\n## Remarks\n\n");
-      all.forEach(g -> remarks(g).forEach(r -> page.append("- %s: %s\n".formatted(g.who(), r))));
+      all.forEach(
+          g ->
+              remarks(g)
+                  .forEach(
+                      r ->
+                          page.append(
+                              "- %s: %s\n"
+                                  .formatted(Markup.markdown(g.who()), Markup.markdown(r)))));
     }
     List<Missed> missed = missed();
     if (!missed.isEmpty()) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import sandstore.lab.reply.Markup;
 
 /** A part of a screen. */
 public sealed interface ScreenPart {
@@ -47,7 +48,7 @@ public sealed interface ScreenPart {
       implements ScreenPart {
     /** A choice with its letter: {@code b) Two}. */
     public String choice(String letter) {
-      return letter + ") " + choices.getOrDefault(letter, "");
+      return Markup.markdown(letter) + ") " + choices.getOrDefault(letter, "");
     }
 
     Question with(String newText, SortedMap<String, String> newChoices, String newBecause) {

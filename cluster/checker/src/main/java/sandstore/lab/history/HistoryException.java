@@ -1,5 +1,7 @@
 package sandstore.lab.history;
 
+import sandstore.lab.reply.Style;
+
 /**
  * A file is not a valid history. The message begins with the file and the line: {@code h.edn:12:}.
  */
@@ -14,7 +16,7 @@ public final class HistoryException extends RuntimeException {
 
   /** Text from a file, shortened to one line for a message. */
   static String excerpt(String text, int maxLength) {
-    String clean = text.replaceAll("[\\p{Cntrl}\\p{Zl}\\p{Zp}]", "\u00b7");
+    String clean = Style.sanitize(text);
     return clean.length() <= maxLength ? clean : clean.substring(0, maxLength) + "..";
   }
 }

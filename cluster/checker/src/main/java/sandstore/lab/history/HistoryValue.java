@@ -2,6 +2,7 @@ package sandstore.lab.history;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import sandstore.lab.reply.Style;
 
 /**
  * A value that a client wrote or saw. Two values are equal if kind and text are equal.
@@ -81,7 +82,7 @@ public record HistoryValue(Kind kind, String text, String label) {
       case NIL -> "nil";
       case NUMBER -> shortened(text);
       case WORD -> text;
-      case TEXT -> "\"" + shortened(text.replaceAll("\\p{Cntrl}", "\u00b7")) + "\"";
+      case TEXT -> "\"" + shortened(Style.sanitize(text)) + "\"";
     };
   }
 

@@ -1,5 +1,7 @@
 package sandstore.lab.reply;
 
+import java.util.regex.Pattern;
+
 /**
  * Text styles as ANSI escapes. A user interface without colours removes them with {@link #strip}.
  */
@@ -10,6 +12,10 @@ public enum Style {
   DIM("2"),
   STRONG("1"),
   NODE("36");
+
+  /** C0 and C1 controls, line separators, and the marks that reorder the text behind them. */
+  private static final Pattern CONTROL =
+      Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
 
   private final String code;
 
@@ -28,6 +34,6 @@ public enum Style {
 
   /** Replaces control characters in untrusted text, such as file names and the output of a node. */
   public static String sanitize(String text) {
-    return text.replaceAll("\\p{Cntrl}", "\u00b7");
+    return CONTROL.matcher(text).replaceAll("\u00b7");
   }
 }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import sandstore.lab.reply.Style;
 
 /**
  * A text file, decoded.
@@ -96,6 +97,6 @@ public record TextFile(String name, String text) {
   }
 
   private static String sanitize(String name) {
-    return name.replaceAll("\\p{Cntrl}", "\u00b7");
+    return Style.sanitize(name);
   }
 }

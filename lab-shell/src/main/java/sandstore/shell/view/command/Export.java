@@ -19,6 +19,7 @@ import javax.imageio.ImageIO;
 import sandstore.lab.SidePanel;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.reply.Markup;
 import sandstore.lab.syntax.UsageException;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.ViewOptions;
@@ -194,7 +195,7 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
       out.append(SVG_RECTANGLE.formatted(x, y, w, h, hex(back)));
     }
     if (!text.isBlank()) {
-      String safe = text.replace("&", "&amp;").replace("<", "&lt;");
+      String safe = Markup.element(text);
       String weight = look.bold() ? " font-weight=\"bold\"" : "";
       String colour = hex(Palette.foreground(look, theme));
       out.append(SVG_TEXT.formatted(x, y + 13, w, colour, weight, safe));

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import sandstore.lab.reply.Markup;
 
 /**
  * An SVG plot of the latency around the start of one nemesis's faults. Each point is the median
@@ -71,7 +72,7 @@ final class LatencyPlot {
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\""
             + " font-family=\"sans-serif\" font-size=\"11\">",
         WIDTH, HEIGHT, WIDTH, HEIGHT);
-    line("<text x=\"%d\" y=\"14\" font-weight=\"bold\">%s</text>", LEFT, nemesis);
+    line("<text x=\"%d\" y=\"14\" font-weight=\"bold\">%s</text>", LEFT, Markup.element(nemesis));
     line(
         "<text x=\"%d\" y=\"14\" text-anchor=\"end\" fill=\"#666\">%d faults, median %.1f s</text>",
         WIDTH - 10, faults.size(), seconds);

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import sandstore.lab.reply.Markup;
+import sandstore.lab.reply.Style;
 
 /** The report of a soak, as Markdown and as a page with pictures that needs no network. Pure. */
 final class SoakReport {
@@ -49,7 +51,10 @@ final class SoakReport {
   }
 
   private static String markdownRow(List<?> cells) {
-    return "| " + Joiner.on(" | ").join(cells) + " |";
+    return "| "
+        + Joiner.on(" | ")
+            .join(cells.stream().map(cell -> Markup.markdown(cell.toString())).toList())
+        + " |";
   }
 
   private static String htmlRow(List<?> cells) {
@@ -58,12 +63,12 @@ final class SoakReport {
 
   String markdown() {
     StringJoiner md = new StringJoiner("\n", "", "\n");
-    md.add("# " + title()).add("");
+    md.add("# " + Markup.markdown(title())).add("");
     md.add("**" + capitalize(summary.bound()) + ".**").add("");
     md.add("| | |").add("|---|---:|");
     figures().forEach(cells -> md.add(markdownRow(cells)));
     md.add("").add("| faults of | |").add("|---|---:|");
-    summary.kinds().forEach((kind, n) -> md.add("| " + kind + " | " + n + " |"));
+    summary.kinds().forEach((kind, n) -> md.add(markdownRow(List.of(kind, n))));
     md.add("");
     problems("Broken", summary.violated(), md);
     problems("Vacuous: these could have found nothing", summary.vacuous(), md);
@@ -91,7 +96,11 @@ final class SoakReport {
     md.add("## " + title).add("");
     for (TrialResult r : results) {
       for (String problem : problems(r)) {
-        md.add("- `" + r.name() + "` " + problem.replace('\n', ' '));
+        md.add(
+            "- `"
+                + Style.sanitize(r.name()).replace('`', '\'')
+                + "` "
+                + Markup.markdown(problem.replace('\n', ' ')));
       }
     }
     md.add("");
@@ -144,6 +153,6 @@ final class SoakReport {
   }
 
   private static String escaped(String text) {
-    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    return Markup.element(text.replace('\n', ' '));
   }
 }

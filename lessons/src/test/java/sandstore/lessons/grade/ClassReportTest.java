@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import sandstore.lessons.page.MarkdownTree;
+
+class ClassReportTest {
+  @Test
+  void namesAndRemarksStayText() {
+    for (String name :
+        List.of(
+            "<b>eve</b>",
+            "<!-- x",
+            "![x](y)",
+            "a\\|b",
+            "`c`",
+            "**d**",
+            "__e__",
+            "&amp;",
+            "# f",
+            "1. g",
+            "- h",
+            "> i",
+            "~~~",
+            "j\\")) {
+      var submission = new GradedSubmission(name, List.of(), Map.of(), List.of(name));
+      String page = String.join("\n", new ClassReport(List.of(), List.of(submission)).lines());
+      assertThat(MarkdownTree.of(page).toString())
+          .contains("[tr, [td, " + name + "], [td, 0]", "[li, [p, " + name + ": " + name + "]]");
+    }
+  }
+}
