@@ -109,7 +109,7 @@ public final class Cluster implements AutoCloseable {
     Token token = home.token();
     NodeEndpoints endpoints = config.endpoints();
     addresses = new AddressPublisher(home, endpoints.certificates());
-    stateFile = new ClusterStateFile(home.clusterFile(), config.stored());
+    stateFile = new ClusterStateFile(home::clusterFile, config.stored());
     timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("lab-timer"));
     feed = new EventFeed(ClusterView.EMPTY, this::fold, listeners);
     labEvents = new LocalEvents(NodeId.LAB, feed);

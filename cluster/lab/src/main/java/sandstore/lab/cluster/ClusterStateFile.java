@@ -1,9 +1,8 @@
 package sandstore.lab.cluster;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
@@ -11,10 +10,10 @@ import sandstore.wire.error.FileErrors;
 
 /** The current specification and members of a cluster. Every change is written to the home. */
 final class ClusterStateFile {
-  private final Path file;
+  private final Supplier<Path> file;
   private volatile StoredCluster stored;
 
-  ClusterStateFile(Path file, StoredCluster stored) {
+  ClusterStateFile(Supplier<Path> file, StoredCluster stored) {
     this.file = file;
     this.stored = stored;
   }
@@ -46,18 +45,11 @@ final class ClusterStateFile {
     write(
         new StoredCluster(
             stored.cluster(), stored.spec(), stored.nodeList(), Math.max(format, stored.format())));
-    for (Path path : List.of(file, file.resolveSibling("."))) {
-      try (FileChannel channel = FileChannel.open(path)) {
-        channel.force(true);
-      } catch (IOException e) {
-        throw unwritable(e);
-      }
-    }
   }
 
   private void write(StoredCluster next) {
     try {
-      next.write(file);
+      next.write(file.get());
     } catch (IOException e) {
       throw unwritable(e);
     }

@@ -8,13 +8,18 @@ import java.util.List;
 final class DetachedCommand {
   /** A new child leads no process group, so {@code setsid} does not fork, and the id stays. */
   private static final String SCRIPT =
-      "trap '' INT QUIT HUP TSTP; command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
+      "trap '' INT QUIT HUP TSTP %s; command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
 
   private DetachedCommand() {}
 
-  /** Wraps a program and its arguments. Returns a new list. */
-  static List<String> of(List<String> command) {
-    List<String> whole = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
+  /**
+   * Wraps a program and its arguments. Returns a new list.
+   *
+   * @param ignored further signals to ignore, such as {@code TERM}
+   */
+  static List<String> of(List<String> command, String... ignored) {
+    List<String> whole =
+        new ArrayList<>(List.of("sh", "-c", SCRIPT.formatted(String.join(" ", ignored)), "sh"));
     whole.addAll(command);
     return whole;
   }

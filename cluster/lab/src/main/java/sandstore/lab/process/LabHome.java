@@ -163,7 +163,9 @@ public final class LabHome implements AutoCloseable {
     return home.resolve("trials");
   }
 
+  /** Throws {@link UsageException} unless the home {@link #isInPlace}. */
   public Path clusterFile() {
+    requireInPlace();
     return root.resolve("cluster.properties");
   }
 
@@ -353,7 +355,6 @@ public final class LabHome implements AutoCloseable {
 
   /** Removes every node's folder and the record of the cluster; token and logs stay. */
   public void removeCluster() throws IOException {
-    requireInPlace();
     Files.deleteIfExists(clusterFile());
     try (Stream<Path> entries = Files.list(root)) {
       for (Path entry : entries.toList()) {

@@ -18,13 +18,11 @@ import java.util.concurrent.TimeoutException;
  * Records the running node processes in a file, and kills those that an earlier lab left.
  * Thread-safe.
  *
- * <p>The file ends with the identity of its home. This lab holds the lock of that identity, so the
+ * <p>Each line ends with the identity of its home. This lab holds the lock of that identity, so the
  * file's writer has ended. A copy of a home has another identity, and kills nothing.
  */
 public final class OrphanReaper {
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
-
-  private static final String HOME = "home ";
 
   private final LabHome home;
   private final Path file;
@@ -44,11 +42,11 @@ public final class OrphanReaper {
     home.requireInPlace();
     List<ProcessHandle> left = new ArrayList<>();
     if (Files.exists(file)) {
-      List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-      for (String line : lines) {
-        ProcessIdentity.parse(line)
+      for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
+        String[] parts = line.split(" home=", 2);
+        ProcessIdentity.parse(parts[0])
             .flatMap(ProcessIdentity::alive)
-            .filter(p -> isOwn(p, lines))
+            .filter(p -> parts.length == 2 ? parts[1].equals(home.identity()) : runsInHome(p))
             .ifPresent(left::add);
       }
     }
@@ -62,10 +60,7 @@ public final class OrphanReaper {
   }
 
   /** The file of an older lab has no identity. Then the process must run in this home. */
-  private boolean isOwn(ProcessHandle process, List<String> lines) {
-    if (lines.stream().anyMatch(line -> line.startsWith(HOME))) {
-      return lines.contains(HOME + home.identity());
-    }
+  private boolean runsInHome(ProcessHandle process) {
     try {
       return Files.isSameFile(Path.of("/proc/" + process.pid() + "/cwd/.."), home.root());
     } catch (IOException withoutProc) {
@@ -101,10 +96,16 @@ public final class OrphanReaper {
       return;
     }
     StringBuilder lines = new StringBuilder();
-    recorded.values().forEach(identity -> lines.append(identity.line()).append('\n'));
-    if (!recorded.isEmpty()) {
-      lines.append(HOME).append(home.identity()).append('\n');
-    }
+    recorded
+        .values()
+        .forEach(
+            identity ->
+                lines
+                    .append(identity.line())
+                    .append(" home=")
+                    .append(home.identity())
+                    .append('\n'));
+
     try {
       LabHome.replaceTransient(file, lines.toString().getBytes(StandardCharsets.US_ASCII));
     } catch (IOException e) {

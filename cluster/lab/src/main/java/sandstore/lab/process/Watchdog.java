@@ -24,7 +24,8 @@ public final class Watchdog implements AutoCloseable {
 
   public static Watchdog start() throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder(DetachedCommand.of(List.of("sh", "-c", script(), "sandstore-watchdog")));
+        new ProcessBuilder(
+            DetachedCommand.of(List.of("sh", "-c", script(), "sandstore-watchdog"), "TERM"));
     builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
     builder.redirectError(ProcessBuilder.Redirect.DISCARD);
     return new Watchdog(builder.start());

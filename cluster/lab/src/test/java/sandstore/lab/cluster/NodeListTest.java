@@ -21,7 +21,7 @@ class NodeListTest {
   void aHomeGoesOnWithThePresentMembers() throws Exception {
     Path file = folder.resolve("cluster.properties");
     ClusterStateFile stateFile =
-        new ClusterStateFile(file, StoredCluster.fresh(ClusterSpec.withDefaults("raft", 3)));
+        new ClusterStateFile(() -> file, StoredCluster.fresh(ClusterSpec.withDefaults("raft", 3)));
     stateFile.change(
         r -> r.with(NodeId.of(6), new NodeList.Member("zone6", 1, false, false, false)));
     stateFile.change(r -> r.without(NodeId.of(1)));

@@ -237,7 +237,7 @@ class NodeSpawnerTest {
     NodeProcess node = startOne();
     node.listening().join();
     List<String> record = Files.readAllLines(labHome.pidFile());
-    List<String> ofOlderLab = record.subList(0, 1);
+    List<String> ofOlderLab = List.of(record.get(0).replaceFirst(" home=.*", ""));
     try (LabHome copy = LabHome.open(other)) {
       for (List<String> lines : List.of(record, ofOlderLab)) {
         Files.write(copy.pidFile(), lines);
