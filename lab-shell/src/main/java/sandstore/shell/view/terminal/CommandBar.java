@@ -292,7 +292,8 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
       lines.add("… " + (progress.isEmpty() ? now : progress) + "  (Ctrl-C stops it)");
     }
     TerminalCells typed = terminal.cells();
-    String failed = Iterables.getFirst(WrappedLines.lines(failure, Math.max(8, width - 2)), "");
+    String failed =
+        WrappedLines.lines(failure, Math.max(8, width - 2)).stream().findFirst().orElse("");
     Canvas canvas = ReplyPane.draw(lines, failed, width, mostRows, typed.rowsUsed());
     int top = canvas.height() - typed.rowsUsed();
     typed.draw(canvas, top);

@@ -63,7 +63,7 @@ final class SoakReportTest {
     assertThat(report.markdown())
         .contains("**1 of 2 trials failed.**")
         .contains("| acknowledged writes lost | 1 |")
-        .contains("- `seed-000002` I2: /x: write <1> is gone")
+        .contains("- `seed-000002` I2: /x: write \\<1\\> is gone")
         .contains("| seed-000001 | 2000 | 700 | 3 | kills | ok |");
     assertThat(report.html())
         .contains("/x: write &lt;1&gt; is gone")
