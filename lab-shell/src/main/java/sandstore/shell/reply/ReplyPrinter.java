@@ -14,10 +14,10 @@ public interface ReplyPrinter extends Consumer<Reply> {
       return List.of();
     }
     Style style = outcome.status() == 2 ? Style.WARN : Style.BAD;
-    String message = style.of(outcome.outcome()) + ": " + outcome.message();
+    String message = style.of(outcome.outcome()) + ": " + Style.sanitizeStyled(outcome.message());
     return outcome.hint().isEmpty()
         ? List.of(message)
-        : List.of(message, Style.DIM.of("  " + outcome.hint()));
+        : List.of(message, Style.DIM.of("  " + Style.sanitizeStyled(outcome.hint())));
   }
 
   /** A command has ended: prints its failure, if it failed. */

@@ -15,6 +15,10 @@ public sealed interface Reply {
    */
   record Result(String kind, Map<String, ?> fields, List<String> text, boolean json)
       implements Reply {
+    public Result {
+      text = text.stream().map(Style::sanitizeStyled).toList();
+    }
+
     public Result(String kind, Map<String, ?> fields, List<String> text) {
       this(kind, fields, text, false);
     }
@@ -26,6 +30,10 @@ public sealed interface Reply {
    * @param jobFailed whether it reports a job that did not succeed
    */
   record Note(String text, boolean jobFailed) implements Reply {
+    public Note {
+      text = Style.sanitizeStyled(text);
+    }
+
     public Note(String text) {
       this(text, false);
     }

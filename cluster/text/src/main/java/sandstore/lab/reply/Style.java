@@ -17,6 +17,9 @@ public enum Style {
   private static final Pattern CONTROL =
       Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
 
+  private static final Pattern STRAY_CONTROL =
+      Pattern.compile(CONTROL.pattern() + "(?<![\\n\\t])(?!(?<=\\e)\\[[0-9;]*m)");
+
   private final String code;
 
   Style(String code) {
@@ -35,5 +38,10 @@ public enum Style {
   /** Replaces control characters in untrusted text, such as file names and the output of a node. */
   public static String sanitize(String text) {
     return CONTROL.matcher(text).replaceAll("\u00b7");
+  }
+
+  /** Like {@link #sanitize}, for finished output: styles, tabs and line feeds stay. */
+  public static String sanitizeStyled(String text) {
+    return STRAY_CONTROL.matcher(text).replaceAll("\u00b7");
   }
 }

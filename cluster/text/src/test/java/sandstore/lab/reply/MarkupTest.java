@@ -23,4 +23,10 @@ class MarkupTest {
   void theContentOfAnElementIsWellFormed() {
     assertThat(Markup.element("<a>&]]>")).isEqualTo("&lt;a&gt;&amp;]]&gt;");
   }
+
+  @Test
+  void outputKeepsItsStylesAndNoOtherEscape() {
+    String styled = Style.BAD.of("a") + "\tb\n";
+    assertThat(new Reply.Note(styled + "\033[2J\r").text()).isEqualTo(styled + "·[2J·");
+  }
 }
