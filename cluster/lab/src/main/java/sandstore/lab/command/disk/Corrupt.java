@@ -91,6 +91,9 @@ public final class Corrupt implements LabCommand {
       case "snapshot" -> {
         damage = DiskDamage.snapshot();
         hint = "snapshot " + node + " makes one";
+        if (!exited && context.cluster().spec().isRaft()) {
+          detected += "; or earlier, if it sends the snapshot to a follower";
+        }
       }
       default -> {
         damage = DiskDamage.chunks(chunks(context, node));
