@@ -1,6 +1,7 @@
 package sandstore.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
@@ -16,6 +17,9 @@ import sandstore.client.Call;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.CommandResult;
 import sandstore.proto.BeginRequest;
+import sandstore.proto.DropRequest;
+import sandstore.proto.Fence;
+import sandstore.proto.RepairServiceGrpc;
 import sandstore.proto.SetDraining;
 import sandstore.wire.NodeId;
 
@@ -73,6 +77,7 @@ final class SplitBrainTest {
       lab.ok("policy /c --compress --convert --at node1");
       lab.ok("put --text second /v/dropped --at node1; put --text third /v/dropped --at node1");
       drainNode2AtNode1(lab);
+      requireNode2ToKeepItsReplicas(lab);
       lab.ok("restart node2"); // its replay must delete nothing either
 
       lab.ok("heal; wait leaders.size() == 1 && leader == 'node3' within 30s");
@@ -112,6 +117,21 @@ final class SplitBrainTest {
         calls.startRepair(
             primary,
             BeginRequest.newBuilder().setDraining(drain.setNode("node3").setOn(true)).build());
+  }
+
+  private static void requireNode2ToKeepItsReplicas(TestLab lab) {
+    await()
+        .untilAsserted(
+            () -> {
+              var node = lab.view().node(NodeId.of(2)).orElseThrow();
+              var repair =
+                  RepairServiceGrpc.newBlockingStub(
+                      lab.cluster().calls().chunks(node.id()).getChannel());
+              var fence = Fence.newBuilder().setTerm(node.term()).setIndex(node.appliedIndex());
+              assertThatThrownBy(
+                      () -> repair.drop(DropRequest.newBuilder().setFence(fence).build()))
+                  .hasMessageContaining("node2 keeps its replicas");
+            });
   }
 
   private static void requireOldBytes(TestLab lab, List<String> paths) {
