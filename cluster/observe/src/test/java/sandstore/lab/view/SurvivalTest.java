@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import sandstore.proto.Event;
+import sandstore.proto.NodeState;
+
+/** Four voters in two zones, and chunks that survive two nodes or one zone. */
+final class SurvivalTest {
+  private final Trace trace = new Trace();
+
+  @BeforeEach
+  void start() {
+    for (int n = 1; n <= 4; n++) {
+      trace
+          .spawned(n)
+          .state(n, NodeState.newBuilder().setTopology("raft").setZone("zone" + n % 2), 4);
+    }
+    trace.wins(1, 1, 2, 3);
+  }
+
+  @Test
+  void aZoneWithHalfOfTheVotersLimitsAvailability() {
+    ClusterView view = counted("node1", "node2", "node3", "node4");
+
+    assertThat(SurvivalText.ofStore(view))
+        .containsExactly(
+            "all data survives the loss of any one zone",
+            "it stays available only for the loss of any one node (needs 3 of 4 voters)");
+    assertThat(ViewCodec.view(ViewCodec.of(view), view.order())).isEqualTo(view);
+  }
+
+  @Test
+  void aVoterThatIsCutOffDoesNotCount() {
+    trace.cut("node4", "node1");
+
+    assertThat(SurvivalText.ofStore(counted("node1", "node2", "node3")))
+        .contains("the next loss can make it unavailable (needs 3 of 4 voters)");
+  }
+
+  @Test
+  void aPromiseEndsWithTheNextFault() {
+    assertThat(Survival.ofStore(counted("node1", "node2", "node3", "node4"))).isPresent();
+    assertThat(Survival.ofStore(trace.exited(4).view())).isEmpty();
+  }
+
+  @Test
+  void aCountOfZeroWaitsUntilTheLeaderHasHeardAReturningNode() {
+    trace.exited(4);
+    assertThat(counted("node1", "node2", "node3").underReplicated()).hasValue(0);
+    trace.spawned(4);
+    assertThat(counted("node1", "node2", "node3").underReplicated()).isEmpty();
+  }
+
+  private ClusterView counted(String... alive) {
+    Event.Builder event = Event.newBuilder();
+    event
+        .getReplicationCountedBuilder()
+        .addAllBelievedAlive(List.of(alive))
+        .getToleranceBuilder()
+        .setNodes(2)
+        .setZones(1);
+    return trace.node(1, event).view();
+  }
+}
