@@ -61,7 +61,7 @@ final class ChaosUsageErrorsTest {
       workload: VERB is missing / usage: workload [--clients=N] [--for=DURATION] [--rate=R] [--seed=S] VERB [NAME] (more: help workload)
       workload dance: VERB: 'dance' is none of start, stop, status, list / usage: workload [--clients=N] [--for=DURATION] [--rate=R] [--seed=S] VERB [NAME] (more: help workload)
       workload start: NAME is missing / workload start registers; see workload list
-      workload start dances: there is no workload dances / there are files, names, overwrites, policies, registers, repeats
+      workload start dances: there is no workload dances / there are files, model, names, overwrites, policies, registers, repeats
       workload start registers --clients 65: at most 64 clients / --clients 8
       workload start registers --rate -1: a rate is 0 to 100000 operations a second / --rate 100
       workload start registers: no cluster is up / start one: up raft --nodes 3
