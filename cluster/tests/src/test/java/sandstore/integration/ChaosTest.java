@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.chaos.soak.SoakTrial;
 import sandstore.lab.chaos.soak.TrialPlan;
 import sandstore.lab.chaos.soak.TrialResult;
+import sandstore.lab.cluster.ClusterSpec;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Runs workloads under seeded faults, and checks all invariants. Raft violates none. Without
@@ -122,11 +124,11 @@ final class ChaosTest {
   }
 
   private static TrialPlan seeded(long seed, int nodes, List<String> nemeses) {
-    return TrialPlan.seeded(seed, "raft", nodes, SECONDS, RATE, SLACK, nemeses);
+    return TrialPlan.seeded(seed, TopologyKind.RAFT, nodes, SECONDS, RATE, SLACK, nemeses);
   }
 
   private static TrialPlan scripted(int script, long seed, String topology) {
-    return TrialPlan.scripted(script, seed, topology, RATE, SLACK);
+    return TrialPlan.scripted(script, seed, ClusterSpec.parseTopology(topology), RATE, SLACK);
   }
 
   private TrialResult run(TestLab lab, TrialPlan plan) throws Exception {

@@ -16,6 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.view.ClusterView;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Completes a line of the command language.
@@ -136,7 +137,7 @@ public record Completion(
       case GROUP -> NodeCompletion.nextEnd(view.get(), words);
       case MESSAGES -> MessageCompletion.next(view.get(), words);
       case HELD -> MessageCompletion.held(view.get(), words);
-      case TOPOLOGY -> plain(ClusterSpec.TOPOLOGIES);
+      case TOPOLOGY -> plain(TopologyKind.words());
       case PACE -> plain(List.copyOf(ClusterSpec.PACES));
       case REMOTE -> PathCompletion.under(remote, words.current(), "/");
       case LOCAL -> PathCompletion.under(local, words.current(), "");

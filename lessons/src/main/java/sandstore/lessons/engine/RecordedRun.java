@@ -18,6 +18,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Plays a lesson as a learner does at the prompt, and keeps the terminal's text. It types the
@@ -78,7 +79,7 @@ final class RecordedRun {
   /** The node that leads when the lesson begins; empty where that cannot be chosen. */
   private Optional<String> leader() {
     boolean chosen =
-        lesson.setup().topology().equals("raft") && !lesson.setup().pace().equals("manual");
+        lesson.setup().runs(TopologyKind.RAFT) && !lesson.setup().pace().equals("manual");
     int nodes = lesson.setup().nodes() == 0 ? USUAL_NODES : lesson.setup().nodes();
     return chosen ? Optional.of("node" + (run % nodes + 1)) : Optional.empty();
   }

@@ -2,6 +2,7 @@ package sandstore.lessons.script;
 
 import java.time.Duration;
 import java.util.Optional;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * The cluster of a lesson.
@@ -36,5 +37,10 @@ public record LessonSetup(
       case "fast" -> real.dividedBy(2);
       default -> real;
     };
+  }
+
+  /** Whether the lesson starts a cluster of this topology. */
+  public boolean runs(TopologyKind kind) {
+    return topology.equals(kind.toString());
   }
 }

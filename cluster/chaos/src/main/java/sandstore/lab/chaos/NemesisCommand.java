@@ -30,6 +30,7 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
+import sandstore.wire.settings.TopologyKind;
 
 /** Starts and stops a schedule of faults. */
 @AutoService(LabCommand.class)
@@ -120,7 +121,7 @@ public final class NemesisCommand implements LabCommand {
       throw new UsageException("NAME is missing", "nemesis start partitions; see nemesis list");
     }
     Cluster cluster = context.cluster();
-    String topology = cluster.spec().topology();
+    TopologyKind topology = cluster.spec().topology();
     int nodes = cluster.nodes().size();
     for (String name : names) {
       if (!Nemesis.CATALOG.named(name).fits(topology, nodes)) {

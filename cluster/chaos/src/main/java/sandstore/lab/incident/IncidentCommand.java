@@ -124,7 +124,7 @@ public final class IncidentCommand implements LabCommand {
 
   private void start(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
-    if (!cluster.spec().topology().equals("raft") || cluster.nodes().size() < MIN_NODES) {
+    if (!cluster.spec().isRaft() || cluster.nodes().size() < MIN_NODES) {
       throw new UsageException("an incident needs raft with 3 nodes or more", "up raft --nodes 5");
     }
     IncidentSession session = IncidentSession.on(context.lab(), cluster);

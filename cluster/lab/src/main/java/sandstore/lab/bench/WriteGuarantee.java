@@ -14,9 +14,9 @@ final class WriteGuarantee {
             .formatted(nodes, spec.minReplicas(), metadata);
     String read =
         switch (spec.topology()) {
-          case "raft" -> "linearizable (ReadIndex)";
-          case "basic" -> "from the one node";
-          default -> "from any node that believes it is the primary";
+          case RAFT -> "linearizable (ReadIndex)";
+          case BASIC -> "from the one node";
+          case REPLICATED -> "from any node that believes it is the primary";
         };
     return switch (work) {
       case PUTS -> write;
@@ -29,9 +29,9 @@ final class WriteGuarantee {
 
   private static String metadata(ClusterSpec spec) {
     return switch (spec.topology()) {
-      case "raft" -> spec.quorum() + " of " + spec.voters().size() + " voters";
-      case "basic" -> "the one node";
-      default -> "every node that is believed alive";
+      case RAFT -> spec.quorum() + " of " + spec.voters().size() + " voters";
+      case BASIC -> "the one node";
+      case REPLICATED -> "every node that is believed alive";
     };
   }
 }

@@ -6,12 +6,12 @@ import java.util.stream.IntStream;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * The parameters of {@code up}.
  *
- * @param topology {@code basic} (one node), {@code replicated} (2 to 5) or {@code raft} (1 to 15)
- * @param nodes how many; they are named {@code node1}, {@code node2}, ..
+ * @param nodes how many, within the limits of the topology; they are named {@code node1}, {@code node2}, ..
  * @param zones failure domains, assigned round-robin; from 1 to {@code nodes}
  * @param replicas copies wanted of each chunk, from 1 to {@code nodes}
  * @param placement how nodes are chosen for the copies, one of {@link PlacementName#all}
@@ -20,7 +20,7 @@ import sandstore.wire.chunk.PlacementName;
  *     election timeout expires, and Raft messages are held
  */
 public record ClusterSpec(
-    String topology,
+    TopologyKind topology,
     int nodes,
     int zones,
     int replicas,
@@ -28,9 +28,6 @@ public record ClusterSpec(
     int chunkSize,
     String pace) {
   public static final int DEFAULT_CHUNK_SIZE = 8 << 20;
-
-  /** From simple to real. */
-  public static final List<String> TOPOLOGIES = List.of("basic", "replicated", "raft");
 
   public static final List<String> PACES = List.of("fast", "real", "slow", "manual");
 
@@ -46,14 +43,13 @@ public record ClusterSpec(
    * @throws UsageException if a value is out of range, or the values do not fit together
    */
   public ClusterSpec {
-    requireOneOf(TOPOLOGIES, topology, "topology", "topologies");
-    int min = topology.equals("replicated") ? 2 : 1;
-    int max = maxNodes(topology);
+    int min = topology.minNodes();
+    int max = topology.maxNodes();
     if (nodes < min || nodes > max) {
       String allowed = min == max ? "one node" : min + " to " + max + " nodes";
       throw new UsageException(
           topology + " runs " + allowed + ", not " + nodes,
-          topology.equals("basic") ? "more nodes: up raft --nodes 3" : "");
+          max == 1 ? "more nodes: up raft --nodes 3" : "");
     }
     requireRange("zones", zones, 1, nodes);
     requireRange("replicas", replicas, 1, nodes);
@@ -62,15 +58,15 @@ public record ClusterSpec(
       throw new UsageException("a chunk is 64KiB to 64MiB", "the usual size is 8MiB");
     }
     requireOneOf(PACES, pace, "pace", "paces");
-    if (pace.equals("manual") && !topology.equals("raft")) {
+    if (pace.equals("manual") && topology != TopologyKind.RAFT) {
       throw new UsageException(
           "only raft has a pace manual", topology + " goes at the paces fast, real and slow");
     }
   }
 
   /** A cluster with default values. {@code nodes} is 0 for the default number. */
-  public static ClusterSpec withDefaults(String topology, int nodes) {
-    int number = nodes != 0 ? nodes : topology.equals("basic") ? 1 : 3;
+  public static ClusterSpec withDefaults(TopologyKind topology, int nodes) {
+    int number = nodes != 0 ? nodes : Math.min(3, topology.maxNodes());
     int zones = Math.max(1, number);
     return new ClusterSpec(
         topology,
@@ -93,12 +89,14 @@ public record ClusterSpec(
     return MAX_VOTERS;
   }
 
-  private static int maxNodes(String topology) {
-    return switch (topology) {
-      case "basic" -> 1;
-      case "replicated" -> 5;
-      default -> 15;
-    };
+  /**
+   * The topology that a user has named.
+   *
+   * @throws UsageException if there is no such topology
+   */
+  public static TopologyKind parseTopology(String word) {
+    requireOneOf(TopologyKind.words(), word, "topology", "topologies");
+    return TopologyKind.named(word).orElseThrow();
   }
 
   private static void requireOneOf(List<String> known, String value, String noun, String plural) {
@@ -109,7 +107,7 @@ public record ClusterSpec(
   }
 
   public boolean isRaft() {
-    return topology.equals("raft");
+    return topology == TopologyKind.RAFT;
   }
 
   private static void requireRange(String what, int value, int min, int max) {
@@ -172,7 +170,7 @@ public record ClusterSpec(
 
   /** Whether this cluster can use the data of the stored one. */
   boolean fits(ClusterSpec stored) {
-    return topology.equals(stored.topology)
+    return topology == stored.topology
         && nodes == stored.nodes
         && zones == stored.zones
         && replicas == stored.replicas

@@ -176,7 +176,7 @@ final class NodeProcesses {
         new NodeSettings(
             stateFile.cluster(),
             node,
-            spec.topology(),
+            spec.topology().toString(),
             nodeList.nodes(),
             nodeList.nodes().stream().map(nodeList::zoneOf).toList(),
             spec.replicas(),

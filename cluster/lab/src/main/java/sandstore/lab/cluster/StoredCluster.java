@@ -55,7 +55,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
       }
       ClusterSpec spec =
           new ClusterSpec(
-              p.getProperty("topology", ""),
+              ClusterSpec.parseTopology(p.getProperty("topology", "")),
               number(p, "nodes"),
               number(p, "zones"),
               number(p, "replicas"),
@@ -99,7 +99,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
     Properties p = new Properties();
     p.setProperty("format", Integer.toString(format));
     p.setProperty("cluster", cluster);
-    p.setProperty("topology", spec.topology());
+    p.setProperty("topology", spec.topology().toString());
     p.setProperty("nodes", Integer.toString(spec.nodes()));
     p.setProperty("zones", Integer.toString(spec.zones()));
     p.setProperty("replicas", Integer.toString(spec.replicas()));

@@ -33,6 +33,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.proto.Policy;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.settings.TopologyKind;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -63,7 +64,7 @@ final class SandstoreSide implements StoreSide {
     Lab lab = new LocalLab(settings);
     try {
       lab.lifecycle().reset();
-      ClusterSpec spec = ClusterSpec.withDefaults("raft", coded ? 5 : 3);
+      ClusterSpec spec = ClusterSpec.withDefaults(TopologyKind.RAFT, coded ? 5 : 3);
       Cluster cluster =
           lab.lifecycle()
               .up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.BOTH, (done, total, what) -> {});

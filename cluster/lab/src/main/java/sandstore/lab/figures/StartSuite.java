@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.ClusterSpec;
+import sandstore.wire.settings.TopologyKind;
 
 /** Measures the start of the prompt and of clusters. */
 @AutoService(BenchmarkSuite.class)
@@ -77,7 +78,7 @@ public final class StartSuite implements BenchmarkSuite {
                 },
                 () -> {
                   lab.lifecycle()
-                      .up(ClusterSpec.withDefaults("raft", nodes), (done, total, what) -> {});
+                      .up(ClusterSpec.withDefaults(TopologyKind.RAFT, nodes), (done, total, what) -> {});
                   all.add(TestBed.secondsSince(started));
                   // The command can return before the event arrives.
                   return firstApplied.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -13,6 +13,7 @@ import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Creates the clusters on which a suite measures.
@@ -38,7 +39,7 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
       lab.lifecycle().reset();
       return body.on(
           lab,
-          lab.lifecycle().up(ClusterSpec.withDefaults("raft", nodes), (done, total, what) -> {}));
+          lab.lifecycle().up(ClusterSpec.withDefaults(TopologyKind.RAFT, nodes), (done, total, what) -> {}));
     }
   }
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.settings.TopologyKind;
 
 final class BenchmarkResultTest {
   private static final BenchmarkLoad PUTS =
@@ -27,7 +28,7 @@ final class BenchmarkResultTest {
     cpu.put("client and lab", 2.0);
     return new BenchmarkResult(
         PUTS,
-        WriteGuarantee.of(PUTS.work(), ClusterSpec.withDefaults("raft", 3)),
+        WriteGuarantee.of(PUTS.work(), ClusterSpec.withDefaults(TopologyKind.RAFT, 3)),
         10,
         counter.latencies(),
         counter.failures(),
@@ -64,12 +65,12 @@ final class BenchmarkResultTest {
 
   @Test
   void whatIsPromisedDependsOnTheTopology() {
-    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.CREATES, ClusterSpec.withDefaults("raft", 5)))
+    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.CREATES, ClusterSpec.withDefaults(TopologyKind.RAFT, 5)))
         .isEqualTo("metadata fsynced on 3 of 5 voters");
-    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.STATS, ClusterSpec.withDefaults("basic", 1)))
+    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.STATS, ClusterSpec.withDefaults(TopologyKind.BASIC, 1)))
         .isEqualTo("from the one node");
     assertThat(
-            WriteGuarantee.of(BenchmarkLoad.Work.PUTS, ClusterSpec.withDefaults("replicated", 3)))
+            WriteGuarantee.of(BenchmarkLoad.Work.PUTS, ClusterSpec.withDefaults(TopologyKind.REPLICATED, 3)))
         .endsWith("metadata fsynced on every node that is believed alive");
   }
 

@@ -7,12 +7,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 class ClusterSpecTest {
   @Test
   void nodesAreDealtToZonesInTurn() {
     ClusterSpec spec =
-        new ClusterSpec("raft", 5, 2, 3, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
+        new ClusterSpec(TopologyKind.RAFT, 5, 2, 3, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
     assertThat(spec.nodeIds().stream().map(spec::zoneOf))
         .containsExactly("zone1", "zone2", "zone1", "zone2", "zone1");
   }
@@ -26,28 +27,28 @@ class ClusterSpecTest {
   @Test
   void theDataOfAnotherPlacementIsAnothers() {
     ClusterSpec spread =
-        new ClusterSpec("raft", 6, 3, 2, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
+        new ClusterSpec(TopologyKind.RAFT, 6, 3, 2, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
     ClusterSpec random =
-        new ClusterSpec("raft", 6, 3, 2, "random", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
+        new ClusterSpec(TopologyKind.RAFT, 6, 3, 2, "random", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
     assertThat(spread.fits(spread)).isTrue();
     assertThat(spread.fits(random)).isFalse();
   }
 
   @Test
   void fiveVoteAtTheMost() {
-    ClusterSpec spec = ClusterSpec.withDefaults("raft", 7);
+    ClusterSpec spec = ClusterSpec.withDefaults(TopologyKind.RAFT, 7);
     assertThat(spec.voters()).hasSize(5).doesNotContain(NodeId.of(6));
     assertThat(spec.quorum()).isEqualTo(3);
   }
 
   @Test
   void usualClustersAreWhatTheTableSays() {
-    assertThat(ClusterSpec.withDefaults("basic", 0).describe()).isEqualTo("basic of 1 node");
-    assertThat(ClusterSpec.withDefaults("replicated", 0).describe())
+    assertThat(ClusterSpec.withDefaults(TopologyKind.BASIC, 0).describe()).isEqualTo("basic of 1 node");
+    assertThat(ClusterSpec.withDefaults(TopologyKind.REPLICATED, 0).describe())
         .isEqualTo("replicated of 3 nodes");
-    assertThat(ClusterSpec.withDefaults("raft", 5).replicas()).isEqualTo(3);
-    assertThat(ClusterSpec.withDefaults("raft", 5).minReplicas()).isEqualTo(2);
-    assertThat(ClusterSpec.withDefaults("raft", 1).minReplicas()).isEqualTo(1);
+    assertThat(ClusterSpec.withDefaults(TopologyKind.RAFT, 5).replicas()).isEqualTo(3);
+    assertThat(ClusterSpec.withDefaults(TopologyKind.RAFT, 5).minReplicas()).isEqualTo(2);
+    assertThat(ClusterSpec.withDefaults(TopologyKind.RAFT, 1).minReplicas()).isEqualTo(1);
   }
 
   @Test
@@ -75,7 +76,7 @@ class ClusterSpecTest {
       assertThatThrownBy(
               () ->
                   new ClusterSpec(
-                      (String) odd.get(0),
+                      ClusterSpec.parseTopology((String) odd.get(0)),
                       (int) odd.get(1),
                       (int) odd.get(2),
                       (int) odd.get(3),

@@ -28,6 +28,7 @@ import sandstore.lab.view.NodeView.Process;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.LinkRule;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 /** One story with three real nodes; each verb leaves the view as it says. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -46,7 +47,7 @@ class ClusterTest {
     cluster =
         lab.lifecycle()
             .up(
-                ClusterSpec.withDefaults("raft", 3),
+                ClusterSpec.withDefaults(TopologyKind.RAFT, 3),
                 (done, total, what) -> progress.add(done + " of " + total + ": " + what));
     unheard = cluster.view().unheard();
   }

@@ -18,6 +18,7 @@ import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.settings.TopologyKind;
 
 /** A lab without a cluster: its home, and what it refuses. */
 class LabTest {
@@ -51,13 +52,13 @@ class LabTest {
 
   @Test
   void dataOfAnotherClusterIsNotTouched() throws IOException {
-    StoredCluster.fresh(ClusterSpec.withDefaults("raft", 5))
+    StoredCluster.fresh(ClusterSpec.withDefaults(TopologyKind.RAFT, 5))
         .write(home.resolve("cluster.properties"));
     String before = Files.readString(home.resolve("cluster.properties"));
 
     assertThatThrownBy(
             () ->
-                lab.lifecycle().up(ClusterSpec.withDefaults("raft", 3), (done, total, what) -> {}))
+                lab.lifecycle().up(ClusterSpec.withDefaults(TopologyKind.RAFT, 3), (done, total, what) -> {}))
         .isInstanceOfSatisfying(
             UsageException.class,
             e ->
@@ -71,7 +72,7 @@ class LabTest {
 
   @Test
   void resetRemovesTheDataAndNothingElse() throws Exception {
-    ClusterSpec spec = ClusterSpec.withDefaults("raft", 3);
+    ClusterSpec spec = ClusterSpec.withDefaults(TopologyKind.RAFT, 3);
     StoredCluster.fresh(spec).write(home.resolve("cluster.properties"));
     Files.createDirectories(home.resolve("node1/chunks"));
     Files.writeString(home.resolve("node1/chunks/a"), "bytes");
@@ -90,7 +91,7 @@ class LabTest {
   void aClusterThatDoesNotStartLeavesNothing() {
     assertThatThrownBy(
             () ->
-                lab.lifecycle().up(ClusterSpec.withDefaults("basic", 0), (done, total, what) -> {}))
+                lab.lifecycle().up(ClusterSpec.withDefaults(TopologyKind.BASIC, 0), (done, total, what) -> {}))
         .hasMessageContaining("node1 did not start: exit status");
     assertThat(lab.cluster()).isEmpty();
     assertThat(home.resolve("cluster.properties")).doesNotExist();

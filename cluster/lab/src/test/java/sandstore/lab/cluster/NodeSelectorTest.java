@@ -13,11 +13,12 @@ import sandstore.proto.NodeExited;
 import sandstore.proto.NodeState;
 import sandstore.proto.Role;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 /** Five nodes in two zones; node2 leads in term 3, node4 is gone. */
 class NodeSelectorTest {
   private static final ClusterSpec SHAPE =
-      new ClusterSpec("raft", 5, 2, 3, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
+      new ClusterSpec(TopologyKind.RAFT, 5, 2, 3, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
 
   private static ClusterView view() {
     ClusterView view = ClusterView.EMPTY;

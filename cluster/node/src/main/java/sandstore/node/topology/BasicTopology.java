@@ -6,13 +6,14 @@ import sandstore.node.journal.JournalContext;
 import sandstore.node.journal.LocalJournal;
 import sandstore.node.membership.Membership;
 import sandstore.wire.Channels;
+import sandstore.wire.settings.TopologyKind;
 
 /** One node: metadata in a local log, forced before the answer. */
 @AutoService(Topology.class)
 public final class BasicTopology implements Topology {
   @Override
-  public String name() {
-    return "basic";
+  public TopologyKind kind() {
+    return TopologyKind.BASIC;
   }
 
   @Override

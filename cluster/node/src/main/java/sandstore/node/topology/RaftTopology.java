@@ -8,13 +8,14 @@ import sandstore.node.membership.Membership;
 import sandstore.node.raft.RaftJournal;
 import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.TopologyKind;
 
 /** A Raft group agrees on the log; a majority keeps it. */
 @AutoService(Topology.class)
 public final class RaftTopology implements Topology {
   @Override
-  public String name() {
-    return "raft";
+  public TopologyKind kind() {
+    return TopologyKind.RAFT;
   }
 
   /**

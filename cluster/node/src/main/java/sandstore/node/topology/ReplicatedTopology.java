@@ -9,6 +9,7 @@ import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
 import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * A primary copies its log to backups that it believes alive. No consensus: a partition loses data.
@@ -16,8 +17,8 @@ import sandstore.wire.settings.NodeSettings;
 @AutoService(Topology.class)
 public final class ReplicatedTopology implements Topology {
   @Override
-  public String name() {
-    return "replicated";
+  public TopologyKind kind() {
+    return TopologyKind.REPLICATED;
   }
 
   /** Heartbeats start at once, because the choice of a primary depends on their replies. */

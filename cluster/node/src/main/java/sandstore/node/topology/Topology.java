@@ -7,11 +7,11 @@ import sandstore.node.membership.HeartbeatSchedule;
 import sandstore.node.membership.Membership;
 import sandstore.wire.Channels;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.TopologyKind;
 
 /** Chooses the journal and the heartbeats of a node. Found by {@link ServiceLoader}. */
 public interface Topology {
-  /** As typed after {@code up}. */
-  String name();
+  TopologyKind kind();
 
   /** The journal that orders this topology's operations; not yet started. */
   Journal journal(JournalContext context, Channels channels, Membership membership);
@@ -27,7 +27,7 @@ public interface Topology {
   static Topology named(String name) {
     return ServiceLoader.load(Topology.class).stream()
         .map(ServiceLoader.Provider::get)
-        .filter(t -> t.name().equals(name))
+        .filter(t -> t.kind().toString().equals(name))
         .findAny()
         .orElseThrow(() -> new IllegalArgumentException("no topology is called " + name));
   }

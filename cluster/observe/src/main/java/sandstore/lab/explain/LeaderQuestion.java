@@ -11,6 +11,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Explains why a node leads or does not lead: what happened to the previous leader, why the node
@@ -32,7 +33,7 @@ public final class LeaderQuestion implements Question {
   public Explanation answer(List<String> words, EventTimeline timeline) {
     EventStory story = new EventStory(timeline);
     NodeId node = node(words, story);
-    boolean raft = story.view().topology().equals("raft");
+    boolean raft = story.view().runs(TopologyKind.RAFT);
     Optional<LabEvent> began = story.newest(by(node, LeadershipPeriod::begins));
     if (began.isEmpty()) {
       return raft ? RaftLeaderAnswer.never(story, node) : PrimaryAnswer.never(story, node);

@@ -16,6 +16,7 @@ import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Role;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * What the lab knows about the cluster at one point of the event stream. Immutable.
@@ -233,5 +234,10 @@ public record ClusterView(
   public int badLinks(Predicate<LinkRule> which) {
     var links = faults.stream().filter(which).map(r -> Set.copyOf(List.of(r.getFrom(), r.getTo())));
     return (int) links.distinct().count();
+  }
+
+  /** Whether the nodes have reported this topology. */
+  public boolean runs(TopologyKind kind) {
+    return topology.equals(kind.toString());
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import sandstore.proto.Event;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Checks Raft's safety properties between one view and the next. No injected fault may violate
@@ -23,7 +24,7 @@ public final class ViewInvariants {
     NodeId node = new NodeId(event.getNode());
     Optional<NodeView> was = before.node(node);
     Optional<NodeView> is = after.node(node);
-    if (!after.topology().equals("raft") || is.isEmpty()) {
+    if (!after.runs(TopologyKind.RAFT) || is.isEmpty()) {
       return List.of();
     }
     List<String> broken = new ArrayList<>();

@@ -5,6 +5,7 @@ import sandstore.lab.catalog.ServiceCatalog;
 import sandstore.lab.chaos.workload.ClientObservation;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * A property that must always hold. To add one, write a subclass with {@code @AutoService}. An
@@ -27,8 +28,8 @@ public abstract class Invariant extends CatalogEntry {
     this.scope = scope;
   }
 
-  final boolean appliesTo(String topology) {
-    return scope == Scope.ALL || topology.equals("raft");
+  final boolean appliesTo(TopologyKind topology) {
+    return scope == Scope.ALL || topology == TopologyKind.RAFT;
   }
 
   /** Checks an event, with the views before and after it. */

@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.util.List;
 import java.util.function.Predicate;
 import sandstore.proto.Event;
+import sandstore.wire.settings.TopologyKind;
 
 /** A node joins, and leaves again once its chunks are elsewhere. */
 @AutoService(Nemesis.class)
@@ -13,8 +14,8 @@ public final class Members extends Nemesis {
   }
 
   @Override
-  public boolean fits(String topology, int nodes) {
-    return topology.equals("raft") && nodes >= 3;
+  public boolean fits(TopologyKind topology, int nodes) {
+    return topology == TopologyKind.RAFT && nodes >= 3;
   }
 
   @Override

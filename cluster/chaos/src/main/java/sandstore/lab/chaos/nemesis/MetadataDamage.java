@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import sandstore.lab.process.DiskDamage;
 import sandstore.proto.Event;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Damages the log, the term and vote, or a snapshot of a stopped node. The node must quarantine
@@ -47,8 +48,8 @@ public final class MetadataDamage extends Nemesis {
   }
 
   @Override
-  public boolean fits(String topology, int nodes) {
-    return topology.equals("raft") && nodes >= 3;
+  public boolean fits(TopologyKind topology, int nodes) {
+    return topology == TopologyKind.RAFT && nodes >= 3;
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.function.Predicate;
 import sandstore.lab.catalog.CatalogEntry;
 import sandstore.lab.catalog.ServiceCatalog;
 import sandstore.proto.Event;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * One kind of fault. To add one, write a subclass with {@code @AutoService}. A nemesis has no
@@ -28,7 +29,7 @@ public abstract class Nemesis extends CatalogEntry {
   }
 
   /** The names of all nemeses that apply to such a cluster. */
-  public static List<String> fitting(String topology, int nodes) {
+  public static List<String> fitting(TopologyKind topology, int nodes) {
     return CATALOG.all().stream().filter(n -> n.fits(topology, nodes)).map(Nemesis::name).toList();
   }
 
@@ -37,7 +38,7 @@ public abstract class Nemesis extends CatalogEntry {
   }
 
   /** Whether this nemesis applies to such a cluster. */
-  public boolean fits(String topology, int nodes) {
+  public boolean fits(TopologyKind topology, int nodes) {
     return nodes >= 3;
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Plans schedules for one kind of cluster. Pure: the same seed gives the same schedule.
@@ -11,7 +12,7 @@ import java.util.Random;
  * @param seconds the length of a schedule
  * @param election the election timeout, in seconds
  */
-public record SchedulePlanner(String topology, int nodes, double seconds, double election) {
+public record SchedulePlanner(TopologyKind topology, int nodes, double seconds, double election) {
   private static final double FIRST_FAULT_SECONDS = 1;
   private static final double GAP_SECONDS = 0.5;
   private static final double MIN_FAULT_SECONDS = 1;
@@ -34,7 +35,7 @@ public record SchedulePlanner(String topology, int nodes, double seconds, double
     for (int i = 0; i < MAX_DRAWS && kinds(steps) < wanted; i++) {
       steps = draw(random, nemeses);
     }
-    return new Schedule(seed, topology, nodes, seconds, nemeses, steps);
+    return new Schedule(seed, topology.toString(), nodes, seconds, nemeses, steps);
   }
 
   private static long kinds(List<ScheduleStep> steps) {

@@ -2,6 +2,7 @@ package sandstore.lab.chaos.nemesis;
 
 import java.util.List;
 import java.util.stream.Stream;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * Four schedules for three nodes that break a store without consensus: the old leader continues
@@ -13,7 +14,7 @@ public final class ScriptedSchedules {
   private ScriptedSchedules() {}
 
   /** All four schedules. The seed decides only what the clients do. */
-  public static List<Schedule> all(long seed, String topology) {
+  public static List<Schedule> all(long seed, TopologyKind topology) {
     var clientsChangeSides =
         List.of(
             leaderWithClients("partition {leader} | {others},client"),
@@ -25,7 +26,7 @@ public final class ScriptedSchedules {
     var isolatedOnce = List.of(leaderAlone(1, 10));
     var isolatedTwice = List.of(leaderAlone(1, 7), leaderAlone(10, 7));
     return Stream.of(clientsChangeSides, isolatedOnce, oldLeaderDies, isolatedTwice)
-        .map(steps -> new Schedule(seed, topology, 3, SECONDS, List.of("partitions"), steps))
+        .map(steps -> new Schedule(seed, topology.toString(), 3, SECONDS, List.of("partitions"), steps))
         .toList();
   }
 

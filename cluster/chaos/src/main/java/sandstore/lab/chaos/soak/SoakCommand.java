@@ -21,6 +21,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.settings.TopologyKind;
 
 /** Runs many trials, and reports a bound on the failure rate. */
 @AutoService(LabCommand.class)
@@ -135,10 +136,7 @@ public final class SoakCommand implements LabCommand {
           "there is a cluster in " + context.lab().home() + ", and a soak makes its own",
           "lab --home OTHER soak, or down; reset");
     }
-    if (!List.of("raft", "replicated").contains(topology)) {
-      throw new UsageException(
-          "there is nothing to break in " + Style.sanitize(topology), "raft or replicated");
-    }
+    var unused = topology();
     nemeses.forEach(Nemesis.CATALOG::named);
     if (nodes() < 3 || nodes() > 5) {
       throw new UsageException("3 to 5 nodes", "--nodes 5");
@@ -154,8 +152,18 @@ public final class SoakCommand implements LabCommand {
     }
   }
 
+  private TopologyKind topology() {
+    return TopologyKind.named(topology)
+        .filter(kind -> kind != TopologyKind.BASIC)
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "there is nothing to break in " + Style.sanitize(topology),
+                    "raft or replicated"));
+  }
+
   private int nodes() {
-    return nodes != null ? nodes : topology.equals("raft") ? 5 : 3;
+    return nodes != null ? nodes : topology() == TopologyKind.RAFT ? 5 : 3;
   }
 
   /** The trials to run; endless with {@code --hours}. */
@@ -163,8 +171,8 @@ public final class SoakCommand implements LabCommand {
     if (scripted) {
       List<TrialPlan> plans = new ArrayList<>();
       for (int time = 0; time < times; time++) {
-        for (int script = 0; script < ScriptedSchedules.all(seed, topology).size(); script++) {
-          plans.add(TrialPlan.scripted(script, seed + time, topology, rate, slack));
+        for (int script = 0; script < ScriptedSchedules.all(seed, topology()).size(); script++) {
+          plans.add(TrialPlan.scripted(script, seed + time, topology(), rate, slack));
         }
       }
       return plans;
@@ -172,7 +180,7 @@ public final class SoakCommand implements LabCommand {
     long last = hours != null ? Long.MAX_VALUE : seed + (seeds == null ? DEFAULT_SEEDS : seeds) - 1;
     return () ->
         LongStream.rangeClosed(seed, last)
-            .mapToObj(s -> TrialPlan.seeded(s, topology, nodes(), seconds, rate, slack, nemeses))
+            .mapToObj(s -> TrialPlan.seeded(s, topology(), nodes(), seconds, rate, slack, nemeses))
             .iterator();
   }
 

@@ -6,6 +6,7 @@ import sandstore.lab.chaos.nemesis.Nemesis;
 import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlanner;
 import sandstore.lab.chaos.nemesis.ScriptedSchedules;
+import sandstore.wire.settings.TopologyKind;
 
 /**
  * The input of one trial.
@@ -27,7 +28,7 @@ public record TrialPlan(String name, Schedule schedule, int zones, double rate, 
    */
   public static TrialPlan seeded(
       long seed,
-      String topology,
+      TopologyKind topology,
       int nodes,
       double seconds,
       double rate,
@@ -44,7 +45,7 @@ public record TrialPlan(String name, Schedule schedule, int zones, double rate, 
 
   /** A trial with one of the {@link ScriptedSchedules}, 0 to 3. */
   public static TrialPlan scripted(
-      int script, long seed, String topology, double rate, double slack) {
+      int script, long seed, TopologyKind topology, double rate, double slack) {
     String name = String.format(Locale.ROOT, "script-%d-%06d", script + 1, seed);
     Schedule schedule = ScriptedSchedules.all(seed, topology).get(script);
     return new TrialPlan(name, schedule, schedule.nodes(), rate, slack);

@@ -9,14 +9,15 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
+import sandstore.wire.settings.TopologyKind;
 
 /** Schedules are made of a seed, before anything happens. */
 final class SchedulePlannerTest {
   private static final double SECONDS = 15;
 
   private static Schedule of(long seed) {
-    List<String> kinds = SchedulePlanner.sample(seed, Nemesis.fitting("raft", 5), 4);
-    return new SchedulePlanner("raft", 5, SECONDS, 1).plan(seed, kinds);
+    List<String> kinds = SchedulePlanner.sample(seed, Nemesis.fitting(TopologyKind.RAFT, 5), 4);
+    return new SchedulePlanner(TopologyKind.RAFT, 5, SECONDS, 1).plan(seed, kinds);
   }
 
   @Test
@@ -33,7 +34,7 @@ final class SchedulePlannerTest {
       assertThat(kinds).as("kinds of seed %d", seed).hasSizeGreaterThanOrEqualTo(3);
       all.addAll(kinds);
     }
-    assertThat(all).containsExactlyInAnyOrderElementsOf(Nemesis.fitting("raft", 5));
+    assertThat(all).containsExactlyInAnyOrderElementsOf(Nemesis.fitting(TopologyKind.RAFT, 5));
   }
 
   @Test
@@ -62,7 +63,7 @@ final class SchedulePlannerTest {
         step.end().forEach(l -> assertThat(CommandLineParser.parse(l)).hasSize(1));
       }
     }
-    for (String topology : List.of("raft", "replicated")) {
+    for (TopologyKind topology : List.of(TopologyKind.RAFT, TopologyKind.REPLICATED)) {
       ScriptedSchedules.all(1, topology)
           .forEach(s -> assertThat(Schedule.parse(s.json())).isEqualTo(s));
     }

@@ -31,6 +31,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -194,7 +195,7 @@ public final class Up implements LabCommand {
   private ClusterSpec spec(ClusterLifecycle lifecycle) {
     boolean named =
         Stream.of(topology, nodes, zones, replicas, placement).anyMatch(Objects::nonNull);
-    ClusterSpec usual = usual(Objects.requireNonNullElse(topology, "raft"));
+    ClusterSpec usual = usual();
     ClusterSpec shape = named ? usual : lifecycle.stored().orElse(usual);
     return new ClusterSpec(
         shape.topology(),
@@ -206,16 +207,13 @@ public final class Up implements LabCommand {
         pace == null ? usual.pace() : pace);
   }
 
-  private ClusterSpec usual(String topology) {
-    if (!ClusterSpec.TOPOLOGIES.contains(topology)) {
-      throw new UsageException(
-          "there is no topology " + Style.sanitize(topology),
-          "topologies are " + String.join(", ", ClusterSpec.TOPOLOGIES));
-    }
+  private ClusterSpec usual() {
+    TopologyKind kind =
+        topology == null ? TopologyKind.RAFT : ClusterSpec.parseTopology(Style.sanitize(topology));
     if (nodes != null && nodes < 1) {
       throw new UsageException(
           "a cluster has at least one node, not " + nodes, "up raft --nodes 3");
     }
-    return ClusterSpec.withDefaults(topology, nodes == null ? 0 : nodes);
+    return ClusterSpec.withDefaults(kind, nodes == null ? 0 : nodes);
   }
 }

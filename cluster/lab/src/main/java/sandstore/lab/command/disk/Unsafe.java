@@ -17,6 +17,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.SafetySetting;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
@@ -82,20 +83,21 @@ public final class Unsafe implements LabCommand {
     }
     boolean off = state.equals("off");
     if (off) {
-      requireEffect(setting, view.topology());
+      requireEffect(setting, view);
     }
     List<NodeId> nodes = List.copyOf(view.nodes().keySet());
     String text = off ? describe(setting) : word + " is on again";
     new FaultReply(context, "unsafe").changeNodes(nodes, rule -> setting.set(rule, off), text);
   }
 
-  private static void requireEffect(SafetySetting setting, String topology) {
-    if (setting == SafetySetting.READS && !topology.equals("raft")) {
+  private static void requireEffect(SafetySetting setting, ClusterView view) {
+    String topology = view.topology();
+    if (setting == SafetySetting.READS && !view.runs(TopologyKind.RAFT)) {
       throw new UsageException(
           "in " + topology + ", a node never asks other nodes before it answers a read",
           "up raft asks a majority; unsafe reads off there");
     }
-    if (setting == SafetySetting.FENCING && !topology.equals("replicated")) {
+    if (setting == SafetySetting.FENCING && !view.runs(TopologyKind.REPLICATED)) {
       throw new UsageException(
           "in " + topology + ", there are no backups that could accept a deposed primary",
           "up replicated has some; unsafe fencing off there");

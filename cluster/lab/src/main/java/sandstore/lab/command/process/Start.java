@@ -12,6 +12,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
@@ -46,7 +47,7 @@ public final class Start implements LabCommand {
 
   /** This happens if the removal of a member stopped halfway. */
   private static boolean isOutsideGroup(ClusterView view, NodeId node) {
-    return view.topology().equals("raft")
+    return view.runs(TopologyKind.RAFT)
         && view.hasNode(node, NodeView::alive)
         && view.leader()
             .filter(leader -> !leader.voters().isEmpty())
@@ -57,7 +58,7 @@ public final class Start implements LabCommand {
   /** Whether a running node is no voter, although the Raft group has room for one more. */
   private static boolean lacksVote(ClusterView view, NodeId node) {
     int maxVoters = Math.min(ClusterSpec.maxVoters(), view.nodes().size());
-    return view.topology().equals("raft")
+    return view.runs(TopologyKind.RAFT)
         && view.hasNode(node, NodeView::alive)
         && !view.voters().isEmpty()
         && !view.voters().contains(node)

@@ -16,6 +16,7 @@ import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
 import sandstore.proto.RepairBlocked;
+import sandstore.wire.settings.TopologyKind;
 
 /** Describes repair, scrub, drain and rebalance, and waits for their end. */
 public final class RepairText {
@@ -62,7 +63,7 @@ public final class RepairText {
     if (blocked.getNoTarget() > 0) {
       lines.add(
           "repair needs another node: start one"
-              + (view.topology().equals("raft") ? ", or: member add" : ""));
+              + (view.runs(TopologyKind.RAFT) ? ", or: member add" : ""));
     }
     return lines;
   }
