@@ -65,7 +65,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
   @Override
   public StreamObserver<WriteFrame> write(StreamObserver<WriteResult> caller) {
     ServerCallStreamObserver<WriteResult> call = (ServerCallStreamObserver<WriteResult>) caller;
-    return new IncomingChunk(self, store, channels, dataConnectionCall(), call);
+    return new ChunkWriteCall(self, store, channels, dataConnectionCall(), call);
   }
 
   /** For the current gRPC call. */

@@ -38,12 +38,15 @@ final class ReplicaChain {
   }
 
   /**
-   * @param nodes the rest of the chain; the first one gets the chunk
+   * @param nodes the rest of the chain; the first one gets the chunk. Without nodes, the chain does nothing
    * @param deadline of the call that this node is answering
    */
   static ReplicaChain open(
       Channels channels, List<NodeId> nodes, WriteHeader header, @Nullable Deadline deadline) {
     ReplicaChain chain = new ReplicaChain(nodes);
+    if (nodes.isEmpty()) {
+      return chain;
+    }
     try {
       chain.sender = ChunkSender.open(channels, nodes.get(0), limit(deadline));
       List<String> after = header.getNextList().subList(1, header.getNextCount());
@@ -60,6 +63,10 @@ final class ReplicaChain {
     }
     Duration left = Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)).minus(MARGIN);
     return left.isNegative() ? Duration.ZERO : left;
+  }
+
+  boolean isEmpty() {
+    return nodes.isEmpty();
   }
 
   /** Passes on an announcement of several frames. */

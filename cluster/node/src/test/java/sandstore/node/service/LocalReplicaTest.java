@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
-class IncomingChunkTest {
+class LocalReplicaTest {
   @ParameterizedTest(name = "from {0}, chunk {1} of {2} MiB: {3}")
   @CsvSource({
     "client, 0, 8, true",
@@ -21,7 +21,7 @@ class IncomingChunkTest {
       String sender, int index, long mebibytes, boolean cached) {
     ChunkKey key = new ChunkKey("0123456789abcdef", index, 0);
 
-    assertThat(IncomingChunk.isWorthCaching(new NodeId(sender), key, mebibytes << 20))
+    assertThat(LocalReplica.isWorthCaching(new NodeId(sender), key, mebibytes << 20))
         .isEqualTo(cached);
   }
 }
