@@ -161,6 +161,11 @@
       </dependency>
       <dependency>
         <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-powerloss</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
         <artifactId>sandstore-wire</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>

@@ -21,6 +21,7 @@
     <module>wire</module>
     <module>client</module>
     <module>gateway</module>
+    <module>powerloss</module>
     <module>node</module>
     <module>text</module>
     <module>checker</module>

@@ -23,6 +23,10 @@
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-observe</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-powerloss</artifactId>
+    </dependency>
     <!-- nodes run as processes on the class path of the lab: no class here may name theirs -->
     <dependency>
       <groupId>org.sandstore</groupId>

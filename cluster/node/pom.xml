@@ -29,6 +29,10 @@
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-log</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.sandstore</groupId>
+      <artifactId>sandstore-powerloss</artifactId>
+    </dependency>
 
     <!-- consensus, and what it needs inside -->
     <dependency>
