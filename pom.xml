@@ -26,6 +26,8 @@
     <module>cluster</module>
     <module>lessons</module>
     <module>lab-shell</module>
+    <module>lab-shell/benchmarks</module>
+    <module>lab-shell/dist</module>
   </modules>
 
   <!-- Every version in this build is in these two groups, or is a plugin's in pluginManagement. -->
@@ -73,6 +75,8 @@
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <junit.version>5.14.4</junit.version>
+    <!-- Newer ones need Maven 3.9. -->
+    <license-plugin.version>2.7.1</license-plugin.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- The code generator; what it generates runs on any newer gRPC. -->
     <protoc-gen-grpc-java.version>1.83.1</protoc-gen-grpc-java.version>
@@ -163,6 +167,22 @@
         <groupId>org.sandstore</groupId>
         <artifactId>sandstore-powerloss</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-shell</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-benchmarks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-shell</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>org.sandstore</groupId>
@@ -519,6 +539,12 @@
           <!-- makes the zip of the profile dist -->
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.1.0</version>
+        </plugin>
+        <plugin>
+          <!-- lists the libraries in that zip -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>${license-plugin.version}</version>
         </plugin>
         <plugin>
           <!-- builds the example project of the client -->

@@ -84,11 +84,6 @@
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
     </dependency>
-    <!-- for ArchitectureTest; only this module has all others on its class path -->
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-    </dependency>
   </dependencies>
 
   <build>
@@ -120,68 +115,24 @@
         </excludes>
       </testResource>
     </testResources>
-  </build>
-
-  <profiles>
-    <profile>
-      <id>launch</id>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- The launcher reads from the manifest which libraries the lab runs on, and where they are. -->
-            <artifactId>maven-jar-plugin</artifactId>
+    <plugins>
+      <!-- the benchmarks use the browser of these tests -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-classes</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
             <configuration>
-              <archive>
-                <manifest>
-                  <addClasspath>true</addClasspath>
-                  <classpathLayoutType>repository</classpathLayoutType>
-                </manifest>
-                <manifestEntries>
-                  <Local-Repository>${session.localRepository.basedir}</Local-Repository>
-                </manifestEntries>
-              </archive>
+              <includes>
+                <include>**/*.class</include>
+              </includes>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
-    <!-- One zip that runs with Java alone, and without a network: mvn -Pdist package -->
-    <profile>
-      <id>dist</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>zip</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <property name="dist" value="${project.build.directory}/dist"/>
-                    <mkdir dir="${dist}"/>
-                    <java classname="sandstore.shell.warmup.OneJar" fork="true" failonerror="true">
-                      <classpath refid="maven.runtime.classpath"/>
-                      <arg value="${dist}/lab.jar"/>
-                    </java>
-                    <property name="top" value="sandstore-lab-${project.version}"/>
-                    <zip destfile="${project.build.directory}/sandstore-lab-${project.version}.zip">
-                      <zipfileset dir="${project.basedir}" includes="lab" prefix="${top}" filemode="755"/>
-                      <zipfileset dir="${dist}" includes="lab.jar" prefix="${top}"/>
-                      <zipfileset dir="${project.basedir}/.." includes="*.md,LICENSE,lab-shell/pictures/*.png,*/docs/*.md" prefix="${top}"/>
-                    </zip>
-                    <echo message="${project.build.directory}/sandstore-lab-${project.version}.zip: unpack it, and run ${top}/lab"/>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

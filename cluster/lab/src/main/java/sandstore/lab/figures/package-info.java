@@ -5,6 +5,9 @@
  *
  * <p>A figure is a median with its extremes, because one run says little. Figures compare builds on
  * one machine, not different machines.
+ *
+ * <p>The suites are in the module {@code lab-shell/benchmarks}. This module has only what other
+ * commands need too: the meter of processes, and sample data.
  */
 @NullMarked
 package sandstore.lab.figures;

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.junit.jupiter.api.AfterAll;
@@ -174,9 +177,7 @@ final class AwsSdkTest {
   void oneOfManyConditionalWritersWins() throws Exception {
     String etag = put("counter", "old");
     List<String> winners = new CopyOnWriteArrayList<>();
-    MeasuredStore.time(
-        16,
-        16,
+    IntConsumer writer =
         i -> {
           String key = i % 2 == 0 ? "lock" : "counter";
           try {
@@ -187,7 +188,12 @@ final class AwsSdkTest {
           } catch (AwsServiceException e) {
             assertThat(e.statusCode()).isEqualTo(412);
           }
-        });
+        };
+    Executor threads = task -> new Thread(task).start();
+    IntStream.range(0, 16)
+        .mapToObj(i -> CompletableFuture.runAsync(() -> writer.accept(i), threads))
+        .toList()
+        .forEach(CompletableFuture::join);
     assertThat(winners).containsExactlyInAnyOrder(get("lock"), get("counter"));
   }
 

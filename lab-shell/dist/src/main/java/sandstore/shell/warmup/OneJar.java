@@ -20,6 +20,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
@@ -37,6 +38,12 @@ public final class OneJar {
   private static final byte JAVA_6 = 50;
 
   private static final String SERVICES = "META-INF/services/";
+
+  /** Has a folder for each library, because their licences and notices have equal names. */
+  private static final String LICENSES = "META-INF/licenses/";
+
+  private static final Pattern LEGAL =
+      Pattern.compile("(?i)(META-INF/(?!services/).*|[^/]*)(licen[cs]e|notice|copying).*(?<!\\.class)");
 
   /**
    * SLF4J uses one provider. Our jar does not list ours, so that programs with the client library
@@ -74,11 +81,12 @@ public final class OneJar {
       manifest.write(text);
       jar.write(JarFile.MANIFEST_NAME, text.toByteArray());
       for (String path : System.getProperty("java.class.path").split(File.pathSeparator)) {
+        String library = Path.of(path).getFileName().toString().replaceFirst("\\.jar$", "");
         if (Files.isDirectory(Path.of(path))) {
-          jar.add(Path.of(path));
+          jar.add(Path.of(path), library);
         } else {
           try (FileSystem files = FileSystems.newFileSystem(Path.of(path))) {
-            jar.add(files.getPath("/"));
+            jar.add(files.getPath("/"), library);
           }
         }
       }
@@ -86,15 +94,21 @@ public final class OneJar {
     }
   }
 
-  private void add(Path folder) throws IOException {
+  private void add(Path folder, String library) throws IOException {
+    String licenceFolder = LICENSES + library + "/";
     List<Path> files;
     try (Stream<Path> all = Files.walk(folder)) {
       files = all.filter(Files::isRegularFile).sorted().toList();
     }
     for (Path file : files) {
       String name = folder.relativize(file).toString().replace(File.separatorChar, '/');
-      add(name, Files.readAllBytes(file));
+      boolean legal = LEGAL.matcher(name).matches();
+      add(legal ? licenceFolder + withoutMetaInf(name) : name, Files.readAllBytes(file));
     }
+  }
+
+  private static String withoutMetaInf(String name) {
+    return name.replaceFirst("^META-INF/", "");
   }
 
   private void add(String name, byte[] bytes) throws IOException {

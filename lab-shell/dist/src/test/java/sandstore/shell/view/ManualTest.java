@@ -27,7 +27,7 @@ import sandstore.shell.view.screen.ViewHelp;
  * -Dtest=ManualTest} writes them again.
  */
 class ManualTest {
-  private static final Path DOCS = Path.of("docs");
+  private static final Path DOCS = Path.of("../docs");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)(?:#[^)]*)?\\)");
 
   @TempDir private Path folder;
@@ -99,7 +99,7 @@ class ManualTest {
 
   @Test
   void everyLinkInTheManualLeadsToAFile() throws IOException {
-    Path root = Path.of("..").toRealPath();
+    Path root = Path.of("../..").toRealPath();
     List<Path> pages = new ArrayList<>(List.of(root.resolve("README.md")));
     pages.add(root.resolve("CONTRIBUTING.md"));
     for (String docs : List.of("lab-shell/docs", "cluster/docs", "lessons/docs")) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the text of all sources and pages, where a check can be exact. */
 class WordingTest {
-  private static final Path ROOT = Path.of("..");
+  private static final Path ROOT = Path.of("../..");
   private static final Set<String> SKIPPED_FOLDERS = Set.of("target", "released");
 
   /** These pages explain the words. */

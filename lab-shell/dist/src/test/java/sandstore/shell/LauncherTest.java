@@ -80,7 +80,7 @@ class LauncherTest {
   /** With which locale a lab that is unpacked from the zip starts Java. */
   private List<String> locale(String category, String value) throws Exception {
     pretendToBeJava("17", "env | grep -e ^LANG -e ^LC_ | sort");
-    Files.copy(Path.of("lab"), scratch.resolve("lab"), REPLACE_EXISTING, COPY_ATTRIBUTES);
+    Files.copy(Path.of("../lab"), scratch.resolve("lab"), REPLACE_EXISTING, COPY_ATTRIBUTES);
     Files.writeString(scratch.resolve("lab.jar"), "");
     Files.createDirectories(scratch.resolve("archives/builds"));
     Files.writeString(scratch.resolve("archives/java-17.jsa.tried"), "");
@@ -99,7 +99,7 @@ class LauncherTest {
   @Test
   void countsEveryLibraryThatTheLabRunsOn() throws Exception {
     Set<String> counted =
-        Files.readAllLines(Path.of("src/main/launcher/libraries")).stream()
+        Files.readAllLines(Path.of("../src/main/launcher/libraries")).stream()
             .filter(line -> !line.startsWith("#"))
             .collect(Collectors.toSet());
 
@@ -173,7 +173,7 @@ class LauncherTest {
    * @return what was copied from modules, all older than the build
    */
   private static List<Path> copyModules(Path checkout) throws IOException {
-    Path root = Path.of("..").toRealPath();
+    Path root = Path.of("../..").toRealPath();
     List<Path> copied = new ArrayList<>();
     try (Stream<Path> files = Files.walk(root, 3)) {
       for (Path pom : files.filter(file -> file.endsWith("pom.xml")).toList()) {
@@ -222,7 +222,7 @@ class LauncherTest {
   }
 
   private static Answer launch(Path javaHome) throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder("./lab", "status");
+    ProcessBuilder builder = new ProcessBuilder("../lab", "status");
     builder.environment().put("JAVA_HOME", javaHome.toString());
     return answer(builder);
   }
