@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import sandstore.lab.attach.AttachedLab;
+
+/** {@code lab attach} and {@code lab watch}: they use the lab of another process. */
+record AttachMode(ProgramCall call, Path home) {
+  /** Runs a prompt or a script. */
+  int attach() throws StartException, IOException, InterruptedException {
+    Optional<Path> file = CommandInput.scriptFile(call, arguments().attachedFile);
+    try (AttachedLab lab = connect()) {
+      int status = new CommandInput(call, lab).run(home, file, () -> {}, () -> {});
+      return status == 0 && lab.endReason().isPresent() ? Main.FAILURE : status;
+    }
+  }
+
+  /** Shows a view. Without a terminal it prints one frame. */
+  int watch() throws StartException, IOException, InterruptedException {
+    String view = arguments().attachedFile == null ? "overview" : arguments().attachedFile;
+    try (AttachedLab lab = connect()) {
+      if (arguments().once || arguments().plain || !Streams.terminal()) {
+        String line =
+            "watch --once '" + view.replace("'", "") + "' --size '" + arguments().size + "'";
+        return new CommandInput(call, lab).script(() -> {}).run(line + (arguments().ascii ? " --ascii" : "")).status();
+      }
+      new PromptLaunch(lab, home, call.workingFolder(), arguments()).watch(view);
+      lab.endReason().ifPresent(call.err()::println);
+      return 0;
+    }
+  }
+
+  private AttachedLab connect() throws IOException, InterruptedException {
+    AttachedLab.holder(home);
+    ProgramCall.log(Files.createDirectories(home.resolve("attached")));
+    return AttachedLab.connect(home, call.workingFolder(), arguments().readOnly);
+  }
+
+  private Arguments arguments() {
+    return call.arguments();
+  }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.LabSession;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.text.TextFile;
+import sandstore.lab.text.TextLines;
+import sandstore.shell.reply.ReplyPrinter;
+
+/** Runs the commands of {@code -c}, a script, a prompt or standard input. */
+record CommandInput(ProgramCall call, LabSession lab) {
+  private static final int LARGEST_SCRIPT = 16 << 20; // bytes
+
+  /**
+   * @param beforePrompt runs right before the first prompt
+   * @param afterCommand runs after each command of a script
+   */
+  int run(
+      Path home, Optional<Path> file, Runnable beforePrompt, Runnable afterCommand)
+      throws StartException, IOException, InterruptedException {
+    if (arguments().commands != null) {
+      return script(afterCommand).run(arguments().commands).status();
+    }
+    if (file.isPresent()) {
+      Script script = script(afterCommand).run(TextFile.read(file.get(), LARGEST_SCRIPT));
+      if (script.commands() == 0 && script.status() == 0) {
+        call.err().println("lab: there is no command in " + file.get().getFileName());
+      }
+      return script.status();
+    }
+    if (Streams.terminal()) {
+      beforePrompt.run();
+      new PromptLaunch(lab, home, call.workingFolder(), arguments()).run(call::printer);
+      return 0;
+    }
+    Script script = script(afterCommand).run(new TextLines("standard input", System.in));
+    if (script.commands() == 0 && script.status() == 0) {
+      throw new StartException(
+          "there is no terminal, and no command on standard input; give some: lab -c 'help'");
+    }
+    return script.status();
+  }
+
+  Script script(Runnable afterCommand) {
+    ReplyPrinter printer = call.printer(false);
+    var unused = lab.addReplyListener(printer); // until the lab ends
+    return new Script(
+        (line, replies) -> {
+          call.output().beginCommand(arguments().keepGoing);
+          // A command such as serve --wait replies and does not end.
+          CommandResult outcome =
+              lab.run(
+                  line,
+                  replies.andThen(
+                      reply -> {
+                        if (reply instanceof Reply.Result result && result.kind().equals("serve")) {
+                          afterCommand.run();
+                        }
+                      }));
+          call.output().endCommand();
+          afterCommand.run();
+          return outcome;
+        },
+        printer,
+        arguments().keepGoing);
+  }
+
+  /**
+   * The script with this name; empty if none was named.
+   *
+   * @throws StartException if it cannot be read
+   */
+  static Optional<Path> scriptFile(ProgramCall call, @Nullable String named) throws StartException {
+    if (named == null) {
+      return Optional.empty();
+    }
+    if (call.arguments().commands != null) {
+      throw new StartException("either -c or a file, not both");
+    }
+    Path file = call.workingFolder().resolve(named);
+    if (!Files.isReadable(file) || Files.isDirectory(file)) {
+      throw new StartException(
+          "there is no script " + named + "; for a command: lab -c '" + named + "'");
+    }
+    return Optional.of(file);
+  }
+
+  private Arguments arguments() {
+    return call.arguments();
+  }
+}

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import sandstore.lab.IdleShutdown;
+import sandstore.lab.Lab;
+import sandstore.lab.LocalLab;
+
+/** {@code lab}: a prompt or a script with a lab of this process. */
+record OwnLabMode(ProgramCall call, Path home) {
+  private static final Duration USUAL_IDLE = Duration.ofMinutes(30);
+
+  int run() throws StartException, IOException, InterruptedException {
+    if (arguments().attachedFile != null) {
+      throw new StartException("one script at a time, not " + arguments().attachedFile + " as well");
+    }
+    Optional<Path> file = CommandInput.scriptFile(call, arguments().file);
+    HomeFolder.open(home);
+    try (Lab lab = new LocalLab(call.settings(home))) {
+      if (arguments().commands != null || file.isPresent()) {
+        lab.setInput(Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel()));
+      }
+      ProgramCall.log(home); // not earlier: another lab may use this home and its log
+      Thread hook = new Thread(lab::close, "take the cluster down");
+      Runtime.getRuntime().addShutdownHook(hook);
+      AttachService attach = new AttachService(lab);
+      try (IdleShutdown idle =
+          new IdleShutdown(lab, idleLimit(System.getenv("SANDSTORE_LAB_IDLE")))) {
+        return new CommandInput(call, lab).run(home, file, attach::prompt, attach::commandEnded);
+      }
+    }
+  }
+
+  /**
+   * @param minutes from the environment; null = default
+   */
+  private static Duration idleLimit(@Nullable String minutes) throws StartException {
+    if (minutes == null || minutes.isBlank()) {
+      return USUAL_IDLE;
+    }
+    if (!minutes.strip().matches("[0-9]{1,5}")) {
+      throw new StartException(
+          "SANDSTORE_LAB_IDLE is minutes without a command after which the nodes end (30; 0:"
+              + " never), not "
+              + minutes.strip());
+    }
+    return Duration.ofMinutes(Long.parseLong(minutes.strip()));
+  }
+
+  private Arguments arguments() {
+    return call.arguments();
+  }
+}

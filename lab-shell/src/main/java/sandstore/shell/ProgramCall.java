@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Map;
+import org.slf4j.LoggerFactory;
+import sandstore.lab.LabSettings;
+import sandstore.log.LogFile;
+import sandstore.shell.reply.JsonPrinter;
+import sandstore.shell.reply.PlainPrinter;
+import sandstore.shell.reply.ReplyPrinter;
+
+/**
+ * One run of the program: its options and its streams.
+ *
+ * @param workingFolder local paths are relative to it
+ */
+record ProgramCall(
+    Arguments arguments, StandardOutput output, PrintStream err, Path workingFolder) {
+  /** A jar that does not exist. An empty class path would mean the current folder. */
+  private static final String NOTHING_ELSE = "nothing-else.jar";
+
+  PrintStream out() {
+    return output.stream();
+  }
+
+  ReplyPrinter printer(boolean colours) {
+    return arguments.json
+        ? new JsonPrinter(out(), err)
+        : new PlainPrinter(out(), err, colours, arguments.plain, System::nanoTime);
+  }
+
+  /** The settings of a lab of this process. */
+  LabSettings settings(Path home) {
+    String jar = System.getProperty("lab.jar", "");
+    return new LabSettings(
+        home,
+        Path.of(System.getProperty("java.home"), "bin", "java"),
+        jar.isEmpty() ? System.getProperty("java.class.path") : NOTHING_ELSE,
+        NodeFlags.of(Runtime.version().feature(), jar, System.getProperty("lab.nodes", "")),
+        workingFolder);
+  }
+
+  /** Starts a new log for this run. */
+  static void log(Path home) {
+    LogFile.open(home.resolve("lab.log"), false, "WARN", Map.of("sandstore", "INFO"));
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, e) -> LoggerFactory.getLogger(Main.class).error("thread {}", thread.getName(), e));
+  }
+}

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import java.io.IOException;
+import org.jline.terminal.Terminal;
+import sandstore.shell.view.command.ReplayCommand;
+
+/** {@code lab replay}: plays, prints or exports a recording. */
+record ReplayMode(ProgramCall call) {
+  int run() throws StartException, IOException {
+    if (arguments().attachedFile == null) {
+      throw new StartException("name a recording: lab replay FILE [VIEW]");
+    }
+    String view = arguments().view == null ? "" : arguments().view;
+    ReplayCommand replay =
+        new ReplayCommand(call.workingFolder().resolve(arguments().attachedFile), view, arguments().at);
+    if (arguments().export != null) {
+      replay.export(call.out(), call.workingFolder().resolve(arguments().export), arguments().size, arguments().theme);
+    } else if (arguments().why != null) {
+      replay.why(call.out(), arguments().why);
+    } else if (arguments().plain) {
+      replay.describe(call.out());
+    } else if (arguments().once || !Streams.terminal()) {
+      replay.once(call.out(), arguments().size, arguments().ascii);
+    } else {
+      try (Terminal terminal = PromptLaunch.terminal()) {
+        replay.play(terminal, arguments().theme);
+      }
+    }
+    return 0;
+  }
+
+  private Arguments arguments() {
+    return call.arguments();
+  }
+}
