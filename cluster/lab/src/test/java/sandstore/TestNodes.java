@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.process.NodeFlags;
 import sandstore.lab.reply.CommandResult;
 import sandstore.node.NodeMain;
 import sandstore.wire.NodeId;
@@ -35,25 +36,6 @@ import sandstore.wire.NodeId;
  * modules share it. An archive needs jars, so folders of classes become jars first.
  */
 public final class TestNodes {
-  private static final List<String> FLAGS =
-      List.of(
-          "-XX:TieredStopAtLevel=1",
-          "-XX:Tier3LoadFeedback=1",
-          "-XX:+IgnoreUnrecognizedVMOptions", // only Linux knows the next one
-          "-XX:+UseTransparentHugePages",
-          "-Xmn8m",
-          "-XX:+UseSerialGC",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:ArchiveRelocationMode=0", // relocating the archive costs 0.2 s of each start
-          "-XX:-UsePerfData",
-          "-Dio.grpc.netty.shaded.io.netty.transport.noNative=true",
-          "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false",
-          "-Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled",
-          "-Xmx128m",
-          "-Xss512k",
-          "-XX:MaxDirectMemorySize=64m",
-          "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true");
-
   /** What a node does in a test; node1 leads, follows, and ends in order. */
   private static final String REHEARSAL =
       "up raft --nodes 3; transfer node1; put --text a /a; get /a COPY; transfer node2;"
@@ -79,7 +61,7 @@ public final class TestNodes {
 
   /** Of a lab that keeps its cluster in {@code folder/home} and works in {@code folder}. */
   public static LabSettings settings(Path folder) {
-    return settings(archive().jars(), "-XX:SharedArchiveFile=" + archive().file(), folder);
+    return settings(archive().jars(), archive().file().toString(), List.of(), folder);
   }
 
   /** The JVM flags that make the program {@code lab} start its nodes from the archive. */
@@ -87,10 +69,9 @@ public final class TestNodes {
     return List.of("-Dlab.jar=" + archive().jars(), "-Dlab.nodes=" + archive().file());
   }
 
-  private static LabSettings settings(String jars, String archiveFlag, Path folder) {
-    List<String> flags = new ArrayList<>(FLAGS);
-    flags.add("-Xbootclasspath/a:" + jars);
-    flags.add(archiveFlag);
+  private static LabSettings settings(String jars, String archive, List<String> more, Path folder) {
+    List<String> flags = new ArrayList<>(NodeFlags.of(Runtime.version().feature(), jars, archive));
+    flags.addAll(more);
     return new LabSettings(
         folder.resolve("home"),
         Path.of(System.getProperty("java.home"), "bin", "java"),
@@ -169,7 +150,7 @@ public final class TestNodes {
     }
     String flag = "-XX:ArchiveClassesAtExit=" + ARCHIVE; // in the folder of each node
     Path home = Files.createDirectory(into.resolve("rehearsal"));
-    try (Lab lab = new LocalLab(settings(inJars(path, into), flag, home))) {
+    try (Lab lab = new LocalLab(settings(inJars(path, into), "", List.of(flag), home))) {
       CommandResult ending = lab.run(REHEARSAL, reply -> {});
       if (ending.status() != 0) {
         throw new IOException("the rehearsal failed: " + ending.message());

@@ -33,8 +33,9 @@ record AttachMode(ProgramCall call, Path home) {
     }
   }
 
-  private AttachedLab connect() throws IOException, InterruptedException {
+  private AttachedLab connect() throws StartException, IOException, InterruptedException {
     AttachedLab.holder(home);
+    ProgramCall.prepareLibraries(home);
     ProgramCall.log(Files.createDirectories(home.resolve("attached")));
     return AttachedLab.connect(home, call.workingFolder(), arguments().readOnly);
   }

@@ -108,7 +108,7 @@ public final class Main {
       case "doctor" -> doctor(call, home);
       case "attach" -> new AttachMode(call, home).attach();
       case "watch" -> new AttachMode(call, home).watch();
-      case "replay" -> new ReplayMode(call).run();
+      case "replay" -> new ReplayMode(call, home).run();
       case "mcp" -> new McpMode(call, home).run();
       default -> new OwnLabMode(call, home).run();
     };

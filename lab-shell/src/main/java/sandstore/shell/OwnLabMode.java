@@ -23,6 +23,7 @@ record OwnLabMode(ProgramCall call, Path home) {
     }
     Optional<Path> file = CommandInput.scriptFile(call, arguments().file);
     HomeFolder.open(home);
+    ProgramCall.prepareLibraries(home);
     try (Lab lab = new LocalLab(call.settings(home))) {
       if (arguments().commands != null || file.isPresent()) {
         lab.setInput(Channels.newInputStream(new FileInputStream(FileDescriptor.in).getChannel()));

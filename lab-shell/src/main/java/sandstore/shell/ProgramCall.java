@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell;
 
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.LabSettings;
+import sandstore.lab.doctor.TemporaryFolder;
+import sandstore.lab.process.NodeFlags;
 import sandstore.log.LogFile;
 import sandstore.shell.reply.JsonPrinter;
 import sandstore.shell.reply.PlainPrinter;
@@ -40,6 +44,14 @@ record ProgramCall(
         jar.isEmpty() ? System.getProperty("java.class.path") : NOTHING_ELSE,
         NodeFlags.of(Runtime.version().feature(), jar, System.getProperty("lab.nodes", "")),
         workingFolder);
+  }
+
+  /** Gives native libraries a folder in the home, if they cannot load from the temporary one. */
+  static void prepareLibraries(Path home) throws StartException, IOException {
+    if (TemporaryFolder.ofSystem().problem().isPresent()) {
+      HomeFolder.open(home);
+      new TemporaryFolder(Files.createDirectories(home.resolve("tmp"))).useForLibraries();
+    }
   }
 
   /** Starts a new log for this run. */

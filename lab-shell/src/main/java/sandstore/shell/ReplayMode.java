@@ -2,11 +2,12 @@
 package sandstore.shell;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import org.jline.terminal.Terminal;
 import sandstore.shell.view.command.ReplayCommand;
 
 /** {@code lab replay}: plays, prints or exports a recording. */
-record ReplayMode(ProgramCall call) {
+record ReplayMode(ProgramCall call, Path home) {
   int run() throws StartException, IOException {
     if (arguments().attachedFile == null) {
       throw new StartException("name a recording: lab replay FILE [VIEW]");
@@ -23,6 +24,7 @@ record ReplayMode(ProgramCall call) {
     } else if (arguments().once || !Streams.terminal()) {
       replay.once(call.out(), arguments().size, arguments().ascii);
     } else {
+      ProgramCall.prepareLibraries(home);
       try (Terminal terminal = PromptLaunch.terminal()) {
         replay.play(terminal, arguments().theme);
       }

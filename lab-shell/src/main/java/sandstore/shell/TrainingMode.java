@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import sandstore.lab.doctor.TemporaryFolder;
 import sandstore.shell.warmup.WarmUp;
 
 /** {@code lab --train}: loads the classes of a session, so that the launcher can archive them. */
@@ -12,7 +13,12 @@ record TrainingMode(ProgramCall call) {
   int run() throws IOException {
     String nodes = System.getProperty("lab.nodes.make", "");
     Optional<Path> archive = nodes.isEmpty() ? Optional.empty() : Optional.of(Path.of(nodes));
-    Path scratch = Files.createTempDirectory("sandstore-warm-up");
+    TemporaryFolder folder = TemporaryFolder.ofSystem();
+    if (archive.isPresent() && folder.problem().isPresent()) {
+      folder = new TemporaryFolder(archive.get().resolveSibling(""));
+      folder.useForLibraries();
+    }
+    Path scratch = Files.createTempDirectory(folder.path(), "sandstore-warm-up");
     ProgramCall.log(scratch);
     return WarmUp.run(call.settings(scratch), archive);
   }

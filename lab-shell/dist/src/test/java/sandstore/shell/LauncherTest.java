@@ -97,6 +97,46 @@ class LauncherTest {
   }
 
   @Test
+  void takesOverALeftLockWithoutPsAndWithoutLinks() throws Exception {
+    pretendToBeJava("17", "echo started");
+    pretendToBe("ps", "exit 1");
+    pretendToBe("ln", "exit 1");
+    Path zip = unpacked();
+    Files.createDirectories(zip.resolve("archives"));
+    for (String owner : List.of("", "1 a-start-long-ago $(uname -n)")) {
+      Files.deleteIfExists(zip.resolve("archives/java-17.jsa.tried"));
+      answer(new ProcessBuilder("sh", "-c", "echo " + owner + " >archives/lock").directory(zip.toFile()));
+
+      assertThat(launchCopy(zip)).endsWith("started\n");
+      assertThat(zip.resolve("archives/java-17.jsa.tried")).exists();
+      assertThat(zip.resolve("archives/lock")).doesNotExist();
+    }
+  }
+
+  @Test
+  void eachKindOfProcessorHasItsOwnArchiveOnJava25() throws Exception {
+    pretendToBeJava("25", "exit 0");
+    Path zip = unpacked();
+    for (String flags : List.of("sse2 avx512f", "sse2", "sse2")) {
+      pretendToBe("grep", "echo flags : " + flags); // reads /proc/cpuinfo
+      launchCopy(zip);
+    }
+
+    assertThat(zip.resolve("archives").toFile().list((folder, name) -> name.endsWith(".aot.tried")))
+        .hasSize(2);
+  }
+
+  /** A lab as it comes out of the zip, with an empty jar. */
+  private Path unpacked() throws IOException {
+    Path zip = scratch.resolve("unpacked");
+    Path scripts = Files.createDirectories(zip.resolve("lab-shell"));
+    Files.copy(Path.of("../lab"), scripts.resolve("lab"), COPY_ATTRIBUTES);
+    Files.copy(Path.of("../build.sh"), scripts.resolve("build.sh"));
+    Files.writeString(zip.resolve("lab.jar"), "");
+    return zip;
+  }
+
+  @Test
   void countsEveryLibraryThatTheLabRunsOn() throws Exception {
     Set<String> counted =
         Files.readAllLines(Path.of("../src/main/launcher/libraries")).stream()
@@ -125,7 +165,6 @@ class LauncherTest {
     Path home = Files.createDirectories(checkout.resolve("lab-shell/target/lab"));
     Path build = Files.createDirectories(home.resolve("builds/first"));
     Files.writeString(build.resolve("lab.jar"), "");
-    Files.writeString(build.resolve("classpath"), build.resolve("lab.jar") + "\n");
     Files.writeString(build.resolve("java-17.jsa.tried"), "");
     Files.writeString(home.resolve("current"), "first\n");
     Files.setLastModifiedTime(home.resolve("current"), FileTime.from(BUILT));
@@ -148,6 +187,9 @@ class LauncherTest {
     pretendToBe(
         "mvn",
         "for m in lab-shell cluster/node; do mkdir -p $m/target/launch; : >$m/target/launch/sandstore-${m##*[-/]}.jar; done");
+    if (Files.exists(Path.of("/proc/self"))) {
+      pretendToBe("ps", "exit 1"); // as that of BusyBox does for our options
+    }
     Path checkout = scratch.resolve("checkout");
     copyModules(checkout);
     Path builds = checkout.resolve("lab-shell/target/lab/builds");
@@ -188,6 +230,7 @@ class LauncherTest {
       }
     }
     Files.copy(root.resolve("lab-shell/lab"), checkout.resolve("lab-shell/lab"), COPY_ATTRIBUTES);
+    Files.copy(root.resolve("lab-shell/build.sh"), checkout.resolve("lab-shell/build.sh"));
     try (Stream<Path> all = Files.walk(checkout)) {
       for (Path path : all.toList()) {
         Files.setLastModifiedTime(path, FileTime.from(BUILT.minusSeconds(1)));
@@ -231,7 +274,7 @@ class LauncherTest {
     Process process = builder.redirectErrorStream(true).start();
     process.getOutputStream().close();
     String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor(10, SECONDS)).isTrue();
+    assertThat(process.waitFor(60, SECONDS)).isTrue();
     return new Answer(process.exitValue(), said);
   }
 

@@ -104,6 +104,11 @@ final class FileSystemProbes {
               "the lab works, and data is as safe; powerloss takes back fewer renames",
               FileSystemProbes::link),
           new Probe(
+              "a symbolic link",
+              Level.OK,
+              "the lab and its launcher need none",
+              folder -> Files.createSymbolicLink(folder.resolve("link"), Path.of("a"))),
+          new Probe(
               "a file that only its owner can read (mode 0600)",
               Level.WARN,
               "other users of this machine can read the token, and so reach the nodes" + ELSEWHERE,

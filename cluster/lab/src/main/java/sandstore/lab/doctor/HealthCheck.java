@@ -10,11 +10,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import sandstore.lab.process.MachineMemory;
 
 /** All checks, in the order in which a person should read them. */
 public final class HealthCheck {
-  private static final Path MEMORY_ON_LINUX = Path.of("/proc/meminfo");
-
   private final Path home;
   private final Map<String, String> environment;
 
@@ -31,6 +30,8 @@ public final class HealthCheck {
     List<CheckFinding> findings = new ArrayList<>();
     String java = Runtime.version() + " in " + System.getProperty("java.home");
     findings.add(ResourceChecks.java(Runtime.version().feature(), java));
+    LaunchChecks.javaOptions(environment).ifPresent(findings::add);
+    LaunchChecks.archive(System.getProperties()).ifPresent(findings::add);
     findings.add(ResourceChecks.processors(Runtime.getRuntime().availableProcessors()));
     findings.add(memory());
     CheckFinding writing = SystemProbes.write(home);
@@ -39,8 +40,10 @@ public final class HealthCheck {
       findings.addAll(FileSystemProbes.run(home, FileSystemProbes.ALL));
     }
     findings.add(disk());
+    findings.add(LaunchChecks.temporaryFolder(TemporaryFolder.ofSystem()));
     findings.add(SystemProbes.loopback());
     findings.add(SystemProbes.signals());
+    LaunchChecks.processList().ifPresent(findings::add);
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
       findings.add(ResourceChecks.openFiles(unix.getMaxFileDescriptorCount()));
     }
@@ -50,25 +53,12 @@ public final class HealthCheck {
   }
 
   private static CheckFinding memory() {
+    MachineMemory memory = MachineMemory.read();
     long total =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-    try {
-      // The free memory of macOS says little. Half of the total is a fair estimate.
-      long available = Files.exists(MEMORY_ON_LINUX) ? memoryOnLinux() : total / 2;
-      return ResourceChecks.memory(Math.min(total, available));
-    } catch (IOException e) {
-      return CheckFinding.warn("memory", "cannot be read", "look with: free -m");
-    }
-  }
-
-  /** The kernel's estimate of the bytes that are available without swapping. */
-  private static long memoryOnLinux() throws IOException {
-    for (String line : Files.readAllLines(MEMORY_ON_LINUX)) {
-      if (line.startsWith("MemAvailable:")) {
-        return Long.parseLong(line.replaceAll("[^0-9]", "")) << 10;
-      }
-    }
-    throw new IOException("no MemAvailable in " + MEMORY_ON_LINUX);
+    // The free memory of macOS says little. Half of the total is a fair estimate.
+    long available = Math.min(total, memory.availableBytes().orElse(total / 2));
+    return ResourceChecks.memory(available, memory.limit());
   }
 
   private CheckFinding disk() {

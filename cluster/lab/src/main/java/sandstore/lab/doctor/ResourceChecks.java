@@ -7,6 +7,8 @@ import static sandstore.lab.doctor.CheckFinding.warn;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.Optional;
+import sandstore.lab.process.MachineMemory;
 
 /**
  * Compares the machine's resources with the lab's needs. Pure, so that each limit can be tested.
@@ -33,14 +35,16 @@ final class ResourceChecks {
         : warn("processors", "only one", "use `up raft --pace slow`: heartbeats may be late");
   }
 
-  static CheckFinding memory(long availableBytes) {
+  static CheckFinding memory(long availableBytes, Optional<MachineMemory.Limit> limit) {
     long nodes = availableBytes / NODE_BYTES;
-    String found = mib(availableBytes) + " available, enough for " + nodes + " nodes";
+    String within = limit.map(container -> " below the " + container.describe()).orElse("");
+    String found = mib(availableBytes) + " available" + within + ", enough for " + nodes + " nodes";
+    String remedy = limit.isPresent() ? "raise the limit" : "close something";
     if (nodes < 3) {
-      return problem("memory", found, "close something: three nodes want " + mib(3 * NODE_BYTES));
+      return problem("memory", found, remedy + ": three nodes want " + mib(3 * NODE_BYTES));
     }
     return nodes < 5
-        ? warn("memory", found, "stay with three nodes, the default, or close something")
+        ? warn("memory", found, "stay with three nodes, the default, or " + remedy)
         : ok("memory", found);
   }
 

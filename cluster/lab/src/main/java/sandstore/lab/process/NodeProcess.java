@@ -18,8 +18,9 @@ import sandstore.wire.transport.DaemonThreads;
 public final class NodeProcess {
   private static final Pattern LISTENING = Pattern.compile("LISTENING ([0-9]{1,5}) ([0-9]{1,18})");
   private static final String REFUSED = "REFUSED ";
-  private static final Pattern JVM_NOTICE = Pattern.compile("Picked up |OpenJDK |WARNING: |SLF4J");
+  private static final Pattern JVM_NOTICE = Pattern.compile("(NOTE: )?Picked up |OpenJDK |WARNING: |SLF4J|Error occurred during init");
   private static final int SIGNALLED = 128;
+  private static final int SIGKILL = 9;
 
   /**
    * The port that a node reported.
@@ -202,7 +203,18 @@ public final class NodeProcess {
     }
     String how =
         status > SIGNALLED ? "ended by signal " + (status - SIGNALLED) : "exit status " + status;
-    return errorMessage().map(message -> how + ": " + message).orElse(how);
+    return errorMessage()
+        .or(() -> status == SIGNALLED + SIGKILL ? memoryLimit() : Optional.empty())
+        .map(message -> how + ": " + message)
+        .orElse(how);
+  }
+
+  /** The kernel sends SIGKILL when a container has used up its memory. */
+  private static Optional<String> memoryLimit() {
+    return MachineMemory.read()
+        .limit()
+        .filter(limit -> limit.kills() > 0)
+        .map(limit -> "the kernel has killed processes at the " + limit.describe());
   }
 
   /** Why it refused to start, or the first line on its standard error that is no JVM notice. */

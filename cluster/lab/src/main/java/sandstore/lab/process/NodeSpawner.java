@@ -41,6 +41,7 @@ public record NodeSpawner(
     builder.redirectError(errors.toFile());
     useEnglishMessages(builder.environment());
     useHugePages(builder.environment());
+    JavaOptions.removeIgnored(builder.environment());
     Process process = builder.start();
     try {
       watchdog.add(process.pid());

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.doctor.CheckFinding.Level;
@@ -24,9 +25,9 @@ class HealthCheckTest {
 
   @Test
   void memoryIsCountedInNodes() {
-    assertThat(ResourceChecks.memory(300 * MIB).level()).isEqualTo(Level.PROBLEM);
-    assertThat(ResourceChecks.memory(500 * MIB).level()).isEqualTo(Level.WARN);
-    assertThat(ResourceChecks.memory(1500 * MIB))
+    assertThat(ResourceChecks.memory(300 * MIB, Optional.empty()).level()).isEqualTo(Level.PROBLEM);
+    assertThat(ResourceChecks.memory(500 * MIB, Optional.empty()).level()).isEqualTo(Level.WARN);
+    assertThat(ResourceChecks.memory(1500 * MIB, Optional.empty()))
         .isEqualTo(CheckFinding.ok("memory", "1,500 MiB available, enough for 10 nodes"));
   }
 

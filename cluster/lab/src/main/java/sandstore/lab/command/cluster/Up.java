@@ -26,6 +26,7 @@ import sandstore.lab.cluster.NodeEndpoints;
 import sandstore.lab.command.observe.Status;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.process.MachineMemory;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -136,7 +137,7 @@ public final class Up implements LabCommand {
         lasting ? CompilerFlags.BOTH : CompilerFlags.DEFAULT,
         (done, total, what) -> {
           if (!noted.getAndSet(true)) { // the lab accepts the cluster before the first call
-            context.note(MemoryCheck.words(spec.nodes()));
+            context.note(MemoryCheck.words(spec.nodes(), MachineMemory.read()));
           }
           context.progress("up", done, total, "nodes", what);
         });

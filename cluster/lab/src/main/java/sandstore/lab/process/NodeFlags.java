@@ -1,4 +1,4 @@
-package sandstore.shell;
+package sandstore.lab.process;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.List;
  * The JVM flags of a node. A laptop runs five nodes beside its other programs, and a user restarts
  * them often. So nodes start fast and use little memory; they are not tuned for long runs.
  */
-final class NodeFlags {
+public final class NodeFlags {
   private static final List<String> ALWAYS =
       List.of(
           // Only the first compiler. The second one makes code twice as fast, but with several
@@ -34,6 +34,8 @@ final class NodeFlags {
           "-XX:MaxDirectMemorySize=64m",
           // Without memory a node must end, so that the other nodes notice.
           "-XX:+ExitOnOutOfMemoryError",
+          // The lab reads the cause of a failed start from standard error.
+          "-XX:+DisplayVMOutputToStderr",
           // No memory-mapped counters in /tmp, which a SIGKILL would leave there.
           "-XX:-UsePerfData",
           // By default, two threads of the JVM wake every second to clean up.
@@ -68,7 +70,7 @@ final class NodeFlags {
    * @param archive archive of loaded classes of a node, made by the build; or empty. The JVM
    *     silently ignores an old one.
    */
-  static List<String> of(int java, String jar, String archive) {
+  public static List<String> of(int java, String jar, String archive) {
     List<String> flags = new ArrayList<>(ALWAYS);
     if (!jar.isEmpty()) {
       flags.add("-Xbootclasspath/a:" + jar);

@@ -1,4 +1,4 @@
-package sandstore.shell;
+package sandstore.lab.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.doctor;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import sandstore.lab.process.JavaOptions;
+
+/** Finds what is unusual about the way in which the lab starts, and says what the lab does then. */
+final class LaunchChecks {
+  private LaunchChecks() {}
+
+  /** Empty without options. It prints no other values, because they can hold passwords. */
+  static Optional<CheckFinding> javaOptions(Map<String, String> environment) {
+    List<String> variables = JavaOptions.variables(environment);
+    if (variables.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> ignored = JavaOptions.ignored(environment);
+    return Optional.of(
+        CheckFinding.warn(
+            "options",
+            "every JVM reads " + String.join(" and ", variables),
+            (ignored.isEmpty() ? "" : "nodes ignore " + String.join(" ", ignored) + "; ")
+                + "if a start fails, try without these variables"));
+  }
+
+  /** Empty if the launcher has not started this lab. */
+  static Optional<CheckFinding> archive(Properties system) {
+    if (system.getProperty("lab.root") == null) {
+      return Optional.empty();
+    }
+    String archive = system.getProperty("lab.nodes", "");
+    if (archive.isEmpty()) {
+      return Optional.of(
+          CheckFinding.warn(
+              "classes",
+              "there is no archive of loaded classes, so a start takes twice as long",
+              "the cause is in " + system.getProperty("lab.build.log", "build.log")));
+    }
+    String madeFor = archive.endsWith(".aot") ? "this Java and this processor" : "this Java";
+    return Optional.of(
+        CheckFinding.ok("classes", Path.of(archive).getFileName() + ", made for " + madeFor));
+  }
+
+  static CheckFinding temporaryFolder(TemporaryFolder folder) {
+    return folder
+        .problem()
+        .map(
+            problem ->
+                CheckFinding.warn(
+                    "temporary",
+                    "no library loads from the temporary folder " + folder.path() + ": " + problem,
+                    "the lab uses tmp in its home instead, which must not be noexec"))
+        .orElse(CheckFinding.ok("temporary", folder.path().toString()));
+  }
+
+  /** Empty if {@code ps -p} works. */
+  static Optional<CheckFinding> processList() throws InterruptedException {
+    if (psSelectsProcesses()) {
+      return Optional.empty();
+    }
+    String found = "there is no ps that takes -p, as with BusyBox";
+    return Optional.of(
+        Files.exists(Path.of("/proc/self/stat"))
+            ? CheckFinding.ok("processes", found + "; the lab reads /proc")
+            : CheckFinding.warn(
+                "processes", found, "install procps, or paused nodes can outlive a killed lab"));
+  }
+
+  private static boolean psSelectsProcesses() throws InterruptedException {
+    try {
+      return new ProcessBuilder("ps", "-p", Long.toString(ProcessHandle.current().pid()))
+              .redirectErrorStream(true)
+              .redirectOutput(Redirect.DISCARD)
+              .start()
+              .waitFor()
+          == 0;
+    } catch (IOException noPs) {
+      return false;
+    }
+  }
+}

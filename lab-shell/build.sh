@@ -1,0 +1,343 @@
+# shellcheck shell=sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# Builds the jar of the lab and its archives of loaded classes. The script `lab` sources this file
+# when one of them is missing or old. LAB_MAVEN_OPTS holds more arguments for Maven.
+#
+# Everything it makes is in lab-shell/target/lab. A lab from the zip has only archives, in archives/
+# there, or below ~/.cache if that cannot be written.
+#   current       the name of the build in use; as old as the start of that build, so that any
+#                 source file which is newer was not in it
+#   builds/NAME/  the one jar of our classes and the libraries, and the archives for each Java
+#   build.log     the output of Maven, and of the run that makes the archives
+#   lock          the process of the launcher that is building
+#   maven         the process of the Maven that was started last
+#   unfinished    there while a build is under way; left behind, it says that one was cut off
+# A build goes into a directory of its own and is then put in use at once, by a rename: no launcher
+# sees half of one, and a lab that runs keeps the jar it was started with.
+#
+# It needs no symbolic link, and only tools that BusyBox has too.
+
+# The script `lab` has set these.
+: "${root:?}" "${home:?}" "${packaged:?}" "${java:?}" "${jdk?}" "${version:?}" "${major:?}" "${options:?}" "${main:?}"
+: "${jar?}" "${archive=}" "${nodes=}"
+log=$home/build.log
+lock=$home/lock
+
+say() { printf '%s\n' "$*" >&2; }
+fail() { clear_progress; give_up "$@"; }
+tick() { sleep 0.2 2>/dev/null || sleep 1; }
+
+# --- progress ----------------------------------------------------------------------------------
+
+if [ -t 2 ] && [ "${TERM:-dumb}" != dumb ]; then in_place=yes; else in_place=no; fi
+shown=
+drawn=no
+
+# On a terminal the line changes where it stands; elsewhere each new one is written.
+progress() {
+  [ "$1" != "$shown" ] || return 0
+  shown=$1
+  if [ $in_place = yes ]; then
+    printf '\r%s\033[K' "$1" >&2
+    drawn=yes
+  else
+    say "$1"
+  fi
+}
+
+clear_progress() {
+  if [ $drawn = yes ]; then printf '\r\033[K' >&2; fi
+  drawn=no
+}
+
+# Sets repository: where Maven keeps what it has downloaded.
+find_repository() {
+  repository=
+  for word in ${LAB_MAVEN_OPTS:-} ${MAVEN_OPTS:-}; do
+    case $word in
+      -Dmaven.repo.local=*) repository=${word#*=} ;;
+    esac
+  done
+  settings=${HOME:-}/.m2/settings.xml
+  if [ -z "$repository" ] && [ -r "$settings" ]; then
+    repository=$(sed -n 's|.*<localRepository>\(.*\)</localRepository>.*|\1|p' "$settings" | head -n 1)
+    case $repository in
+      \$\{user.home\}*) repository=$HOME${repository#*\}} ;;
+    esac
+  fi
+  repository=${repository:-${HOME:-}/.m2/repository}
+}
+
+# Sets have and wanted: how many of the libraries that a first build needs are there.
+count_libraries() {
+  have=0
+  wanted=0
+  for library in $libraries; do
+    wanted=$((wanted + 1))
+    [ ! -f "$repository/$library" ] || have=$((have + 1))
+  done
+}
+
+# Sets step: what Maven is compiling.
+find_step() {
+  step=$(sed -n 's/.*compiler.*:compile (default-compile) @ sandstore-\([a-z]*\).*/compiling \1/p' "$log" | tail -n 1)
+}
+
+show_build_progress() {
+  find_step
+  if [ "$complete" = no ]; then
+    count_libraries
+    quarter=$((have * 4 / wanted))
+    if [ $in_place = yes ]; then
+      [ "$have" -eq "$wanted" ] || progress "$why: $have of $wanted libraries${step:+, $step}"
+    elif [ $quarter != "$quarter_shown" ]; then
+      progress "$why: $have of $wanted libraries"
+      quarter_shown=$quarter
+    fi
+    [ "$have" -eq "$wanted" ] || return 0
+    complete=yes
+  fi
+  progress "$why${step:+: $step}"
+}
+
+# A training run that does not end would hold up the start.
+show_training_progress() {
+  progress "$why: warming up"
+  ticks=$((ticks + 1))
+  [ "$ticks" -lt 300 ] || kill "$child" 2>/dev/null
+}
+
+# --- building ----------------------------------------------------------------------------------
+
+child=
+locked=no
+
+stop_building() {
+  trap '' INT TERM HUP
+  if [ -n "$child" ]; then
+    kill "$child" 2>/dev/null
+    wait "$child" 2>/dev/null
+  fi
+  clear_progress
+  if [ $locked = yes ]; then rm -f "$lock"; fi
+  locked=no
+}
+
+interrupted() {
+  stop_building
+  say "lab: stopped; the next start goes on from here."
+  trap - EXIT
+  exit 130
+}
+
+# Prints the id, the start time and the host of a process; nothing if it has ended. An id alone could
+# belong to another process by now.
+name_process() {
+  kill -0 "$1" 2>/dev/null || [ -d "/proc/$1" ] || ps -p "$1" >/dev/null 2>&1 || return 0
+  if [ -r "/proc/$1/stat" ]; then
+    started=$(sed 's/.*) //' "/proc/$1/stat" | awk '$1 != "Z" { print $20 }')
+    [ -n "$started" ] || return 0
+  else
+    started=$(ps -o lstart= -p "$1" 2>/dev/null | tr -d ' ')
+  fi
+  printf '%s %s %s\n' "$1" "$started" "$(uname -n)"
+}
+
+is_running() { [ -n "$1" ] && [ "$(name_process "${1%% *}")" = "$1" ]; }
+
+# Only one launcher builds at a time. With set -C, only one of them can create the file.
+take_lock() {
+  me=$(name_process $$)
+  ticks=0
+  until (set -C && printf '%s\n' "$me" >"$lock") 2>/dev/null; do
+    ticks=$((ticks + 1))
+    owner=$(cat "$lock" 2>/dev/null)
+    case $owner in
+      '') patience=10 ;; # its owner is about to write its name, or was killed before that
+      *" $(uname -n)") if is_running "$owner"; then patience=$ticks; else patience=0; fi ;;
+      *) patience=900 ;; # on another host, so its end cannot be seen
+    esac
+    if [ "$ticks" -gt "$patience" ]; then
+      mv "$lock" "$lock.left.$$" 2>/dev/null || [ "$ticks" -lt 20 ] || fail "cannot write or replace $lock."
+      rm -f "$lock.left.$$"
+    elif [ -n "$owner" ]; then
+      progress "lab: process ${owner%% *} on ${owner##* } is building; waiting for it."
+    fi
+    tick
+  done
+  locked=yes
+}
+
+# Prints the command lines of all processes; fails if the system does not show them.
+command_lines() {
+  if [ -r /proc/self/cmdline ]; then
+    cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\0' ' '
+  else
+    ps -A -ww -o args= 2>/dev/null
+  fi
+}
+
+# Runs a command in the background, logs its output, and shows progress until it ends.
+run_in_background() {
+  show=$1
+  shift
+  "$@" </dev/null >>"$log" 2>&1 &
+  child=$!
+  while kill -0 "$child" 2>/dev/null; do
+    $show
+    tick
+  done
+  wait "$child"
+  status=$?
+  child=
+  return $status
+}
+
+# Runs in the background, so exec makes Maven the child that an interrupt ends.
+run_maven() {
+  cd "$root" || exit
+  sh -c 'echo $PPID' >"$home/maven.id"
+  name_process "$(cat "$home/maven.id")" >"$home/maven"
+  # Compiling takes seconds: the JVM's slower, better compiler would not pay for itself.
+  export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
+  # shellcheck disable=SC2086 # the words of LAB_MAVEN_OPTS are arguments
+  exec mvn --batch-mode -Dstyle.color=never -Plaunch -Dquick -pl lab-shell/dist -am ${LAB_MAVEN_OPTS:-} package
+}
+
+explain_failure() {
+  clear_progress
+  [ "$1" -gt 128 ] || rm -f "$home/unfinished" # it ended by itself: what it compiled is whole
+  say "lab: the build failed:"
+  if grep -q '^\[ERROR\]' "$log"; then
+    # without what Maven says about itself, and each line once
+    sed -e '/^\[ERROR\]/!d' -e 's/^\[ERROR\] *//' -e 's/ *-> \[Help [0-9]*\]$//' -e '/^$/d' -e '/^\[Help/d' \
+      -e '/full stack trace/d' -e '/full debug logging/d' -e '/For more information/d' -e '/you can resume/d' \
+      -e '/ -rf :/d' "$log" | awk '!seen[$0]++' | cut -c 1-300 | head -n 12 >&2
+  else
+    tail -n 12 "$log" >&2
+  fi
+  if grep -q -e 'Could not transfer' -e 'Could not resolve' -e 'Unknown host' -e 'Cannot access' "$log"; then
+    say "Check the connection to the network, then run lab again: it goes on where it stopped."
+  elif grep -q 'No compiler is provided' "$log"; then
+    say "This Java cannot compile: install a JDK, or set JAVA_HOME to one."
+  else
+    say "Repair what it names and run lab again. The whole log: $log"
+  fi
+  exit 2
+}
+
+# From the jar of lab-shell/dist: the libraries in the order in which Maven put them, ours from the new build.
+write_classpath() {
+  tool=$jdk/bin/jar
+  [ -x "$tool" ] || tool=jar
+  (cd "$new" && "$tool" xf sandstore-dist.jar META-INF/MANIFEST.MF) >>"$log" 2>&1 || return 1
+  # A manifest breaks its lines at 72 bytes and starts what follows with a space.
+  tr -d '\r' <"$new/META-INF/MANIFEST.MF" | awk -v own="$new/" '
+    /^ / { line = line substr($0, 2); next }
+    { keep() ; line = $0 }
+    END { keep(); n = split(jars, jar, " "); path = own "sandstore-dist.jar"
+          for (i = 1; i <= n; i++) {
+            if (jar[i] ~ /^org\/sandstore\//) {
+              name = jar[i]; sub(/.*\//, "", name); sub(/-[0-9].*/, ".jar", name); path = path ":" own name
+            } else path = path ":" repository "/" jar[i]
+          }
+          print path }
+    function keep() {
+      if (line ~ /^Class-Path: /) jars = substr(line, 13)
+      if (line ~ /^Local-Repository: /) repository = substr(line, 19)
+    }' >"$new/classpath" && rm -r "$new/META-INF"
+}
+
+# Makes one jar of all: fifty would be opened at each start, by each process.
+gather() {
+  # shellcheck disable=SC2086 # the options are words
+  "$java" $options -cp "$(cat "$new/classpath")" sandstore.shell.warmup.OneJar "$new/lab.jar" >>"$log" 2>&1
+}
+
+build() {
+  command -v mvn >/dev/null || fail "mvn not found. To build the lab, install Maven 3.8.6 or later."
+  if [ -e "$home/current" ]; then why='rebuilding the lab'; else why='preparing the lab (once)'; fi
+  find_repository
+  libraries=$(sed '/^#/d' "$root/lab-shell/src/main/launcher/libraries")
+  count_libraries
+  if [ "$have" -eq "$wanted" ]; then complete=yes; else complete=no; fi
+  quarter_shown=
+  # A launcher that was killed outright may have left its Maven at work on the same files.
+  while is_running "$(cat "$home/maven" 2>/dev/null)"; do
+    progress "$why: waiting for the Maven of an earlier start"
+    tick
+  done
+  if [ -e "$home/unfinished" ]; then # a compiler that was cut off may have left half a file
+    rm -rf "$root"/*/target/launch "$root"/*/*/target/launch
+  fi
+  : >"$home/unfinished"
+  : >"$log"
+  run_in_background show_build_progress run_maven || explain_failure $?
+
+  name=$(date +%Y%m%d-%H%M%S)-$$
+  new=$home/builds/$name
+  mkdir -p "$new"
+  for part in "$root"/*/target/launch/sandstore-*.jar "$root"/*/*/target/launch/sandstore-*.jar; do
+    cp "$part" "$new/" || fail "cannot write to $new."
+  done
+  write_classpath || fail "the class path could not be read. The whole log: $log"
+  progress "$why: putting it together"
+  gather || fail "the jars could not be put together. The whole log: $log"
+
+  previous=
+  [ ! -r "$home/current" ] || read -r previous <"$home/current"
+  printf '%s\n' "$name" >"$home/current.new"
+  touch -r "$home/unfinished" "$home/current.new"
+  mv "$home/current.new" "$home/current"
+  rm -f "$home/unfinished"
+  find_fresh_build # sets jar; a source that was saved meanwhile goes into the next build
+  # A lab that runs starts its nodes from its own build, and one that starts now uses the last one.
+  running=$(command_lines) || return 0
+  for old in "$home"/builds/*; do
+    case "$running /builds/$name/ /builds/$previous/" in
+      *"/builds/${old##*/}/"*) ;;
+      *) rm -rf "$old" ;;
+    esac
+  done
+}
+
+# --- the archives of loaded classes ------------------------------------------------------------
+
+# An archive holds classes as a JVM has them in memory after loading; starting from it saves half of
+# the time. It fits one version of Java and this very jar. It is made when a training run, in which
+# the lab loads what a shell and what a node load, ends well. Nothing depends on it.
+make_archive() {
+  why=${why:-preparing the lab for Java $version (once)}
+  ticks=0
+  if [ "$major" -ge 25 ]; then dump=-XX:AOTCacheOutput; else dump=-XX:ArchiveClassesAtExit; fi
+  rm -f "$nodes.new"
+  # shellcheck disable=SC2086 # the options are words
+  if run_in_background show_training_progress "$java" $options "$dump=$archive.new" -Dlab.root="$root" -Dlab.jar="$jar" \
+    -Dlab.nodes.make="$nodes.new" -Xbootclasspath/a:"$jar" -cp nothing-else.jar "$main" --train &&
+    [ -f "$archive.new" ]; then
+    mv "$archive.new" "$archive"
+    [ ! -f "$nodes.new" ] || mv "$nodes.new" "$nodes"
+  else
+    say "No archive of loaded classes: the training run did not end well." 2>>"$log"
+    rm -f "$archive.new"
+  fi
+  : >"$archive.tried" # not again for this build, however it went
+}
+
+# --- all together ------------------------------------------------------------------------------
+
+why=
+mkdir -p "$home/builds" 2>/dev/null
+if [ -w "$home/builds" ]; then
+  trap interrupted INT TERM HUP
+  trap stop_building EXIT
+  take_lock
+  find_fresh_build || build # another launcher may have built it meanwhile
+  name_archives
+  [ -e "$archive.tried" ] || make_archive
+  stop_building
+  trap - INT TERM HUP EXIT
+elif [ "$packaged" = no ]; then
+  fail "cannot write to $home, where the lab is built."
+fi
