@@ -12,7 +12,7 @@ import java.util.Map;
  * @param guarantee the guarantee behind each answer
  * @param seconds from the start of the first operation to the end of the last
  * @param failures the number of failed operations, by code
- * @param cpuSeconds processor time, by process
+ * @param cpuSeconds processor time, by process; NaN if the system does not report it
  * @param residentMiB the largest memory sample, by process
  * @param threadSwitches voluntary ones, of all processes; NaN if unknown
  */
@@ -32,6 +32,10 @@ public record BenchmarkResult(
 
   private double cpu() {
     return cpuSeconds.values().stream().mapToDouble(Double::doubleValue).sum();
+  }
+
+  private boolean hasCpu() {
+    return !Double.isNaN(cpu());
   }
 
   private long operations() {
@@ -58,7 +62,7 @@ public record BenchmarkResult(
         String.format(Locale.ROOT, "%.3f,%d,%d", seconds, latency.count(), failed()),
         rates("%.1f,%.0f", latency, 1),
         latency.columns("%.3f,%.3f,%.3f,%.3f,%.3f"),
-        String.format(Locale.ROOT, "%.2f", cpu()),
+        hasCpu() ? String.format(Locale.ROOT, "%.2f", cpu()) : "",
         cpuPer(bytes() / 1e9),
         cpuPer(operations() / 1e3),
         "\"" + guarantee + "\"");
@@ -70,9 +74,9 @@ public record BenchmarkResult(
         Locale.ROOT, format, latency.count() / seconds, latency.bytes() / seconds / unitBytes);
   }
 
-  /** Processor seconds divided by the amount; empty if the amount is 0. */
+  /** Processor seconds divided by the amount; empty if the amount is 0, or the time is unknown. */
   private String cpuPer(double amount) {
-    return amount == 0 ? "" : String.format(Locale.ROOT, "%.3f", cpu() / amount);
+    return amount == 0 || !hasCpu() ? "" : String.format(Locale.ROOT, "%.3f", cpu() / amount);
   }
 
   /** The result for {@code --json}. */
@@ -88,17 +92,17 @@ public record BenchmarkResult(
     latencies.forEach((kind, latency) -> kinds.add(fields(kind, latency)));
     fields.put("operations", kinds);
     fields.put("failures", failures);
-    fields.put("cpuSeconds", cpuSeconds);
-    if (bytes() > 0) {
+    fields.put("cpuSeconds", known(cpuSeconds));
+    if (hasCpu() && bytes() > 0) {
       fields.put("cpuSecondsPerGB", cpu() / (bytes() / 1e9));
     }
-    if (operations() > 0) {
+    if (hasCpu() && operations() > 0) {
       fields.put("cpuSecondsPer1000", cpu() / (operations() / 1e3));
     }
     if (threadSwitches > 0) {
       fields.put("threadSwitches", threadSwitches);
     }
-    fields.put("residentMiB", residentMiB);
+    fields.put("residentMiB", known(residentMiB));
     return fields;
   }
 
@@ -145,13 +149,24 @@ public record BenchmarkResult(
   private String costs() {
     return "processor: "
         + join(cpuSeconds, "%.2f s")
-        + (operations() == 0 ? "" : "; " + cpuPer(operations() / 1e3) + " s per 1000 operations")
-        + (bytes() == 0 ? "" : ", " + cpuPer(bytes() / 1e9) + " s per GB");
+        + (operations() == 0 || !hasCpu() ? "" : "; " + cpuPer(operations() / 1e3) + " s per 1000 operations")
+        + (bytes() == 0 || !hasCpu() ? "" : ", " + cpuPer(bytes() / 1e9) + " s per GB");
   }
 
   private static String join(Map<String, Double> by, String format) {
     List<String> parts = new ArrayList<>();
-    by.forEach((name, value) -> parts.add(name + " " + String.format(Locale.ROOT, format, value)));
+    Map<String, Double> known = known(by);
+    known.forEach((name, value) -> parts.add(name + " " + String.format(Locale.ROOT, format, value)));
+    if (parts.size() < by.size()) {
+      List<String> unknown = by.keySet().stream().filter(name -> !known.containsKey(name)).toList();
+      parts.add("the system reports none for " + String.join(", ", unknown));
+    }
     return String.join(", ", parts);
+  }
+
+  private static Map<String, Double> known(Map<String, Double> by) {
+    Map<String, Double> known = new LinkedHashMap<>(by);
+    known.values().removeIf(value -> value.isNaN());
+    return known;
   }
 }

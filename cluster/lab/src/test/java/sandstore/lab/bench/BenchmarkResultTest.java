@@ -17,14 +17,26 @@ final class BenchmarkResultTest {
       new BenchmarkLoad(
           BenchmarkLoad.Work.PUTS, 4, 64 << 20, Duration.ofSeconds(10), Duration.ofSeconds(5));
 
+  @Test
+  void aSystemWithoutProcessorTimeIsNamed() {
+    BenchmarkResult result = result(Double.NaN);
+    assertThat(result.describe())
+        .contains("processor: client and lab 2.00 s, the system reports none for node1");
+    assertThat(result.describe() + " " + result.csv() + result.fields()).doesNotContain("NaN");
+  }
+
   private static BenchmarkResult result() {
+    return result(4.0);
+  }
+
+  private static BenchmarkResult result(double nodeSeconds) {
     OperationCounter counter = new OperationCounter(List.of(OperationKind.PUT));
     for (int i = 1; i <= 100; i++) {
       counter.done(OperationKind.PUT, i * 1_000_000L, 10_000_000);
     }
     counter.failed(new DefiniteFailure(Failure.Code.NO_SPACE, "the disk is full"));
     Map<String, Double> cpu = new LinkedHashMap<>();
-    cpu.put("node1", 4.0);
+    cpu.put("node1", nodeSeconds);
     cpu.put("client and lab", 2.0);
     return new BenchmarkResult(
         PUTS,

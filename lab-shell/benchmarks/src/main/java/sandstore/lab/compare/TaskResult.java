@@ -44,7 +44,7 @@ record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
     double scale = task.movesBytes() ? 1e6 : 1;
     return String.format(
         Locale.ROOT,
-        "%-26s %10.1f %10.1f %-6s %6.2f (%.2f .. %.2f) %6.2f | %.2f, %.2f s per %s, %.2f",
+        "%-26s %10.1f %10.1f %-6s %6.2f (%.2f .. %.2f) %6s | %s",
         task.name(),
         median(ours, Trial::rate) / scale,
         median(theirs, Trial::rate) / scale,
@@ -52,7 +52,17 @@ record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
         ratio(),
         ratios.length == 0 ? Double.NaN : ratios[0],
         ratios.length == 0 ? Double.NaN : ratios[ratios.length - 1],
-        task.wanted(),
+        Double.isNaN(task.wanted()) ? "" : String.format(Locale.ROOT, "%.2f", task.wanted()),
+        describeCpu());
+  }
+
+  private String describeCpu() {
+    if (Double.isNaN(cpuRatio())) {
+      return "not reported by this system";
+    }
+    return String.format(
+        Locale.ROOT,
+        "%.2f, %.2f s per %s, %.2f",
         median(ours, Trial::cpu),
         median(theirs, Trial::cpu),
         task.movesBytes() ? "GB" : "1000",
@@ -68,9 +78,11 @@ record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
     fields.put("hdfs", theirs.stream().map(Trial::rate).toList());
     fields.put("ratio", ratio());
     fields.put("wanted", task.wanted());
-    fields.put("oursCpuSeconds", ours.stream().map(Trial::cpu).toList());
-    fields.put("hdfsCpuSeconds", theirs.stream().map(Trial::cpu).toList());
-    fields.put("cpuRatio", cpuRatio());
+    if (!Double.isNaN(cpuRatio())) {
+      fields.put("oursCpuSeconds", ours.stream().map(Trial::cpu).toList());
+      fields.put("hdfsCpuSeconds", theirs.stream().map(Trial::cpu).toList());
+      fields.put("cpuRatio", cpuRatio());
+    }
     return fields;
   }
 }

@@ -9,12 +9,13 @@ import java.util.Map;
 /**
  * One measured quantity.
  *
+ * @param samples NaN stands for a value that the system does not report, and is left out
  * @param unit of all numbers, e.g. {@code s}
  * @param goal what it should not exceed (or, for a rate, not fall below); NaN = none
  */
 public record MeasuredFigure(String name, List<Double> samples, String unit, double goal) {
   public MeasuredFigure {
-    samples = List.copyOf(samples);
+    samples = samples.stream().filter(sample -> !sample.isNaN()).toList();
   }
 
   double median() {
@@ -44,10 +45,12 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
     fields.put("name", name);
     fields.put("unit", unit);
     fields.put("samples", samples.size());
-    fields.put("min", min());
-    fields.put("median", median());
-    fields.put("p99", quantile(0.99));
-    fields.put("max", max());
+    if (!samples.isEmpty()) {
+      fields.put("min", min());
+      fields.put("median", median());
+      fields.put("p99", quantile(0.99));
+      fields.put("max", max());
+    }
     if (!Double.isNaN(goal)) {
       fields.put("goal", goal);
     }
@@ -56,6 +59,9 @@ public record MeasuredFigure(String name, List<Double> samples, String unit, dou
 
   /** {@code up raft, 3 nodes median 1.21 s (1.10 .. 1.40, 5 samples, goal 1.50 s)}. */
   public String describe() {
+    if (samples.isEmpty()) {
+      return String.format(Locale.ROOT, "%-44s not measured: this system does not report it", name);
+    }
     String wanted = Double.isNaN(goal) ? "" : ", goal " + number(goal) + " " + unit;
     String spread =
         "%s .. %s, p99 %s".formatted(number(min()), number(max()), number(quantile(0.99)));
