@@ -10,6 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.RequiredTool;
 
 /** A person at a terminal that can only print, as under a screen reader or in an editor. */
 class DumbTerminalTest {
@@ -21,9 +22,9 @@ class DumbTerminalTest {
   @BeforeEach
   void needsTheProgramScript() throws Exception {
     assumeTrue(System.getProperty("os.name").startsWith("Linux"), "util-linux's script");
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "script makes the terminal");
+    RequiredTool.check(Files.isExecutable(Path.of("/usr/bin/script")), "script is not installed");
     Process env = new ProcessBuilder("env", "--default-signal=INT", "true").start();
-    assumeTrue(env.waitFor() == 0, "env can reset signals");
+    RequiredTool.check(env.waitFor() == 0, "env cannot reset signals");
   }
 
   @Test

@@ -47,12 +47,13 @@ final class KillTheLeaderTest {
     try (TestLab lab = new TestLab(folder)) {
       Path big = lab.bigFile("BIGFILE", bytes);
       lab.ok("up raft --nodes " + nodes);
+      lab.ok("hold WriteChunk client -> all"); // so the put cannot end before the kill
       lab.ok("put BIGFILE /big --timeout 180s &");
-      lab.ok("wait job(1).bytes > " + bytes / 5 + " within 120s");
+      while (lab.run("expect job(1).bytes > " + bytes / 5).status() != 0) {
+        lab.ok("wait held.size() > 0 within 60s; step");
+      }
       lab.ok("wait leader != '' within 30s; kill leader");
-      CommandResult early = lab.run("expect job(1).bytes < " + bytes);
-      assertThat(early.status()).as(early.message()).isIn(0, 1);
-      Assumptions.assumeTrue(early.status() == 0, "the put had sent all its bytes before the kill");
+      lab.ok("expect job(1).bytes < " + bytes + "; heal");
       CommandResult put = lab.run("wait job 1");
       // The file is whole or absent, and the client's outcome agrees with that.
       CommandResult get = lab.run("get /big COPY");

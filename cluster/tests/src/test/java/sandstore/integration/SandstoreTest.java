@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.RequiredTool;
 import sandstore.client.Sandstore;
 import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
@@ -105,7 +106,7 @@ final class SandstoreTest {
   @Test
   void theExampleProjectRunsOnThePackagedClientAlone() throws Exception {
     Path built = Path.of("../client/target/example/target").toAbsolutePath();
-    assumeTrue(Files.isDirectory(built), "only mvn verify builds the example project");
+    RequiredTool.check(Files.isDirectory(built), "mvn verify has not built the example project");
     assertThat(built.resolve("dependency").toFile().list())
         .anyMatch(jar -> jar.startsWith("sandstore-client"))
         .noneMatch(jar -> jar.matches("(jraft|picocli|logback|sandstore-(lab|node)).*"));

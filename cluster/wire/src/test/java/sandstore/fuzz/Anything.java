@@ -3,6 +3,7 @@ package sandstore.fuzz;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -99,6 +100,17 @@ public final class Anything {
       }
     }
     return bad;
+  }
+
+  /** A message of the same type whose bytes were damaged in a way that protobuf still reads. */
+  public Message damaged(Message good) {
+    while (true) {
+      try {
+        return good.getParserForType().parseFrom(damaged(good.toByteArray()));
+      } catch (InvalidProtocolBufferException unreadable) {
+        // try another damage
+      }
+    }
   }
 
   private static byte[] joined(byte[] a, byte[] b) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.RequiredTool;
 
 /**
  * The inspector and the client of the protocol's authors drive the real launcher, and {@code serve
@@ -41,10 +42,7 @@ final class OfficialClientsTest {
     boolean installed =
         run("npm", "install", "--ignore-scripts", "--no-audit", "--prefer-offline") == 0;
     String reason = "npm could not install the MCP clients; see " + CLIENTS.resolve("output");
-    if (!installed) {
-      System.out.println("skipped: " + reason);
-    }
-    Assumptions.assumeTrue(installed, reason);
+    RequiredTool.check(installed, reason);
     ok(LAUNCHER, "--version"); // a client would not wait for a build
   }
 

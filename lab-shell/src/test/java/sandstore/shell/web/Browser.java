@@ -18,6 +18,7 @@ import org.openqa.selenium.interactions.PointerInput;
 import org.openqa.selenium.interactions.PointerInput.Origin;
 import org.openqa.selenium.interactions.Sequence;
 import org.openqa.selenium.logging.LogType;
+import sandstore.RequiredTool;
 
 /** The installed Chromium, without a window. It can resolve no host name. */
 final class Browser implements AutoCloseable {
@@ -27,11 +28,11 @@ final class Browser implements AutoCloseable {
 
   final ChromeDriver driver;
 
-  /** Skips the test if there is no browser. */
+  /** Without a browser, see {@link RequiredTool}. */
   Browser() {
-    Assumptions.assumeTrue(
+    RequiredTool.check(
         BINARY.canExecute() && DRIVER.canExecute(),
-        "skipped: the packages chromium and chromium-driver are not installed");
+        "the packages chromium and chromium-driver are not installed");
     ChromeOptions options = new ChromeOptions();
     options.setBinary(BINARY).setAcceptInsecureCerts(true);
     options.addArguments(

@@ -57,4 +57,25 @@ final class FuzzedRecordingTest {
     assertThat(tally.total()).isEqualTo(RECORDINGS);
     assertThat(tally.refused()).isGreaterThan(RECORDINGS / 2);
   }
+
+  /** The checksums are right, so each event reaches the fold. */
+  @Test
+  void aRecordingOfAnyEventsIsPlayedToItsEnd() throws Exception {
+    Tally tally = new Tally("events", Set.of());
+    Path file = folder.resolve("any.rec");
+    for (long seed = 0; seed < RECORDINGS / 5; seed++) {
+      Anything anything = new Anything(seed);
+      try (RecordingWriter writer = new RecordingWriter(file, ClusterView.EMPTY, 0, 0)) {
+        for (int order = 1; order <= 40; order++) {
+          var event = ((Event) anything.message(Event.getDefaultInstance())).toBuilder();
+          if (anything.below(4) > 0) {
+            event.setNode(List.of("lab", "node1", "node2").get(anything.below(3)));
+          }
+          writer.add(new LabEvent(order, order * 1_000_000L, event.build()));
+        }
+      }
+      tally.tried(seed, "40 events", () -> assertThat(Recording.read(file).viewAt(40).order()).isEqualTo(40));
+    }
+    assertThat(tally.total()).isEqualTo(RECORDINGS / 5);
+  }
 }

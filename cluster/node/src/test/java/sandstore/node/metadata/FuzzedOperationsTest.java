@@ -7,18 +7,24 @@ import com.google.protobuf.Message;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import sandstore.fuzz.Anything;
 import sandstore.fuzz.Tally;
+import sandstore.proto.ChunkRef;
+import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
 import sandstore.proto.PackedChunks;
+import sandstore.proto.SnapshotHeader;
+import sandstore.proto.SnapshotRecord;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.chunk.Redundancy;
 
 /** Names, operations, snapshots and manifests from an untrusted source. */
 final class FuzzedOperationsTest {
@@ -132,22 +138,86 @@ final class FuzzedOperationsTest {
     assertThat(tally.refused()).isGreaterThan(SNAPSHOTS / 2);
   }
 
+  /** The records are wrong, but the checksum is right. So only the reader can refuse them. */
+  @Test
+  void aSnapshotWithTheRightChecksumIsReadOrRefused() throws IOException {
+    Namespace good = Chunks.file(List.of(List.of(NodeId.of(1)), List.of(NodeId.of(2))));
+    Tally tally = new Tally("records", Set.of(DamagedSnapshotException.class));
+    for (long seed = 0; seed < SNAPSHOTS; seed++) {
+      byte[] bad = withOneWrongRecord(good, new Anything(seed));
+      tally.tried(
+          seed,
+          bad.length + " bytes",
+          () -> {
+            try {
+              Namespace read = NamespaceCodec.read(new ByteArrayInputStream(bad));
+              assertThat(read.recomputeHash()).isEqualTo(good.stateHash());
+            } catch (DamagedSnapshotException e) {
+              assertThat(e).hasMessageNotContaining("checksum");
+              throw e;
+            }
+          });
+    }
+    assertThat(tally.refused()).isBetween(tally.total() / 2, SNAPSHOTS - 5);
+  }
+
+  private static byte[] withOneWrongRecord(Namespace good, Anything anything) throws IOException {
+    ByteArrayOutputStream written = new ByteArrayOutputStream();
+    NamespaceCodec.write(good, written);
+    var in = new MessageFrames.Reader(new ByteArrayInputStream(written.toByteArray()));
+    List<Message> records = new ArrayList<>(List.of(SnapshotHeader.parseFrom(in.read())));
+    for (byte[] bytes = in.read(); bytes != null; bytes = in.read()) {
+      records.add(SnapshotRecord.parseFrom(bytes));
+    }
+    int at = anything.below(records.size());
+    if (anything.below(2) == 0) {
+      records.add(at + 1, anything.message(SnapshotRecord.getDefaultInstance()));
+    } else {
+      records.set(at, anything.damaged(records.get(at)));
+    }
+    ByteArrayOutputStream bad = new ByteArrayOutputStream();
+    var out = new MessageFrames.Writer(bad);
+    for (Message record : records) {
+      if (record.getSerializedSize() > 0) {
+        out.write(record);
+      }
+    }
+    out.end();
+    return bad.toByteArray();
+  }
+
+  /** A manifest that is accepted lists each byte of its file once, and can be packed again. */
   @Test
   void aManifestIsReadOrRefused() {
+    PackedChunkList.Packer packer = new PackedChunkList.Packer(3);
+    for (int chunk = 0; chunk < 3; chunk++) {
+      packer.add(7, chunk / 2, 1000 + chunk, Redundancy.of(0, 0), List.of(1 + chunk, 4));
+    }
+    Manifest good =
+        Manifest.newBuilder()
+            .setInfo(FileInfo.newBuilder().setChunkSize(100).setLength(250))
+            .setPacked(packer.build())
+            .build();
     Tally tally =
         new Tally("manifests", Set.of(DefiniteFailure.class, IllegalArgumentException.class));
     for (long seed = 0; seed < MANIFESTS; seed++) {
       Anything anything = new Anything(seed);
-      Manifest manifest = (Manifest) anything.message(Manifest.getDefaultInstance());
-      PackedChunks packed = manifest.getPacked();
-      tally.tried(
-          seed,
-          manifest.toString(),
-          () ->
-              new PackedChunkList(
-                      packed, manifest.getInfo().getChunkSize(), manifest.getInfo().getLength())
-                  .forEach(chunk -> {}));
+      Manifest bad = (Manifest) (seed % 4 == 0 ? anything.message(good) : anything.damaged(good));
+      tally.tried(seed, bad.toString(), () -> readManifest(bad));
     }
-    assertThat(tally.total()).isEqualTo(MANIFESTS);
+    assertThat(tally.refused()).isBetween(tally.total() / 10, MANIFESTS * 9 / 10);
+  }
+
+  private static void readManifest(Manifest manifest) {
+    int chunkSize = manifest.getInfo().getChunkSize();
+    long length = manifest.getInfo().getLength();
+    List<ChunkRef> chunks =
+        List.copyOf(new PackedChunkList(manifest.getPacked(), chunkSize, length));
+    List<Long> lengths =
+        chunks.stream().map(c -> c.getPlain() == 0 ? c.getLength() : (long) c.getPlain()).toList();
+    assertThat(lengths).allMatch(bytes -> bytes > 0 && bytes <= chunkSize);
+    assertThat(lengths.stream().mapToLong(Long::longValue).sum()).isEqualTo(length);
+    assertThat(List.copyOf(new PackedChunkList(PackedChunkList.pack(chunks), chunkSize, length)))
+        .isEqualTo(chunks);
   }
 }

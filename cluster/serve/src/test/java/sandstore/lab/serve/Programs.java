@@ -8,16 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
+import sandstore.RequiredTool;
 
 /** Runs installed programs with no settings of the user. */
 record Programs(Path folder) {
-  /** Skips the test unless this shell command succeeds. */
+  /** The test needs this shell command to succeed; see {@link RequiredTool}. */
   void assumeInstalled(String name, String probe) throws IOException, InterruptedException {
-    boolean installed = start(probe).waitFor() == 0;
-    if (!installed) {
-      System.out.println("skipped: " + name + " is not installed");
-    }
-    Assumptions.assumeTrue(installed, name + " is not installed");
+    RequiredTool.check(start(probe).waitFor() == 0, name + " is not installed");
   }
 
   Process start(String script) throws IOException {
