@@ -64,6 +64,8 @@ final class SnapshotReader {
       return check(header, build(header));
     } catch (InvalidProtocolBufferException | DefiniteFailure e) {
       throw new DamagedSnapshotException("a record cannot be read: " + e.getMessage(), e);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new DamagedSnapshotException("a record has a value that no node writes", e);
     }
   }
 

@@ -40,7 +40,7 @@ final class NodeDraft {
   List<NodeId> voters = List.of();
   List<NodeId> learners = List.of();
   SortedMap<NodeId, NodeView.Replicator> replicators = Collections.emptySortedMap();
-  SortedMap<NodeId, Health> health = Collections.emptySortedMap();
+  SortedMap<NodeId, Health> health = new TreeMap<>();
   long files;
   long chunks;
   long chunkBytes;
