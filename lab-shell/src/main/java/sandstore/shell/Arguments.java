@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
       "",
       "At the prompt, `help` lists the commands.",
       "Exit status: 0 success, 1 failure, 2 a mistake in the command or its options,",
-      "3 unknown outcome: the change may have happened."
+      "3 unknown outcome: the change may have happened; 70 a bug of the lab."
     })
 final class Arguments {
   @Option(

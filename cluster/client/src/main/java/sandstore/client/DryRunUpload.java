@@ -13,7 +13,7 @@ import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * Sends chunks that the nodes discard. This opens the connections of the chains, and lets each JVM
- * load and compile the code of a write.
+ * load and compile the code of a write. It leaves out the commit, which would add a log entry.
  */
 record DryRunUpload(ClientResources client, CallContext call) {
   private static final String UPLOAD = "0000000000000000";

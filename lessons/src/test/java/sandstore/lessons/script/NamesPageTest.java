@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import sandstore.lab.condition.ConditionNames;
 
 /**
- * The table of names on the authors' page is the one that conditions are compiled with. When it is
- * not, the right one is in {@code target/names.md}.
+ * The table of names on the page of conditions is the one that conditions are compiled with. When
+ * it is not, the right one is in {@code target/names.md}.
  */
 class NamesPageTest {
-  private static final Path PAGE = Path.of("src/main/resources/lessons/README.md");
+  private static final Path PAGE = Path.of("../lab-shell/docs/conditions.md");
 
   private static String table() {
     StringBuilder text = new StringBuilder("| name | type | meaning |\n|---|---|---|\n");

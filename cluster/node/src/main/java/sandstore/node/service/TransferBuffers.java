@@ -21,6 +21,10 @@ final class TransferBuffers {
   private static final int LARGE = 4;
 
   private static final int LARGE_BYTES = 4 * ChunkSender.DATA_CONNECTION_FRAME_BYTES;
+
+  /**
+   * Large direct writes are 1.3 times as fast as small ones from huge pages, but slower without.
+   */
   private static final int HUGE_PAGE_BYTES = 2 << 20;
 
   private final Deque<ByteBuffer> idle = new ArrayDeque<>();

@@ -35,14 +35,19 @@ class ManualTest {
   @Test
   void thePageOfCommandsSaysWhatHelpSays() throws IOException {
     Map<String, List<String>> groups = new TreeMap<>();
+    Map<String, List<String>> index = new TreeMap<>();
     try (Lab lab =
         new LocalLab(new LabSettings(folder, Path.of("/no/java"), "", List.of(), folder))) {
       for (String name : lab.commands()) {
         String heading = lab.spec(name).orElseThrow().usageMessage().headerHeading();
         groups.computeIfAbsent(heading.strip(), g -> new ArrayList<>()).add(help(lab, name));
+        String link = "[" + name + "](#" + name + ")";
+        index.computeIfAbsent(heading.strip(), g -> new ArrayList<>()).add(link);
       }
     }
-    StringBuilder page = new StringBuilder();
+    StringBuilder page = new StringBuilder("\n| group | commands |\n|---|---|\n");
+    index.forEach(
+        (group, links) -> page.append("| " + group + " | " + String.join(", ", links) + " |\n"));
     groups.forEach(
         (group, commands) -> {
           page.append("\n## ").append(group).append('\n');
