@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.sandstore</groupId>
     <artifactId>sandstore-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -114,7 +114,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Lists the libraries. A licence without a text in the zip fails the build. -->
+            <!-- Lists the libraries. One without a licence fails the build. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
             <executions>
@@ -185,11 +185,16 @@
                       <fileset dir="${dist}/texts/META-INF/licenses"
                                includes="apache_v2/*,bsd_2/*,bsd_3/*,epl_only_v2/*,gpl_v3/*,lgpl_v2_1/*,lgpl_v3/*,mit/*"/>
                       <regexpmapper from="^([^/]*)/license" to="\1.txt"/>
+                      <filterchain>
+                        <replaceregex pattern="^Copyright .*copyright.holder.$" replace="Copyright (c) the holder that ../README.md names"/>
+                        <replaceregex pattern="..organizationName." replace="copyright holder"/>
+                      </filterchain>
                     </copy>
                     <delete file="${zip}"/>
                     <zip destfile="${zip}">
                       <zipfileset dir="${root}/lab-shell" includes="lab" prefix="${top}" filemode="755"/>
                       <zipfileset dir="${root}" includes="lab-shell/lab" prefix="${top}" filemode="755"/>
+                      <zipfileset dir="${project.basedir}/src/main" includes="licenses/README.md" prefix="${top}"/>
                       <zipfileset dir="${dist}" includes="lab.jar,licenses/**" prefix="${top}"/>
                       <!-- The manual links to the source, so the zip has both. -->
                       <zipfileset dir="${root}" prefix="${top}"

@@ -1,0 +1,61 @@
+# Tests each change. A tag such as v1.0.0 also gets a release with the zip.
+name: build
+
+on:
+  push:
+    branches: [main]
+    tags: ['v*']
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  fast-tests:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn --batch-mode test
+
+  all-checks:
+    runs-on: ubuntu-latest
+    # .ci/run installs Debian's packages. The init process collects the nodes that tests kill.
+    container:
+      image: node:22-bookworm
+      options: --init
+    timeout-minutes: 90
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run
+      - uses: actions/upload-artifact@v4
+        with:
+          name: zip
+          path: lab-shell/target/sandstore-lab-*.zip
+
+  release:
+    if: startsWith(github.ref, 'refs/tags/v')
+    needs: [fast-tests, all-checks]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: zip
+      # This fails if the tag is not the version of the build.
+      - run: gh release create "$GITHUB_REF_NAME" "sandstore-lab-${GITHUB_REF_NAME#v}.zip" --generate-notes
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
