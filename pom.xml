@@ -7,7 +7,7 @@
 
   <groupId>org.sandstore</groupId>
   <artifactId>sandstore-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
 
   <name>Sandstore Lab</name>
@@ -90,9 +90,15 @@
     <test.compilers>-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=320000</test.compilers>
     <!-- Test classes at once, each in a JVM of its own. -->
     <test.forks>1</test.forks>
-    <!-- What takes too long for every build, by JUnit's tags: see the profile `prove`. -->
+    <!-- By JUnit's tags. The profiles of these names run the others. -->
     <test.groups/>
-    <test.excluded.groups>prove,faces</test.excluded.groups>
+    <test.excluded.groups>slow,prove,faces</test.excluded.groups>
+    <!-- The folder with logback-test.xml. -->
+    <test.log.settings>${maven.multiModuleProjectDirectory}/cluster/src/test/resources</test.log.settings>
+    <!-- A test that hangs must end. -->
+    <test.timeout>10m</test.timeout>
+    <!-- Ends the JVM of a test that ignores its timeout. -->
+    <surefire.timeout>1800</surefire.timeout>
   </properties>
 
   <dependencyManagement>
@@ -487,16 +493,6 @@
   </dependencyManagement>
 
   <build>
-    <testResources>
-      <testResource>
-        <directory>src/test/resources</directory>
-      </testResource>
-      <!-- how JUnit and the log behave in tests, the same in every module -->
-      <testResource>
-        <directory>${maven.multiModuleProjectDirectory}/cluster/src/test/resources</directory>
-      </testResource>
-    </testResources>
-
     <pluginManagement>
       <plugins>
         <plugin>
@@ -634,6 +630,15 @@
           <excludedGroups>${test.excluded.groups}</excludedGroups>
           <forkCount>${test.forks}</forkCount>
           <argLine>-XX:+UseSerialGC ${test.compilers} -Xmx512m -Dcom.google.protobuf.use_unsafe_pre22_gencode ${test.jvm.flags}</argLine>
+          <additionalClasspathElements>
+            <additionalClasspathElement>${test.log.settings}</additionalClasspathElement>
+          </additionalClasspathElements>
+          <systemPropertyVariables>
+            <!-- What a red test leaves behind says why it was red. -->
+            <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
+          </systemPropertyVariables>
           <!-- A failure is shown whole, where it happened. -->
           <trimStackTrace>false</trimStackTrace>
         </configuration>
@@ -663,22 +668,19 @@
   </build>
 
   <profiles>
-    <!-- Error Prone and NullAway see every compilation. `-Dquick` leaves them out: for the launcher
-         and for a quick build. -->
+    <!-- Compiles with Error Prone and NullAway, in directories of its own; .ci/lint runs it. -->
     <profile>
-      <id>checked</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
+      <id>lint</id>
       <build>
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs>
                 <arg>-Xlint:all,-processing,-serial</arg>
+                <arg>-Xmaxwarns</arg>
+                <arg>10000</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDstringConcat=inline</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
@@ -709,6 +711,8 @@
                 <configuration>
                   <compilerArgs combine.self="override">
                     <arg>-Xlint:all,-processing,-serial</arg>
+                    <arg>-Xmaxwarns</arg>
+                    <arg>10000</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
@@ -778,12 +782,37 @@
       </build>
     </profile>
 
+    <!-- A test that -Dtest names runs, also if it is slow. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded.groups>prove,faces</test.excluded.groups>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
+
+    <!-- Only the tests that take seconds each, most on real processes: mvn -Pslow test -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <test.groups>slow</test.groups>
+        <test.excluded.groups>prove,faces</test.excluded.groups>
+      </properties>
+    </profile>
+
     <!-- Only the long tests; an hour: mvn -Pprove verify -->
     <profile>
       <id>prove</id>
       <properties>
         <test.groups>prove</test.groups>
         <test.excluded.groups/>
+        <test.timeout>2h</test.timeout>
+        <surefire.timeout>0</surefire.timeout>
       </properties>
     </profile>
 
@@ -793,6 +822,8 @@
       <properties>
         <test.groups>faces</test.groups>
         <test.excluded.groups/>
+        <test.timeout>2h</test.timeout>
+        <surefire.timeout>0</surefire.timeout>
       </properties>
     </profile>
 

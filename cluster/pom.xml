@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.sandstore</groupId>
     <artifactId>sandstore-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>sandstore-cluster</artifactId>
@@ -59,25 +59,4 @@
       <artifactId>awaitility</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <pluginManagement>
-      <plugins>
-        <plugin>
-          <artifactId>maven-jar-plugin</artifactId>
-          <executions>
-            <execution>
-              <id>test-classes</id>
-              <configuration>
-                <excludes>
-                  <exclude>junit-platform.properties</exclude>
-                  <exclude>logback-test.xml</exclude>
-                </excludes>
-              </configuration>
-            </execution>
-          </executions>
-        </plugin>
-      </plugins>
-    </pluginManagement>
-  </build>
 </project>

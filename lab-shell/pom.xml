@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.sandstore</groupId>
     <artifactId>sandstore-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>sandstore-shell</artifactId>
@@ -17,6 +17,8 @@
   <properties>
     <!-- These tests mostly wait for other processes. -->
     <test.forks>2</test.forks>
+    <!-- Tests here look at what a lab leaves in its folder, so their log is no file. -->
+    <test.log.settings>${project.build.testOutputDirectory}</test.log.settings>
   </properties>
 
   <dependencies>
@@ -103,18 +105,6 @@
         </includes>
       </resource>
     </resources>
-    <testResources>
-      <testResource>
-        <directory>src/test/resources</directory>
-      </testResource>
-      <testResource>
-        <!-- Tests here look at what a lab leaves in its folder, so their log is no file. -->
-        <directory>../cluster/src/test/resources</directory>
-        <excludes>
-          <exclude>logback-test.xml</exclude>
-        </excludes>
-      </testResource>
-    </testResources>
     <plugins>
       <!-- the benchmarks use the browser of these tests -->
       <plugin>
@@ -125,11 +115,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <includes>
-                <include>**/*.class</include>
-              </includes>
-            </configuration>
           </execution>
         </executions>
       </plugin>

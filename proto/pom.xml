@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.sandstore</groupId>
     <artifactId>sandstore-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
 
   <artifactId>sandstore-proto</artifactId>

@@ -25,7 +25,10 @@ record AttachMode(ProgramCall call, Path home) {
       if (arguments().once || arguments().plain || !Streams.terminal()) {
         String line =
             "watch --once '" + view.replace("'", "") + "' --size '" + arguments().size + "'";
-        return new CommandInput(call, lab).script(() -> {}).run(line + (arguments().ascii ? " --ascii" : "")).status();
+        return new CommandInput(call, lab)
+            .script(() -> {})
+            .run(line + (arguments().ascii ? " --ascii" : ""))
+            .status();
       }
       new PromptLaunch(lab, home, call.workingFolder(), arguments()).watch(view);
       lab.endReason().ifPresent(call.err()::println);

@@ -21,8 +21,7 @@ record CommandInput(ProgramCall call, LabSession lab) {
    * @param beforePrompt runs right before the first prompt
    * @param afterCommand runs after each command of a script
    */
-  int run(
-      Path home, Optional<Path> file, Runnable beforePrompt, Runnable afterCommand)
+  int run(Path home, Optional<Path> file, Runnable beforePrompt, Runnable afterCommand)
       throws StartException, IOException, InterruptedException {
     if (arguments().commands != null) {
       return script(afterCommand).run(arguments().commands).status();

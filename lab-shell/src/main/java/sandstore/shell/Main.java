@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
-import sandstore.lab.Lab;
 import sandstore.lab.command.cluster.Doctor;
 import sandstore.lab.command.history.Check;
 import sandstore.lab.reply.CommandResult;
@@ -21,9 +20,9 @@ import sandstore.shell.reply.ReplyPrinter;
 import sandstore.wire.error.ErrorText;
 
 /**
- * The program {@code lab}. It reads the options, chooses a mode, and turns errors into a line and a status. Its exit status is 0 for
- * success, 1 for a failure or an unmet expectation, 2 for a mistake of the user, 3 for an unknown
- * outcome, 70 for a bug of the lab.
+ * The program {@code lab}. It reads the options, chooses a mode, and turns errors into a line and a
+ * status. Its exit status is 0 for success, 1 for a failure or an unmet expectation, 2 for a
+ * mistake of the user, 3 for an unknown outcome, 70 for a bug of the lab.
  */
 public final class Main {
   static final int FAILURE = 1;
@@ -50,7 +49,10 @@ public final class Main {
       DecodedText.require(args);
       Optional<Check> check = LaunchVerbs.check(args, arguments);
       if (check.isPresent()) {
-        return check.get().examine(call.workingFolder()::resolve, arguments.json, call.printer(false)).status();
+        return check
+            .get()
+            .examine(call.workingFolder()::resolve, arguments.json, call.printer(false))
+            .status();
       }
       if (args.length > 0) { // without arguments, the prompt starts faster without a parser
         new CommandLine(arguments).parseArgs(LaunchVerbs.forProgram(args));

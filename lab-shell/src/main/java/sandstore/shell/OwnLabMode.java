@@ -19,7 +19,8 @@ record OwnLabMode(ProgramCall call, Path home) {
 
   int run() throws StartException, IOException, InterruptedException {
     if (arguments().attachedFile != null) {
-      throw new StartException("one script at a time, not " + arguments().attachedFile + " as well");
+      throw new StartException(
+          "one script at a time, not " + arguments().attachedFile + " as well");
     }
     Optional<Path> file = CommandInput.scriptFile(call, arguments().file);
     HomeFolder.open(home);
@@ -32,9 +33,11 @@ record OwnLabMode(ProgramCall call, Path home) {
       Thread hook = new Thread(lab::close, "take the cluster down");
       Runtime.getRuntime().addShutdownHook(hook);
       AttachService attach = new AttachService(lab);
-      try (IdleShutdown idle =
-          new IdleShutdown(lab, idleLimit(System.getenv("SANDSTORE_LAB_IDLE")))) {
+      IdleShutdown idle = new IdleShutdown(lab, idleLimit(System.getenv("SANDSTORE_LAB_IDLE")));
+      try {
         return new CommandInput(call, lab).run(home, file, attach::prompt, attach::commandEnded);
+      } finally {
+        idle.close();
       }
     }
   }

@@ -14,9 +14,14 @@ record ReplayMode(ProgramCall call, Path home) {
     }
     String view = arguments().view == null ? "" : arguments().view;
     ReplayCommand replay =
-        new ReplayCommand(call.workingFolder().resolve(arguments().attachedFile), view, arguments().at);
+        new ReplayCommand(
+            call.workingFolder().resolve(arguments().attachedFile), view, arguments().at);
     if (arguments().export != null) {
-      replay.export(call.out(), call.workingFolder().resolve(arguments().export), arguments().size, arguments().theme);
+      replay.export(
+          call.out(),
+          call.workingFolder().resolve(arguments().export),
+          arguments().size,
+          arguments().theme);
     } else if (arguments().why != null) {
       replay.why(call.out(), arguments().why);
     } else if (arguments().plain) {

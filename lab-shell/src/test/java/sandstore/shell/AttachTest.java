@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.wire.Token;
 
 /** Two terminals on one cluster, with real processes: a lab, an attached lab, nodes. */
+@Tag("slow")
 class AttachTest {
   private static final Pattern LEADER = Pattern.compile("\"leader\":\"(node\\d)\"");
 

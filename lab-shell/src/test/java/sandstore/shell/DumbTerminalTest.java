@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.RequiredTool;
 
 /** A person at a terminal that can only print, as under a screen reader or in an editor. */
+@Tag("slow")
 class DumbTerminalTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
   private static final String CTRL_C = "\003";

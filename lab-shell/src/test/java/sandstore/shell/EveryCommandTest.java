@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.ArgSpec;
@@ -34,6 +35,7 @@ import sandstore.lab.reply.Reply;
  * names no Java class, and is never a mistake of the lab itself. And what the commands for files do
  * with files of all kinds.
  */
+@Tag("slow")
 class EveryCommandTest {
   private static final Pattern CLASS_NAME =
       Pattern.compile("\\b(?:java|javax|sandstore|io|com|picocli)\\.[a-z]\\w*\\.|\\w+Exception\\b");

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import sandstore.lab.syntax.CommandLineParser;
  * Each mistake of a user gets one line and at most a hint, and changes nothing. The lab is a
  * process of its own here; what it says is a golden text.
  */
+@Tag("slow")
 class MistakesTest {
   /** Each is stored and listed as it was typed, in quotes. */
   private static final List<String> ODD_NAMES =

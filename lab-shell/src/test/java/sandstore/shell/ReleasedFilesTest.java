@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The recording, the histories and the exit statuses of the released version 1930f01 still hold.
  */
+@Tag("slow")
 class ReleasedFilesTest {
   private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
 

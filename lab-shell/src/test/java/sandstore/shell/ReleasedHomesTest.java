@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the released versions wrote can be opened, and what programs read of its answers is there.
  * The files in {@code released/} were written by those versions and are never edited.
  */
+@Tag("slow")
 class ReleasedHomesTest {
   /** Of each type in conditions. */
   private static final Map<String, String> VALUES =

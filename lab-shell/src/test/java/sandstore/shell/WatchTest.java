@@ -18,6 +18,7 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.ScreenTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
@@ -27,6 +28,7 @@ import sandstore.shell.line.Prompt;
 import sandstore.shell.line.TerminalAbilities;
 
 /** From the prompt into a view, a command in there, and back, on a screen of 80x24. */
+@Tag("slow")
 class WatchTest {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
@@ -15,6 +16,7 @@ import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 
 /** A lesson, a progress file and a submission of commit 1930f01. These files are never edited. */
+@Tag("slow")
 class ReleasedLessonsTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.Address;
 import sandstore.proto.Failure;
@@ -19,6 +20,7 @@ import sandstore.wire.UnknownOutcome;
 import sandstore.wire.transport.Keepalive;
 
 /** Connections that stop carrying anything, and are not closed. */
+@Tag("slow")
 class DeadConnectionTest {
   private static final NodeId NODE = NodeId.of(1);
 

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
@@ -22,6 +23,7 @@ import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 
 /** The client against nodes that answer as the test has written down. */
+@Tag("slow")
 class StoreClientTest {
   private static final Call PATIENT = call(20_000);
 

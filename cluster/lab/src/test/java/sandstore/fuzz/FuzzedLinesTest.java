@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
@@ -18,6 +19,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.UsageException;
 
 /** What people type, and files that they have from others. */
+@Tag("slow")
 final class FuzzedLinesTest {
   private static final int LINES = 4000;
   private static final int HISTORIES = 2000;

@@ -7,11 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 
 /** The compiler flags of a node. If two flags conflict, the later one counts. */
+@Tag("slow")
 class CompilerFlagsTest {
   @TempDir Path folder;
 

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.LabEvent;
@@ -21,6 +22,7 @@ import sandstore.wire.NodeId;
  * Damaged metadata: a folder that is older than what its node has promised, or empty, does not come
  * back.
  */
+@Tag("slow")
 final class AmnesiaTest {
   private static final Duration BOUND = Duration.ofSeconds(30);
   private static final NodeId VICTIM = NodeId.of(3);

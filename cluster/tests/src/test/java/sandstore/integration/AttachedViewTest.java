@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.LabSession;
@@ -15,6 +16,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 
 /** An attached terminal has the same view as the lab after each event. */
+@Tag("slow")
 final class AttachedViewTest {
   @TempDir Path folder;
 

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import sandstore.proto.StateRequest;
 import sandstore.wire.Token;
 
 /** A node listens on loopback only. It accepts calls that carry the token and its own name. */
+@Tag("slow")
 final class AuthenticationTest {
   @TempDir Path folder;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
@@ -12,6 +13,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 /** What a user sees of full, slow and failing disks, and of corrupt bytes. */
+@Tag("slow")
 final class BadDiskTest {
   private static final Duration BOUND = Duration.ofSeconds(30);
 

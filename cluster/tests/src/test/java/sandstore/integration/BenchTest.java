@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.view.NodeView;
 
+@Tag("slow")
 final class BenchTest {
   @Test
   void reportsItsOperationsAndLeavesNoFile(@TempDir Path home) throws Exception {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
@@ -19,6 +20,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
 /** Bytes rot, and the cluster stays up; where every copy has rotted it says what is lost. */
+@Tag("slow")
 final class BitRotTest {
   private static final Duration BOUND = Duration.ofSeconds(30);
 

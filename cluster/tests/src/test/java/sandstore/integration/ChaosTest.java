@@ -21,6 +21,7 @@ import sandstore.wire.settings.TopologyKind;
  * Runs workloads under seeded faults, and checks all invariants. Raft violates none. Without
  * consensus, the check finds a lost write.
  */
+@Tag("slow")
 final class ChaosTest {
   private static final double SECONDS = 15;
   private static final double RATE = 60;

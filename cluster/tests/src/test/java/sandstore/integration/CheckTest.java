@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 
 /** The same partition, without consensus and with it, and what {@code check} says of each. */
+@Tag("slow")
 final class CheckTest {
   @TempDir Path folder;
 

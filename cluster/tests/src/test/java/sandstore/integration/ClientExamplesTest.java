@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
@@ -35,6 +36,7 @@ import sandstore.wire.Token;
 import sandstore.wire.error.Failures;
 
 /** Each of the examples, and what the namespace promises, against three real nodes. */
+@Tag("slow")
 final class ClientExamplesTest {
   private static final long BYTES = 40L << 20;
 

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
@@ -24,6 +25,7 @@ import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 
 /** A folder of 3+2 on real nodes, which die, lie, leave and join. */
+@Tag("slow")
 final class ErasureCodingTest {
   private static final int CHUNK = 256 << 10;
 

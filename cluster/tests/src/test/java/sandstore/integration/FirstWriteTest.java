@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
 import sandstore.lab.view.NodeView;
 
 /** The work that prepares the first write leaves nothing on the nodes. */
+@Tag("slow")
 final class FirstWriteTest {
   @TempDir Path folder;
 

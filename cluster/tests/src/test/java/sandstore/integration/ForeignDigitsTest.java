@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
@@ -18,6 +19,7 @@ import sandstore.node.InEachLocale;
 import sandstore.node.disk.ForeignDigits;
 
 /** A lab and its node on a machine that writes numbers in Persian digits. */
+@Tag("slow")
 final class ForeignDigitsTest {
   @TempDir Path folder;
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
@@ -14,6 +15,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 /** Disks fill up while something is under way that needs room, and are freed again. */
+@Tag("slow")
 final class FullDiskTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
 

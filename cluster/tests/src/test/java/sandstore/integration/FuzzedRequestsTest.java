@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.fuzz.Anything;
@@ -32,6 +33,7 @@ import sandstore.proto.LabServiceGrpc;
  * A caller with the token sends random requests. The node answers or refuses each, and keeps
  * running.
  */
+@Tag("slow")
 final class FuzzedRequestsTest {
   private static final int EACH = 120;
   private static final int AT_ONCE = 40;

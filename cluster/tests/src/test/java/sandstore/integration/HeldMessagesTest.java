@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
@@ -17,6 +18,7 @@ import sandstore.proto.Event;
 import sandstore.proto.HeldFate;
 
 /** The user holds, delivers and drops the messages of real processes. */
+@Tag("slow")
 class HeldMessagesTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 

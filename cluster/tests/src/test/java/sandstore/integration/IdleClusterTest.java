@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.EventLog;
@@ -27,6 +28,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.events.IdleEvents;
 
 /** Counts what an idle cluster does during 100 of Raft's heartbeats. */
+@Tag("slow")
 final class IdleClusterTest {
   private static final int HEARTBEATS = 100;
   private static final int MAX_MESSAGES = 3 * HEARTBEATS;

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.IdleShutdown;
 import sandstore.lab.reply.Reply;
 
 /** The lab stops a cluster that is not used. */
+@Tag("slow")
 final class IdleShutdownTest {
   @TempDir Path folder;
 

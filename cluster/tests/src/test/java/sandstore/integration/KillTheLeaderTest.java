@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
 
 /** The leader dies during or after the put of a large file. */
+@Tag("slow")
 final class KillTheLeaderTest {
   private static final long BYTES = 300_000_000;
 

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.view.ClusterView;
@@ -22,6 +23,7 @@ import sandstore.wire.NodeId;
  * Kills and restarts each node in turn while a client stores files. The moments are random; a
  * failure prints the seed.
  */
+@Tag("slow")
 final class KillTheNodesTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
 

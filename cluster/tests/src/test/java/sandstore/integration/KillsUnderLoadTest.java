@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * was acknowledged is there once, and what was refused is not. When the killing is over each chunk
  * comes back to its three copies.
  */
+@Tag("slow")
 final class KillsUnderLoadTest {
 
   private static final Duration BOUND = Duration.ofSeconds(60);

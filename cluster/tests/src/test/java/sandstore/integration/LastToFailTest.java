@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
@@ -14,6 +15,7 @@ import sandstore.lab.reply.CommandResult;
  * In {@code replicated}, a node that died before the others does not lead with its old log when it
  * comes back before them: what they acknowledged without it would be lost.
  */
+@Tag("slow")
 final class LastToFailTest {
   @TempDir Path folder;
 

@@ -1,10 +1,12 @@
 package sandstore.integration;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A commit arrives after its chunks were collected as garbage. */
+@Tag("slow")
 final class LateCommitTest {
   @TempDir Path folder;
 

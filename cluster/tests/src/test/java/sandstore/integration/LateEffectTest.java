@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.chaos.ChaosSession;
@@ -16,6 +17,7 @@ import sandstore.lab.chaos.nemesis.StepResult;
  * A nemesis keeps a fault until its effect is observed. A full disk, for example, has no effect
  * while a partition keeps writes from its node.
  */
+@Tag("slow")
 final class LateEffectTest {
   @TempDir Path folder;
 

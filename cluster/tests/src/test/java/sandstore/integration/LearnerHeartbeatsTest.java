@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 
 /** A learner learns the health of other nodes from the leader, and checks it itself without one. */
+@Tag("slow")
 final class LearnerHeartbeatsTest {
   @TempDir Path folder;
 

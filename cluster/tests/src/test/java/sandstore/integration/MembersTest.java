@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
 
 /** Nodes come, go, and come back without what they had, while files are stored. */
+@Tag("slow")
 final class MembersTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.chaos.nemesis.NodeRecovery;
@@ -18,6 +19,7 @@ import sandstore.wire.NodeId;
  * A change of the members stopped halfway. Recovery must add the node to the group; a restart alone
  * would leave it without the log.
  */
+@Tag("slow")
 final class NodeRecoveryTest {
   @TempDir Path folder;
 

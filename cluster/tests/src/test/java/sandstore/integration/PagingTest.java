@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
@@ -20,6 +21,7 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
 
 /** A client lists a folder page by page while the leader changes. */
+@Tag("slow")
 final class PagingTest {
   private static final int FILES = 1200;
   private static final int PAGE = 100;

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.LabEvent;
@@ -23,6 +24,7 @@ import sandstore.wire.NodeId;
 /**
  * Three against two: the majority serves, the minority does not lie, and after the heal all agree.
  */
+@Tag("slow")
 final class PartitionTest {
   @TempDir Path folder;
 

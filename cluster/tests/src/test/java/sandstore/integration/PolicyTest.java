@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
@@ -27,6 +28,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.StoragePolicy;
 
 /** Compression, copies, versions and conversion, through the commands and on real nodes. */
+@Tag("slow")
 final class PolicyTest {
   private static final String TEXT =
       IntStream.range(0, 30_000).mapToObj(i -> "line " + i + "\n").collect(Collectors.joining());

@@ -15,6 +15,7 @@ import sandstore.lab.view.NodeView;
  * Nodes lose power while files are being stored: nothing that was acknowledged is lost. With fsync
  * switched off the same loses some, so that the test is known to be able to fail.
  */
+@Tag("slow")
 final class PowerLossTest {
   @TempDir Path folder;
 

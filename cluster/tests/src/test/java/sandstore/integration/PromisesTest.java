@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.Style;
 
 /** What the screens promise is true on real nodes, and repair brings it back. */
+@Tag("slow")
 final class PromisesTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
   @TempDir Path folder;

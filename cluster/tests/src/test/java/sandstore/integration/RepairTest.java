@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.Style;
@@ -15,6 +16,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 
 /** A node is lost, and comes back. */
+@Tag("slow")
 final class RepairTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.LabEvent;
@@ -26,6 +27,7 @@ import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkSender;
 
 /** Corrupt, missing and orphaned replicas, on one cluster. */
+@Tag("slow")
 final class ReplicaIntegrityTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
   private static final NodeId TWO = NodeId.of(2);

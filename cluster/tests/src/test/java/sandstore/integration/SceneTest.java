@@ -15,6 +15,7 @@ import sandstore.proto.LogResponse;
 import sandstore.wire.NodeId;
 
 /** The figures of the Raft paper on real processes; what a scene says is what the nodes say. */
+@Tag("slow")
 class SceneTest {
   @TempDir Path folder;
 

@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.event.LabEvent;
 
 /** Wrong wall clocks change timestamps and expire sessions, but lose no data. */
+@Tag("slow")
 final class SkewTest {
   private static final long TWO_HOURS_MILLIS = Duration.ofHours(2).toMillis();
 

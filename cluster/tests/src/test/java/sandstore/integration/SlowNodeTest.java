@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
@@ -19,6 +20,7 @@ import sandstore.wire.NodeId;
 /**
  * A node whose heartbeats are as quick as ever, but for which clients wait: all believe it alive.
  */
+@Tag("slow")
 final class SlowNodeTest {
   private static final Duration BOUND = Duration.ofSeconds(60);
 

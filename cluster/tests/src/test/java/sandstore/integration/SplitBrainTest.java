@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
@@ -24,6 +25,7 @@ import sandstore.proto.SetDraining;
 import sandstore.wire.NodeId;
 
 /** The same partition on primary and backups without consensus: an acknowledged write is lost. */
+@Tag("slow")
 final class SplitBrainTest {
   private static final String CHUNKS = "nodes[0].chunks + nodes[1].chunks + nodes[2].chunks";
 

@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.wire.NodeId;
 
 /** A leader that does not run loses its leadership, and the lab names the cause. */
+@Tag("slow")
 final class StalledLeaderTest {
   @TempDir Path folder;
 

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import sandstore.proto.Manifest;
 import sandstore.wire.chunk.ChunkKey;
 
 /** Forged replicas and refused conversions, for the ways to store a file. */
+@Tag("slow")
 final class StorageFormFaultsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Call PATIENT = new Call(Optional.empty(), TIMEOUT, false);

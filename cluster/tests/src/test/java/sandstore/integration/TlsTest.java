@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
@@ -28,6 +29,7 @@ import sandstore.wire.TlsCredentials;
 import sandstore.wire.Token;
 
 /** Nodes that other machines may reach: who is let in, and who is not. */
+@Tag("slow")
 final class TlsTest {
   @TempDir Path folder;
 

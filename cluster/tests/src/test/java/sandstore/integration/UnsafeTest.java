@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.reply.CommandResult;
@@ -17,6 +18,7 @@ import sandstore.wire.NodeId;
  * What each switch of {@code unsafe} does to real nodes, and that without it nothing of the kind
  * happens. (Fsync is {@link PowerLossTest}'s.)
  */
+@Tag("slow")
 final class UnsafeTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 

@@ -1,10 +1,12 @@
 package sandstore.integration;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After each thing that can be done to a cluster, the view tells the truth again. */
+@Tag("slow")
 final class ViewIsTrueTest {
   @TempDir Path folder;
 

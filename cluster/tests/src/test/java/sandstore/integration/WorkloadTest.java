@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.chaos.nemesis.Schedule;
@@ -15,6 +16,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 
 /** Clients and a nemesis, started and ended by hand, and what they leave behind. */
+@Tag("slow")
 final class WorkloadTest {
   @TempDir Path folder;
 

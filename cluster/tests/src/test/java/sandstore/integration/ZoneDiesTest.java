@@ -22,6 +22,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.wire.NodeId;
 
 /** Six nodes in three zones, two copies of each chunk; zone2 dies. */
+@Tag("slow")
 final class ZoneDiesTest {
   private static final int FILES = 300;
   private static final int PEOPLE = 4;

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.Address;
 import sandstore.proto.HeldFate;
@@ -30,6 +31,7 @@ import sandstore.wire.server.GrpcServers;
 import sandstore.wire.transport.HeldTime;
 
 /** Two processes in one, over a real connection: requests and replies that wait. */
+@Tag("slow")
 class HeldCallsTest {
   private static final NodeId NODE = NodeId.of(1);
   private static final HoldRule REQUESTS = HoldRule.newBuilder().setKind("Propose").build();

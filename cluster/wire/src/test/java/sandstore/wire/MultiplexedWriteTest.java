@@ -29,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.Address;
 import sandstore.proto.ChunkServiceGrpc;
@@ -46,6 +47,7 @@ import sandstore.wire.transport.CallDeadline;
 import sandstore.wire.transport.Headers;
 
 /** A chunk with one announcement needs no gRPC stream of its own. */
+@Tag("slow")
 class MultiplexedWriteTest {
   private static final NodeId NODE = NodeId.of(1);
   private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,7 @@ import sandstore.wire.server.GrpcServers;
  */
 @ParameterizedClass(name = "on a data connection: {0}")
 @ValueSource(booleans = {false, true})
+@Tag("slow")
 class MultiplexingTest {
   private static final NodeId NODE = NodeId.of(1);
   private static final String SHARED_STREAM = TrunkServiceGrpc.getCarryMethod().getFullMethodName();

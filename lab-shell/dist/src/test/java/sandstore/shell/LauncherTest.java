@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the launcher says when it cannot start the lab, and that it counts the right libraries. */
+@Tag("slow")
 class LauncherTest {
   /** Where the libraries that only tests use are kept; the launcher's build needs none of them. */
   private static final List<String> ONLY_FOR_TESTS =
@@ -105,7 +107,9 @@ class LauncherTest {
     Files.createDirectories(zip.resolve("archives"));
     for (String owner : List.of("", "1 a-start-long-ago $(uname -n)")) {
       Files.deleteIfExists(zip.resolve("archives/java-17.jsa.tried"));
-      answer(new ProcessBuilder("sh", "-c", "echo " + owner + " >archives/lock").directory(zip.toFile()));
+      answer(
+          new ProcessBuilder("sh", "-c", "echo " + owner + " >archives/lock")
+              .directory(zip.toFile()));
 
       assertThat(launchCopy(zip)).endsWith("started\n");
       assertThat(zip.resolve("archives/java-17.jsa.tried")).exists();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,6 +23,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 
 /** A person at a screen of 80x24, and the real lab behind it, without a cluster. */
+@Tag("slow")
 class PromptTest {
   @TempDir Path home;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code lab mcp} as a process, beside a lab with real nodes. */
+@Tag("slow")
 final class McpProgramTest {
   /** How events and views name a fault that is not hidden, and the names of incidents. */
   private static final Pattern FAULT =

@@ -32,6 +32,7 @@ import sandstore.shell.view.network.ClusterSection;
 import sandstore.wire.NodeId;
 
 /** A real browser uses the page of a real cluster. */
+@Tag("slow")
 final class BrowserTest {
   private static final String MARKUP = "<img src=x onerror=alert(1)>\"&amp;\\n";
   private static final String RIGHT_TO_LEFT = Character.toString(0x202e);

@@ -8,10 +8,12 @@ import static sandstore.shell.web.WebLab.send;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may see the page, and who may act. */
+@Tag("slow")
 final class PageAccessTest {
   @TempDir Path folder;
 

@@ -17,6 +17,7 @@ import java.util.zip.ZipOutputStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
@@ -27,6 +28,7 @@ import sandstore.lab.SidePanel.Piece;
 import sandstore.lessons.Learner;
 
 /** A learner submits work on a real node, and a teacher grades it. */
+@Tag("slow")
 class SubmissionActionsTest {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
@@ -21,6 +22,7 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lessons.Learner;
 
 /** A learner and one node: a lesson that replaces its cluster, and leaves nothing behind. */
+@Tag("slow")
 class LessonSessionOnRealProcessesTest {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine

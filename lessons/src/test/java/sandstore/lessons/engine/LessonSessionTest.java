@@ -14,6 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import sandstore.lessons.Learner;
 import sandstore.lessons.script.LearnersText;
 
 /** A learner at the prompt, in a lesson that needs no cluster. */
+@Tag("slow")
 class LessonSessionTest {
   private static final String LESSON =
       """

@@ -21,6 +21,7 @@ import sandstore.TestNodes;
  * 20} is the same, more often.
  */
 @Execution(ExecutionMode.CONCURRENT) // most of the time of a wrong path it waits
+@Tag("slow")
 class LessonsOnRealProcessesTest {
   private static final int NODES_AT_ONCE = 12;
 

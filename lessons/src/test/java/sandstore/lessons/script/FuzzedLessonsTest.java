@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any file is either read as a lesson or refused with its errors. */
+@Tag("slow")
 final class FuzzedLessonsTest {
   private static final int LESSONS = 1500;
   private static final List<String> PIECES =

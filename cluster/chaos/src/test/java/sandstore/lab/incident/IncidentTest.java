@@ -38,6 +38,7 @@ import sandstore.proto.NodeRule;
  * Each incident on real processes: the fault is hidden, its effects are visible, and the right
  * answer ends it.
  */
+@Tag("slow")
 class IncidentTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryValue;
 import sandstore.lab.history.Operation;
 
 /** All engines give the same verdict. On small histories, a brute-force search agrees. */
+@Tag("slow")
 final class EnginesTest {
   private static final long BYTES = 200L << 20;
 

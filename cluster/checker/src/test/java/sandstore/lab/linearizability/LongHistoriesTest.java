@@ -7,6 +7,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.lab.history.History;
@@ -19,6 +20,7 @@ import sandstore.lab.history.Operation;
  * 100,000 operations of ten clients on one key: the test prints the time and does not assert it.
  * {@code -Dhistories.write=DIR} keeps them, for {@code lab check}.
  */
+@Tag("slow")
 final class LongHistoriesTest {
   private static final int OPERATIONS = 100_000;
   private static final int CLIENTS = 10;

@@ -149,14 +149,17 @@ public record BenchmarkResult(
   private String costs() {
     return "processor: "
         + join(cpuSeconds, "%.2f s")
-        + (operations() == 0 || !hasCpu() ? "" : "; " + cpuPer(operations() / 1e3) + " s per 1000 operations")
+        + (operations() == 0 || !hasCpu()
+            ? ""
+            : "; " + cpuPer(operations() / 1e3) + " s per 1000 operations")
         + (bytes() == 0 || !hasCpu() ? "" : ", " + cpuPer(bytes() / 1e9) + " s per GB");
   }
 
   private static String join(Map<String, Double> by, String format) {
     List<String> parts = new ArrayList<>();
     Map<String, Double> known = known(by);
-    known.forEach((name, value) -> parts.add(name + " " + String.format(Locale.ROOT, format, value)));
+    known.forEach(
+        (name, value) -> parts.add(name + " " + String.format(Locale.ROOT, format, value)));
     if (parts.size() < by.size()) {
       List<String> unknown = by.keySet().stream().filter(name -> !known.containsKey(name)).toList();
       parts.add("the system reports none for " + String.join(", ", unknown));

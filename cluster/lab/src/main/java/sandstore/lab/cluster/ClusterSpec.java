@@ -11,7 +11,8 @@ import sandstore.wire.settings.TopologyKind;
 /**
  * The parameters of {@code up}.
  *
- * @param nodes how many, within the limits of the topology; they are named {@code node1}, {@code node2}, ..
+ * @param nodes how many, within the limits of the topology; they are named {@code node1}, {@code
+ *     node2}, ..
  * @param zones failure domains, assigned round-robin; from 1 to {@code nodes}
  * @param replicas copies wanted of each chunk, from 1 to {@code nodes}
  * @param placement how nodes are chosen for the copies, one of {@link PlacementName#all}

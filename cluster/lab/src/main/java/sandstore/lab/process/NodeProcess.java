@@ -18,7 +18,8 @@ import sandstore.wire.transport.DaemonThreads;
 public final class NodeProcess {
   private static final Pattern LISTENING = Pattern.compile("LISTENING ([0-9]{1,5}) ([0-9]{1,18})");
   private static final String REFUSED = "REFUSED ";
-  private static final Pattern JVM_NOTICE = Pattern.compile("(NOTE: )?Picked up |OpenJDK |WARNING: |SLF4J|Error occurred during init");
+  private static final Pattern JVM_NOTICE =
+      Pattern.compile("(NOTE: )?Picked up |OpenJDK |WARNING: |SLF4J|Error occurred during init");
   private static final int SIGNALLED = 128;
   private static final int SIGKILL = 9;
 

@@ -77,12 +77,17 @@ final class BenchmarkResultTest {
 
   @Test
   void whatIsPromisedDependsOnTheTopology() {
-    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.CREATES, ClusterSpec.withDefaults(TopologyKind.RAFT, 5)))
+    assertThat(
+            WriteGuarantee.of(
+                BenchmarkLoad.Work.CREATES, ClusterSpec.withDefaults(TopologyKind.RAFT, 5)))
         .isEqualTo("metadata fsynced on 3 of 5 voters");
-    assertThat(WriteGuarantee.of(BenchmarkLoad.Work.STATS, ClusterSpec.withDefaults(TopologyKind.BASIC, 1)))
+    assertThat(
+            WriteGuarantee.of(
+                BenchmarkLoad.Work.STATS, ClusterSpec.withDefaults(TopologyKind.BASIC, 1)))
         .isEqualTo("from the one node");
     assertThat(
-            WriteGuarantee.of(BenchmarkLoad.Work.PUTS, ClusterSpec.withDefaults(TopologyKind.REPLICATED, 3)))
+            WriteGuarantee.of(
+                BenchmarkLoad.Work.PUTS, ClusterSpec.withDefaults(TopologyKind.REPLICATED, 3)))
         .endsWith("metadata fsynced on every node that is believed alive");
   }
 

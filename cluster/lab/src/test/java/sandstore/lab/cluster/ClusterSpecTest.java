@@ -13,7 +13,8 @@ class ClusterSpecTest {
   @Test
   void nodesAreDealtToZonesInTurn() {
     ClusterSpec spec =
-        new ClusterSpec(TopologyKind.RAFT, 5, 2, 3, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
+        new ClusterSpec(
+            TopologyKind.RAFT, 5, 2, 3, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
     assertThat(spec.nodeIds().stream().map(spec::zoneOf))
         .containsExactly("zone1", "zone2", "zone1", "zone2", "zone1");
   }
@@ -27,9 +28,11 @@ class ClusterSpecTest {
   @Test
   void theDataOfAnotherPlacementIsAnothers() {
     ClusterSpec spread =
-        new ClusterSpec(TopologyKind.RAFT, 6, 3, 2, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
+        new ClusterSpec(
+            TopologyKind.RAFT, 6, 3, 2, "spread", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
     ClusterSpec random =
-        new ClusterSpec(TopologyKind.RAFT, 6, 3, 2, "random", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
+        new ClusterSpec(
+            TopologyKind.RAFT, 6, 3, 2, "random", ClusterSpec.DEFAULT_CHUNK_SIZE, "real");
     assertThat(spread.fits(spread)).isTrue();
     assertThat(spread.fits(random)).isFalse();
   }
@@ -43,7 +46,8 @@ class ClusterSpecTest {
 
   @Test
   void usualClustersAreWhatTheTableSays() {
-    assertThat(ClusterSpec.withDefaults(TopologyKind.BASIC, 0).describe()).isEqualTo("basic of 1 node");
+    assertThat(ClusterSpec.withDefaults(TopologyKind.BASIC, 0).describe())
+        .isEqualTo("basic of 1 node");
     assertThat(ClusterSpec.withDefaults(TopologyKind.REPLICATED, 0).describe())
         .isEqualTo("replicated of 3 nodes");
     assertThat(ClusterSpec.withDefaults(TopologyKind.RAFT, 5).replicas()).isEqualTo(3);

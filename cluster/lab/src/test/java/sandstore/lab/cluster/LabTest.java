@@ -58,7 +58,8 @@ class LabTest {
 
     assertThatThrownBy(
             () ->
-                lab.lifecycle().up(ClusterSpec.withDefaults(TopologyKind.RAFT, 3), (done, total, what) -> {}))
+                lab.lifecycle()
+                    .up(ClusterSpec.withDefaults(TopologyKind.RAFT, 3), (done, total, what) -> {}))
         .isInstanceOfSatisfying(
             UsageException.class,
             e ->
@@ -91,7 +92,8 @@ class LabTest {
   void aClusterThatDoesNotStartLeavesNothing() {
     assertThatThrownBy(
             () ->
-                lab.lifecycle().up(ClusterSpec.withDefaults(TopologyKind.BASIC, 0), (done, total, what) -> {}))
+                lab.lifecycle()
+                    .up(ClusterSpec.withDefaults(TopologyKind.BASIC, 0), (done, total, what) -> {}))
         .hasMessageContaining("node1 did not start: exit status");
     assertThat(lab.cluster()).isEmpty();
     assertThat(home.resolve("cluster.properties")).doesNotExist();

@@ -22,7 +22,8 @@ class NodeListTest {
   void aHomeGoesOnWithThePresentMembers() throws Exception {
     Path file = folder.resolve("cluster.properties");
     ClusterStateFile stateFile =
-        new ClusterStateFile(() -> file, StoredCluster.fresh(ClusterSpec.withDefaults(TopologyKind.RAFT, 3)));
+        new ClusterStateFile(
+            () -> file, StoredCluster.fresh(ClusterSpec.withDefaults(TopologyKind.RAFT, 3)));
     stateFile.change(
         r -> r.with(NodeId.of(6), new NodeList.Member("zone6", 1, false, false, false)));
     stateFile.change(r -> r.without(NodeId.of(1)));
@@ -39,7 +40,8 @@ class NodeListTest {
   void aNewNodeStandsWhereItDoesMostGood() {
     assertThat(NodeList.of(ClusterSpec.withDefaults(TopologyKind.RAFT, 3)).zoneForNew(NodeId.of(4)))
         .isEqualTo("zone4");
-    NodeList two = NodeList.of(new ClusterSpec(TopologyKind.RAFT, 5, 2, 3, "spread", 8 << 20, "real"));
+    NodeList two =
+        NodeList.of(new ClusterSpec(TopologyKind.RAFT, 5, 2, 3, "spread", 8 << 20, "real"));
     assertThat(two.zoneForNew(NodeId.of(6))).isEqualTo("zone2");
   }
 }

@@ -17,11 +17,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.wire.NodeId;
 
 /** Real processes: a small Java program stands where a node would. */
+@Tag("slow")
 class NodeSpawnerTest {
   private static final String JAVA =
       Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +75,10 @@ final class FuzzedRecordingTest {
           writer.add(new LabEvent(order, order * 1_000_000L, event.build()));
         }
       }
-      tally.tried(seed, "40 events", () -> assertThat(Recording.read(file).viewAt(40).order()).isEqualTo(40));
+      tally.tried(
+          seed,
+          "40 events",
+          () -> assertThat(Recording.read(file).viewAt(40).order()).isEqualTo(40));
     }
     assertThat(tally.total()).isEqualTo(RECORDINGS / 5);
   }

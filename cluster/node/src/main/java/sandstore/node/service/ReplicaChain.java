@@ -38,7 +38,8 @@ final class ReplicaChain {
   }
 
   /**
-   * @param nodes the rest of the chain; the first one gets the chunk. Without nodes, the chain does nothing
+   * @param nodes the rest of the chain; the first one gets the chunk. Without nodes, the chain does
+   *     nothing
    * @param deadline of the call that this node is answering
    */
   static ReplicaChain open(

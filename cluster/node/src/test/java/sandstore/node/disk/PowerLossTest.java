@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import sandstore.wire.unsynced.PowerFailure;
 import sandstore.wire.unsynced.UnsyncedWrites;
 
 /** What is left of a folder when the power fails. */
+@Tag("slow")
 class PowerLossTest {
   private static final List<String> NAMES = List.of("a/1", "a/2", "a/3", "b/1", "b/2", "b/3");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.node.LoneNode;
 import sandstore.node.disk.CrashDisk;
@@ -20,6 +21,7 @@ import sandstore.wire.settings.NodeSettings;
  * Write acknowledgement of a node that is alone: whenever the machine ends, what was answered has
  * happened.
  */
+@Tag("slow")
 final class LocalCrashPointsTest {
   private static final int FOLDERS = 24;
   private static final int SNAPSHOT_EVERY = 9;

@@ -18,7 +18,6 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
-import sandstore.proto.PackedChunks;
 import sandstore.proto.SnapshotHeader;
 import sandstore.proto.SnapshotRecord;
 import sandstore.wire.DefiniteFailure;

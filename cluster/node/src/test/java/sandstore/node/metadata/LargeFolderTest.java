@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.CommitFile;
 import sandstore.proto.FileInfo;
@@ -15,6 +16,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.Remove;
 
 /** A folder of 100,000 entries, read by pages. */
+@Tag("slow")
 final class LargeFolderTest {
   private static final int FILES = 100_000;
   private static final int PAGE = 1000;

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.ListObjectsRequest;
@@ -18,6 +19,7 @@ import sandstore.proto.OperationResult;
 import sandstore.wire.object.ObjectKeys;
 
 /** Compares random puts, removals and listings with a sorted set of keys. */
+@Tag("slow")
 final class ObjectListingTest {
   private static final List<String> PIECES =
       List.of(

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 
 /** Shared chunks, older versions, fragments and conversions in the namespace. */
+@Tag("slow")
 final class VersionsTest {
   @ParameterizedTest
   @ValueSource(

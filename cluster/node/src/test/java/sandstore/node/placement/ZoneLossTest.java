@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import sandstore.wire.NodeId;
  * Three zones, one dies: how many chunks had all their copies in it. 300 files of one chunk each,
  * stored 400 times over under other ids.
  */
+@Tag("slow")
 class ZoneLossTest {
   private static final int FILES = 300;
   private static final int TIMES = 400;

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.UnknownOutcome;
 
 /** Stories of a real group: real sockets, real files, real elections. */
+@Tag("slow")
 class RaftJournalTest {
   @TempDir Path temp;
   private Group group;

@@ -20,6 +20,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.proto.ChunkServiceGrpc;
@@ -42,6 +43,7 @@ import sandstore.wire.chunk.ChunkSender;
 import sandstore.wire.error.Failures;
 
 /** Three nodes, real sockets, real files: what a chain stores and what it says it stored. */
+@Tag("slow")
 class ChunkEndpointTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final ChunkKey KEY = new ChunkKey("0123456789abcdef", 7, 0);

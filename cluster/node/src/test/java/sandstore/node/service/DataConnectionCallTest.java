@@ -23,6 +23,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import sandstore.wire.chunk.ChunkSender;
 import sandstore.wire.data.DataConnection;
 
 /** Chunks whose bytes go beside their calls. */
+@Tag("slow")
 final class DataConnectionCallTest {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine

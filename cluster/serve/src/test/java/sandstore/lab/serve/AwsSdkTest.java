@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 /** The AWS SDK with its defaults, in both address styles. */
 @ParameterizedClass
 @ValueSource(booleans = {true, false})
+@Tag("slow")
 final class AwsSdkTest {
   private static final int MIB = 1 << 20;
   @TempDir static Path folder;

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import sandstore.gateway.auth.SignatureV4;
 import sandstore.gateway.protocol.XmlWriter;
 
 /** Each bad request gets its own error, and stores nothing. */
+@Tag("slow")
 final class BadRequestsTest {
   @TempDir static Path folder;
   private static ServedLab lab;

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Installed S3 clients store a tree and read it back, with the settings that the lab prints. The
  * fault comes while a commit waits for its reply. The scripts are in {@code clients/}.
  */
+@Tag("slow")
 final class OtherClientsTest {
   private static final Map<String, String> FAULTS =
       Map.of(

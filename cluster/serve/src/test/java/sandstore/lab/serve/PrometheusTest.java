@@ -16,10 +16,12 @@ import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.gateway.http.UriText;
 
+@Tag("slow")
 final class PrometheusTest {
   @TempDir static Path folder;
   private static ServedLab lab;

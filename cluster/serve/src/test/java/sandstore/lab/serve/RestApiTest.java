@@ -8,11 +8,13 @@ import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class RestApiTest {
   @TempDir static Path folder;
   private static ServedLab lab;
@@ -60,7 +62,7 @@ final class RestApiTest {
         "certs keys",
         "soak",
         "up --bind=127.0.0.1",
-        "figures"
+        "repeat 1 soak"
       })
   void noKeyLeavesItsLimits(String line) throws IOException {
     assertThat(run("api", line).body())

@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.gateway.protocol.XmlWriter;
 
 /** Rules of S3's documents that the usual clients do not depend on. */
+@Tag("slow")
 final class S3RulesTest {
   private static final String[] WITH_CHECKSUM = {"x-amz-checksum-mode", "ENABLED"};
 

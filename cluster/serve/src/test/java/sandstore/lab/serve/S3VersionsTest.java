@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.gateway.s3.VersionPage;
@@ -19,6 +20,7 @@ import sandstore.lab.chaos.model.ModelStep;
 import sandstore.lab.chaos.model.RandomSteps;
 
 /** Versions and delete markers where S3 meets policies and quotas. */
+@Tag("slow")
 final class S3VersionsTest {
   private static ServedLab lab;
 

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
 import sandstore.client.ObjectChange;
 import sandstore.client.ObjectClient;
 
+@Tag("slow")
 final class ServerLifecycleTest {
   @TempDir Path folder;
 

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 
+@Tag("slow")
 final class UnusedServerTest {
   @TempDir Path folder;
 

@@ -21,6 +21,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.client.Call;
@@ -37,6 +38,7 @@ import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
 
 /** Whole files between the client and the chunk stores of four nodes. */
+@Tag("slow")
 class TransferTest {
   private static final int CHUNK = 256 << 10;
   private static final Call CALL = new Call(Optional.empty(), Duration.ofSeconds(60), false);

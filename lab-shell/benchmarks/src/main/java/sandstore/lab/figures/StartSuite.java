@@ -78,7 +78,9 @@ public final class StartSuite implements BenchmarkSuite {
                 },
                 () -> {
                   lab.lifecycle()
-                      .up(ClusterSpec.withDefaults(TopologyKind.RAFT, nodes), (done, total, what) -> {});
+                      .up(
+                          ClusterSpec.withDefaults(TopologyKind.RAFT, nodes),
+                          (done, total, what) -> {});
                   all.add(TestBed.secondsSince(started));
                   // The command can return before the event arrives.
                   return firstApplied.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);

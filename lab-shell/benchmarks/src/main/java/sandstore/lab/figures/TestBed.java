@@ -39,7 +39,8 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
       lab.lifecycle().reset();
       return body.on(
           lab,
-          lab.lifecycle().up(ClusterSpec.withDefaults(TopologyKind.RAFT, nodes), (done, total, what) -> {}));
+          lab.lifecycle()
+              .up(ClusterSpec.withDefaults(TopologyKind.RAFT, nodes), (done, total, what) -> {}));
     }
   }
 

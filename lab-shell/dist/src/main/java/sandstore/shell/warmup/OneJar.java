@@ -43,7 +43,8 @@ public final class OneJar {
   private static final String LICENSES = "META-INF/licenses/";
 
   private static final Pattern LEGAL =
-      Pattern.compile("(?i)(META-INF/(?!services/).*|[^/]*)(licen[cs]e|notice|copying).*(?<!\\.class)");
+      Pattern.compile(
+          "(?i)(META-INF/(?!services/).*|[^/]*)(licen[cs]e|notice|copying).*(?<!\\.class)");
 
   /**
    * SLF4J uses one provider. Our jar does not list ours, so that programs with the client library

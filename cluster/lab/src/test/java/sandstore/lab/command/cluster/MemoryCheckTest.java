@@ -12,7 +12,8 @@ import sandstore.lab.reply.Style;
 final class MemoryCheckTest {
   @Test
   void saysWhatNodesWeighAgainstWhatIsFree() {
-    assertThat(MemoryCheck.words(1, new MachineMemory(OptionalLong.empty(), Optional.empty()))).isEqualTo("1 node takes about 100 MiB of memory");
+    assertThat(MemoryCheck.words(1, new MachineMemory(OptionalLong.empty(), Optional.empty())))
+        .isEqualTo("1 node takes about 100 MiB of memory");
     assertThat(MemoryCheck.words(5, free(2000, null)))
         .isEqualTo("5 nodes take about 500 MiB of memory, of 2000 MiB that are free");
     assertThat(Style.strip(MemoryCheck.words(15, free(1000, null))))
