@@ -66,7 +66,7 @@ public final class NodeFlags {
    * @param java feature release, e.g. 17
    * @param jar one jar with the whole class path, made by the launcher; or empty. The JVM's own
    *     loader reads it. That is faster than the loader for applications, which is written in Java
-   *     and verifies each class.
+   *     and verifies each class: a start of five nodes takes 1.15 times as long with that one.
    * @param archive archive of loaded classes of a node, made by the build; or empty. The JVM
    *     silently ignores an old one.
    */

@@ -261,9 +261,6 @@ public final class RaftJournal implements Journal {
 
   private void append(List<Proposal> batch) {
     RaftMember m = member;
-    if (m != null && m.tryAppend(batch)) {
-      return;
-    }
     for (Proposal proposal : batch) {
       try {
         if (m == null) {
@@ -276,7 +273,7 @@ public final class RaftJournal implements Journal {
     }
   }
 
-  /** A proposal takes JRaft's lock only if it is free. JRaft rejects work when a queue is full. */
+  /** A proposal only enters JRaft's queue. JRaft rejects work when that is full. */
   @Override
   public boolean isNonBlocking() {
     return true;

@@ -4,17 +4,14 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.core.DirectAppend;
 import com.alipay.sofa.jraft.core.NodeInternals;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.Utils;
-import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +48,6 @@ final class RaftMember {
   private final PeerId self;
   private final Node node;
   private final NodeInternals internals;
-  private final DirectAppend directAppend;
   private final RaftFiles files;
   private final LogReader log;
   private final NamespaceStateMachine machine;
@@ -83,7 +79,6 @@ final class RaftMember {
     this.id = Peers.node(self.getEndpoint());
     this.node = node;
     this.internals = new NodeInternals(node);
-    this.directAppend = new DirectAppend(node);
     this.files = files;
     this.log = new LogReader(internals, files.log());
     this.machine = machine;
@@ -96,7 +91,6 @@ final class RaftMember {
             electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), Utils.monotonicMs());
     this.pollMillis = Math.min(MAX_POLL_MILLIS, electionTimeout.toMillis());
     internals.disableElectionTimer();
-    internals.wrapReplicatorTimers(AlignedHeartbeats::new);
   }
 
   Node node() {
@@ -110,16 +104,6 @@ final class RaftMember {
 
   boolean canAppendAtOnce(AppendEntriesRequest request) {
     return internals.canAppendAtOnce(request.getTerm(), request.getPrevLogIndex());
-  }
-
-  /**
-   * Appends the proposals and sends them to the followers that wait, all on this thread.
-   *
-   * @return false if it did nothing. Then {@link Node#apply} must queue them
-   */
-  boolean tryAppend(List<Proposal> proposals) {
-    List<Task> tasks = Lists.transform(proposals, Proposal::task);
-    return GroupExecutor.SHARED.runWithItsTasks(() -> directAppend.tryAppend(tasks));
   }
 
   void onConnect(NodeId peer) {

@@ -12,9 +12,8 @@
  * ElectionTimer} replaces that timer.
  *
  * <p><b>Threads.</b> A thread switch costs more than a small append. So the network thread handles
- * an AppendEntries and its reply if it needs no disk for that ({@code RecentEntries}). It also
- * appends a proposal and sends it to the followers ({@code DirectAppend}, {@code GroupExecutor}).
- * JRaft's log thread writes and forces.
+ * an AppendEntries and its reply if it needs no disk for that ({@code RecentEntries}). JRaft's log
+ * thread writes and forces.
  *
  * <p><b>Durability.</b> A peer must never forget an acknowledged entry or a vote, even after {@code
  * kill -9} or disk corruption. All files have checksums, and a start compares them. The durable

@@ -14,19 +14,16 @@ import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
-import com.alipay.sofa.jraft.option.ReplicatorOptions;
 import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import com.alipay.sofa.jraft.util.RepeatedTimer;
 import com.alipay.sofa.jraft.util.ThreadId;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeInternals {
   private static final Field REPLICATORS = field(NodeImpl.class, "replicatorGroup");
-  private static final Field REPLICATOR_OPTIONS = field(ReplicatorGroupImpl.class, "commonOptions");
   private static final Field LOG = field(NodeImpl.class, "logManager");
   private static final Field TERM = field(NodeImpl.class, "currTerm");
   private static final Field VOTED = field(NodeImpl.class, "votedId");
@@ -237,22 +233,6 @@ public final class NodeInternals {
   /** Disables JRaft's election timer. The caller must call {@link #electionTimeout} instead. */
   public void disableElectionTimer() {
     ((RepeatedTimer) get(ELECTION_TIMER)).reset(NEVER_MILLIS);
-  }
-
-  /**
-   * Replaces the scheduler of the replicators that start from now on.
-   *
-   * @param wrapper gets the scheduler and the interval between heartbeats
-   */
-  public void wrapReplicatorTimers(BiFunction<Scheduler, Duration, Scheduler> wrapper) {
-    var options = (ReplicatorOptions) read(REPLICATOR_OPTIONS, get(REPLICATORS));
-    node.writeLock.lock();
-    try {
-      Duration heartbeat = Duration.ofMillis(options.getDynamicHeartBeatTimeoutMs());
-      options.setTimerManager(wrapper.apply(options.getTimerManager(), heartbeat));
-    } finally {
-      node.writeLock.unlock();
-    }
   }
 
   /** Handles an election timeout: a follower without a valid leader starts a pre-vote. */

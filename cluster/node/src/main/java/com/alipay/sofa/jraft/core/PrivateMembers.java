@@ -1,6 +1,5 @@
 package com.alipay.sofa.jraft.core;
 
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -33,37 +32,9 @@ final class PrivateMembers {
     }
   }
 
-  /** Returns the constructor without parameters of a nested class. */
-  static Constructor<?> constructor(Class<?> outer, String nested) {
-    try {
-      Constructor<?> constructor =
-          Class.forName(outer.getName() + "$" + nested).getDeclaredConstructor();
-      constructor.setAccessible(true);
-      return constructor;
-    } catch (ReflectiveOperationException e) {
-      throw unexpected(e);
-    }
-  }
-
-  static Object create(Constructor<?> constructor) {
-    try {
-      return constructor.newInstance();
-    } catch (ReflectiveOperationException e) {
-      throw unexpected(e);
-    }
-  }
-
   static Object read(Field field, Object target) {
     try {
       return field.get(target);
-    } catch (IllegalAccessException e) {
-      throw unexpected(e);
-    }
-  }
-
-  static void write(Field field, Object target, Object value) {
-    try {
-      field.set(target, value);
     } catch (IllegalAccessException e) {
       throw unexpected(e);
     }
@@ -83,6 +54,8 @@ final class PrivateMembers {
   }
 
   private static LinkageError unexpected(ReflectiveOperationException cause) {
-    return new LinkageError("JRaft is not as expected", cause);
+    return new LinkageError(
+        "this version of JRaft lacks a member that NodeInternals uses: " + cause.getMessage(),
+        cause);
   }
 }
