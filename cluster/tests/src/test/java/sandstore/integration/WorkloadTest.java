@@ -1,19 +1,25 @@
 package sandstore.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.client.Call;
+import sandstore.client.StoreClient;
 import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.history.SavedHistory;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
+import sandstore.proto.FileInfo;
+import sandstore.wire.DefiniteFailure;
 
 /** Clients and a nemesis, started and ended by hand, and what they leave behind. */
 @Tag("slow")
@@ -50,6 +56,34 @@ final class WorkloadTest {
       assertThat(saved.history().faults()).isNotEmpty();
       CommandResult again = lab.run("check history.edn");
       assertThat(again.status()).as(again.message()).isZero();
+    }
+  }
+
+  /** A nemesis or a user can read a file whose writes are not in the history. */
+  @Test
+  void aReadOfAnUnrecordedFileIsNoViolation() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up raft --nodes 1 --chunk-size 64KiB; workload start model --clients 1");
+      await().until(() -> readsAFileOfTheModel(lab));
+      lab.ok("workload stop; check");
+      assertThat(lab.cluster().history().remarks()).anyMatch(remark -> remark.contains("left out"));
+    }
+  }
+
+  private static boolean readsAFileOfTheModel(TestLab lab) throws InterruptedException {
+    StoreClient client = lab.cluster().client();
+    Call call = new Call(Optional.empty(), Duration.ofSeconds(30), false);
+    try {
+      for (FileInfo bucket : client.list("/", "", 0, call).getEntriesList()) {
+        for (FileInfo entry : client.list(bucket.getPath(), "", 0, call).getEntriesList()) {
+          if (!entry.getFolder() && !client.stat(entry.getPath(), call).getInfo().getFolder()) {
+            return true;
+          }
+        }
+      }
+      return false;
+    } catch (DefiniteFailure removedMeanwhile) {
+      return false;
     }
   }
 

@@ -2,6 +2,8 @@ package sandstore.lab.history;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import sandstore.lab.history.Operation.Outcome;
 
 /**
@@ -13,6 +15,7 @@ public final class ClientLog {
   static final int MAX_OPERATIONS = 1_000_000;
 
   private final List<RecordedCall> calls = new ArrayList<>();
+  private final NavigableSet<String> unrecorded = new TreeSet<>();
   private long leftOut;
 
   /** The recorder for one client, which runs one operation at a time. Not thread-safe. */
@@ -27,6 +30,16 @@ public final class ClientLog {
     /** The name of the client. It gets a new suffix after each unknown outcome. */
     public String client() {
       return generation == 1 ? name : name + "." + generation;
+    }
+
+    /**
+     * Says that this client changes the paths with this prefix without recording it. The history
+     * then leaves out what other clients read there. No prefix may begin with another one.
+     */
+    public void leaveOut(String prefix) {
+      synchronized (ClientLog.this) {
+        unrecorded.add(prefix);
+      }
     }
 
     /**
@@ -111,5 +124,11 @@ public final class ClientLog {
 
   synchronized List<Operation> operations() {
     return calls.stream().map(call -> call.operation).toList();
+  }
+
+  /** Whether a client changes this path without recording it. */
+  synchronized boolean isUnrecorded(String path) {
+    String prefix = unrecorded.floor(path);
+    return prefix != null && path.startsWith(prefix);
   }
 }

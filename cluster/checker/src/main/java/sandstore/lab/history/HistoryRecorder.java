@@ -109,6 +109,9 @@ public final class HistoryRecorder {
     List<String> remarks = new ArrayList<>(operations.remarks());
     List<Operation> all = new ArrayList<>(operations.all());
     all.addAll(clientLog.operations());
+    if (all.removeIf(o -> clientLog.isUnrecorded(o.key()))) {
+      remarks.add("left out: operations on files that a workload changes outside the history");
+    }
     remove(unrecorded, all, remarks, "HTTP requests");
     remove(
         unknownContents(), all, remarks, "restored folders, copies and restores without an answer");

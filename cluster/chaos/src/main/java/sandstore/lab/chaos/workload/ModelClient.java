@@ -84,6 +84,7 @@ final class ModelClient implements AutoCloseable {
   private void runPhase() throws InterruptedException {
     switch (sequence.phase) {
       case MAKE_BUCKET -> {
+        actions.lane().leaveOut(sequence.bucket); // the model judges it
         changeBucket(ModelStep.Kind.MKDIR);
         sequence.phase = Phase.RUN;
       }

@@ -26,6 +26,7 @@ public final class PolicyWorkload extends Workload {
   private static final int CHUNK_BYTES = 256 << 10;
   private static final int MIN_BYTES = 200 << 10;
   private static final int MORE_BYTES = 300 << 10;
+  private static final String COPY_PREFIX = "versions/copy";
   private static final Redundancy CODE = new Redundancy(3, 2);
 
   private final Map<String, StoragePolicy> folders = new LinkedHashMap<>();
@@ -45,6 +46,7 @@ public final class PolicyWorkload extends Workload {
       folders.put("coded", new StoragePolicy(CODE, false, 1, CHUNK_BYTES));
     }
     cluster.format().require(StoragePolicy.FORMAT);
+    actions.lane().leaveOut(actions.path(COPY_PREFIX));
     for (var folder : folders.entrySet()) {
       String path = actions.path(folder.getKey());
       actions.client().makeFolder(path, true, call);
@@ -81,7 +83,7 @@ public final class PolicyWorkload extends Workload {
 
   /** The copy must keep its bytes while it is removed, and while its source changes. */
   private void copyAndRestore(ClientActions actions, String source) throws InterruptedException {
-    String path = actions.path("versions/copy" + copies.incrementAndGet());
+    String path = actions.path(COPY_PREFIX + copies.incrementAndGet());
     ClientActions.Version copied = actions.copy(source, path);
     if (copied == null || copied.etag() == 0) {
       return;
