@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.chaos.model.ModelStep;
+import sandstore.proto.Policy;
 import sandstore.wire.chunk.StoragePolicy;
 
 /** The state machine answers as the reference model does. */
@@ -35,6 +37,19 @@ final class ReferenceModelTest {
         .allSatisfy(
             kind ->
                 assertThat(accepted.count(kind)).as("%s", kind).isGreaterThan(operations / 1000));
+  }
+
+  /** The generator never draws this step, but shrinking can turn a file into a folder. */
+  @Test
+  void noFolderMovesToTheReservedName() throws InterruptedException {
+    String bucket = NamespaceTarget.BUCKET;
+    Policy none = Policy.getDefaultInstance();
+    List<ModelStep> steps =
+        List.of(
+            new ModelStep(ModelStep.Kind.MKDIR, bucket + "/a", "", 0, none),
+            new ModelStep(ModelStep.Kind.MKDIR, bucket + "/b", "", 0, none),
+            new ModelStep(ModelStep.Kind.MOVE, bucket + "/b", bucket + "/a/%self", 0, none));
+    assertThat(new ModelSequence(steps, StoragePolicy.FORMAT).difference()).isEmpty();
   }
 
   @Test

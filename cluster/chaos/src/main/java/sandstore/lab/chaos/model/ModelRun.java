@@ -23,6 +23,7 @@ public final class ModelRun {
           Code.IS_A_FOLDER,
           Code.ALREADY_EXISTS,
           Code.NOT_EMPTY,
+          Code.BAD_PATH,
           Code.BAD_REQUEST,
           Code.ETAG_MISMATCH,
           Code.QUOTA_EXCEEDED);

@@ -222,6 +222,7 @@ final class StoreModel {
       require(!state.folders.containsKey(to), Code.IS_A_FOLDER);
       retire(to, limit(to));
     } else {
+      require(!to.endsWith(SELF), Code.BAD_PATH);
       require(!state.files.containsKey(to), Code.NOT_FOUND);
       require(state.countBelow(to) <= 0, Code.NOT_EMPTY);
       within(state.older, from)
