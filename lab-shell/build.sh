@@ -149,10 +149,12 @@ is_running() { [ -n "$1" ] && [ "$(name_process "${1%% *}")" = "$1" ]; }
 # Only one launcher builds at a time. With set -C, only one of them can create the file.
 take_lock() {
   me=$(name_process $$)
+  owner=
   ticks=0
   until (set -C && printf '%s\n' "$me" >"$lock") 2>/dev/null; do
-    ticks=$((ticks + 1))
+    before=$owner
     owner=$(cat "$lock" 2>/dev/null)
+    if [ "$owner" = "$before" ]; then ticks=$((ticks + 1)); else ticks=1; fi
     case $owner in
       '') patience=10 ;; # its owner is about to write its name, or was killed before that
       *" $(uname -n)") if is_running "$owner"; then patience=$ticks; else patience=0; fi ;;
