@@ -630,6 +630,10 @@
           <excludedGroups>${test.excluded.groups}</excludedGroups>
           <forkCount>${test.forks}</forkCount>
           <argLine>-XX:+UseSerialGC ${test.compilers} -Xmx512m -Dcom.google.protobuf.use_unsafe_pre22_gencode ${test.jvm.flags}</argLine>
+          <environmentVariables>
+            <!-- Tests use file names that are not ASCII. A container often has no locale. -->
+            <LC_ALL>C.UTF-8</LC_ALL>
+          </environmentVariables>
           <additionalClasspathElements>
             <additionalClasspathElement>${test.log.settings}</additionalClasspathElement>
           </additionalClasspathElements>
