@@ -55,7 +55,8 @@ class SmokeTest {
   }
 
   @Test
-  void javaOptionsAndAnUnusableTemporaryFolderStopNothing() throws IOException, InterruptedException {
+  void javaOptionsAndAnUnusableTemporaryFolderStopNothing()
+      throws IOException, InterruptedException {
     Map<String, String> environment =
         Map.of("_JAVA_OPTIONS", "-Xms1g -XX:+UseParallelGC -Djava.io.tmpdir=lab.jar");
 
