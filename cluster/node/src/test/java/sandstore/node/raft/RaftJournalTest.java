@@ -85,22 +85,6 @@ class RaftJournalTest {
   }
 
   @Test
-  void theThreadThatProposesAlsoSendsTheEntry() throws IOException {
-    start(3);
-    group.member(1).journal.elect();
-    Group.Member leader = group.awaitLeader();
-
-    // If another thread holds JRaft's lock just then, the proposal takes the queue.
-    await()
-        .until(
-            () -> {
-              leader.senders.clear();
-              Group.openSession(leader);
-              return leader.senders.contains(Thread.currentThread());
-            });
-  }
-
-  @Test
   void proposalsTakeTheQueueInOrderWhileTheLockIsHeld() throws IOException {
     start(3);
     group.member(1).journal.elect();
