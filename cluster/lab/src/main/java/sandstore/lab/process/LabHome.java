@@ -198,8 +198,11 @@ public final class LabHome implements AutoCloseable {
     return folder(node).resolve("logs").resolve("process.err");
   }
 
-  /** The token of this home, created at first use. */
-  public Token token() throws IOException {
+  /**
+   * The token of this home, created at first use. The attach server and {@code up} can ask at the
+   * same time.
+   */
+  public synchronized Token token() throws IOException {
     if (!Files.exists(tokenFile()) || Files.size(tokenFile()) == 0) {
       replaceSecret(tokenFile(), Token.random().hex());
     }

@@ -1,5 +1,6 @@
 package sandstore.lab.event;
 
+import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
@@ -14,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import sandstore.proto.Event;
 import sandstore.proto.EventBatch;
 import sandstore.proto.ObserveServiceGrpc.ObserveServiceStub;
@@ -30,6 +33,7 @@ public final class NodeSubscription {
   private static final int WINDOW = 2048;
 
   private static final long PAUSE_MILLIS = 20;
+  private static final Logger LOG = LoggerFactory.getLogger(NodeSubscription.class);
 
   private final ObserveServiceStub node;
   private final long incarnation;
@@ -43,6 +47,7 @@ public final class NodeSubscription {
       new ConcurrentSkipListMap<>();
 
   private volatile long last;
+  private volatile Status.Code lastFailure = Status.Code.OK;
 
   /**
    * @param alive whether the process still runs
@@ -187,6 +192,11 @@ public final class NodeSubscription {
 
     @Override
     public void onError(Throwable t) {
+      Status status = Status.fromThrowable(t);
+      if (status.getCode() != lastFailure) {
+        lastFailure = status.getCode();
+        LOG.info("an event stream has ended: {} {}", lastFailure, status.getDescription());
+      }
       retryOrEnd();
     }
 
