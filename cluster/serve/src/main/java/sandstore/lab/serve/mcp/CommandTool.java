@@ -37,8 +37,10 @@ final class CommandTool implements McpTool {
       ToolParameter parameter = ToolParameter.of(spec);
       parameters.put(parameter.name(), parameter);
     }
-    parameters.keySet().removeAll(Set.of("follow", "local"));
+    parameters.keySet().removeAll(Set.of("follow", "local", "long"));
+    parameters.values().removeIf(parameter -> parameter.spec().hidden());
     if (command.name().equals("put")) {
+      parameters.remove("recursive");
       parameters.computeIfPresent(
           "remote", (name, p) -> new ToolParameter(p.spec(), "path in the store", true));
       parameters.computeIfPresent(

@@ -24,6 +24,7 @@ final class McpDispatcher {
 
   private static final Logger LOG = LoggerFactory.getLogger(McpDispatcher.class);
 
+  private final McpCatalog catalog;
   private final Supplier<StatelessRevision> stateless;
   private final Supplier<HandshakeRevisions> handshake;
 
@@ -38,15 +39,13 @@ final class McpDispatcher {
   }
 
   McpDispatcher(McpCatalog catalog, ToolRunner runner) {
+    this.catalog = catalog;
     stateless = Suppliers.memoize(() -> new StatelessRevision(catalog, runner));
     handshake = Suppliers.memoize(() -> new HandshakeRevisions(catalog, runner));
   }
 
   static JSONRPCMessage parse(byte[] message) throws BadMessageException {
-    if (message.length > MAX_MESSAGE_BYTES) {
-      throw new BadMessageException(
-          idOf(message), ErrorCodes.INVALID_REQUEST, "a message has at most 128 KiB");
-    }
+
     try {
       String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(message)).toString();
       return JsonRpc.deserializeMessage(McpJson.MAPPER, text);
@@ -56,23 +55,6 @@ final class McpDispatcher {
     } catch (JsonRpc.InvalidMessageException e) {
       throw new BadMessageException(
           e.id(), ErrorCodes.INVALID_REQUEST, "send one message of JSON-RPC 2.0");
-    }
-  }
-
-  /** The id in the first part of a message; null if it comes later. */
-  private static @Nullable Object idOf(byte[] start) {
-    try (var parser = McpJson.JACKSON.createParser(start)) {
-      parser.nextToken();
-      for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-        var token = parser.nextToken();
-        if (name.equals("id")) {
-          return token.isNumeric() ? (Object) parser.getLongValue() : parser.getValueAsString();
-        }
-        parser.skipChildren();
-      }
-      return null;
-    } catch (IOException cutOff) {
-      return null;
     }
   }
 
@@ -91,6 +73,14 @@ final class McpDispatcher {
 
   /** Runs the request on this thread. Errors are in the response. */
   JSONRPCResponse answer(JSONRPCRequest request) {
+    if (request.method().equals("tools/call")
+        && field(request.params(), "name") instanceof String name
+        && catalog.tool(name).isEmpty()) {
+      return refusal(
+          request.id(),
+          ErrorCodes.INVALID_PARAMS,
+          "this server has no tool " + subject(request) + "; tools/list names its tools");
+    }
     try {
       return version(request).isEmpty() && !request.method().equals("server/discover")
           ? handshake.get().answer(request)
@@ -99,8 +89,17 @@ final class McpDispatcher {
       LOG.error("a request failed unexpectedly", e);
       return JSONRPCResponse.error(
           request.id(),
-          new JSONRPCError(ErrorCodes.INTERNAL_ERROR, "internal error; it may have happened"));
+          new JSONRPCError(
+              ErrorCodes.INTERNAL_ERROR,
+              "internal error in " + subject(request) + "; it may have happened"));
     }
+  }
+
+  /** The tool that a request calls, or else its method. */
+  static String subject(JSONRPCRequest request) {
+    return field(request.params(), "name") instanceof String name && name.matches("[\\w-]{1,64}")
+        ? name
+        : request.method();
   }
 
   /** The response to a request that did not run. */

@@ -46,6 +46,10 @@ public final class McpEndpoint implements AutoCloseable {
       return;
     }
     byte[] body = exchange.body().readNBytes(McpDispatcher.MAX_MESSAGE_BYTES + 1);
+    if (body.length > McpDispatcher.MAX_MESSAGE_BYTES) {
+      send(exchange, 413, OversizedMessage.refusal(body, exchange.body()));
+      return;
+    }
     try {
       if (McpDispatcher.parse(body) instanceof JSONRPCRequest request) {
         answer(exchange, request, act ? acting : looking);
@@ -53,7 +57,7 @@ public final class McpEndpoint implements AutoCloseable {
         exchange.send(202, McpJson.MEDIA_TYPE, new byte[0]);
       }
     } catch (McpDispatcher.BadMessageException e) {
-      send(exchange, body.length > McpDispatcher.MAX_MESSAGE_BYTES ? 413 : 400, e.response);
+      send(exchange, 400, e.response);
     }
   }
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.serve.mcp;
 
+import com.google.common.io.ByteStreams;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCMessage;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCNotification;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCRequest;
 import io.modelcontextprotocol.modern.JsonRpc.JSONRPCResponse;
 import io.modelcontextprotocol.modern.McpSchema.ErrorCodes;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -67,8 +67,15 @@ public final class McpStdio {
 
   private void readAll(InputStream in) throws IOException, InterruptedException {
     try {
-      for (byte[] line = readLine(in); line.length > 0 && !out.checkError(); line = readLine(in)) {
-        receive(line);
+      while (skipBlanks(in) && !out.checkError()) {
+        InputStream line = new RestOfLine(in);
+        byte[] start = line.readNBytes(McpDispatcher.MAX_MESSAGE_BYTES + 1);
+        if (start.length > McpDispatcher.MAX_MESSAGE_BYTES) {
+          send(OversizedMessage.refusal(start, line));
+          ByteStreams.exhaust(line);
+        } else {
+          receive(start);
+        }
       }
       threads.shutdown();
       threads.awaitTermination(ToolRunner.TIME_LIMIT.toSeconds() + 1, TimeUnit.SECONDS);
@@ -77,19 +84,32 @@ public final class McpStdio {
     }
   }
 
-  /** Skips blank lines, and keeps one byte more than a message may have. Empty at the end. */
-  private static byte[] readLine(InputStream in) throws IOException {
-    int next = in.read();
-    while (Character.isWhitespace(next)) {
+  /** Returns false at the end of the input. */
+  private static boolean skipBlanks(InputStream in) throws IOException {
+    int next;
+    do {
+      in.mark(1);
       next = in.read();
+    } while (Character.isWhitespace(next));
+    in.reset();
+    return next >= 0;
+  }
+
+  /** Ends at the next line end. */
+  private static final class RestOfLine extends InputStream {
+    private final InputStream in;
+    private boolean ended;
+
+    RestOfLine(InputStream in) {
+      this.in = in;
     }
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    for (; next >= 0 && next != '\n'; next = in.read()) {
-      if (line.size() <= McpDispatcher.MAX_MESSAGE_BYTES) {
-        line.write(next);
-      }
+
+    @Override
+    public int read() throws IOException {
+      int next = ended ? -1 : in.read();
+      ended = next < 0 || next == '\n';
+      return ended ? -1 : next;
     }
-    return line.toByteArray();
   }
 
   private void receive(byte[] line) {
@@ -121,7 +141,9 @@ public final class McpStdio {
       unanswered.remove(request.id());
       send(
           McpDispatcher.refusal(
-              request.id(), ErrorCodes.INTERNAL_ERROR, "too many requests are waiting"));
+              request.id(),
+              ErrorCodes.INTERNAL_ERROR,
+              "too many requests are waiting before " + McpDispatcher.subject(request)));
     }
   }
 

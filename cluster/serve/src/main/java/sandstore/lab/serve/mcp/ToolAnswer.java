@@ -63,6 +63,16 @@ record ToolAnswer(boolean isError, Map<String, Object> fields) {
     return of(result, result.status() == 3, Map.of(), 0);
   }
 
+  /** Adds the name of the tool to an error. */
+  ToolAnswer naming(String tool) {
+    if (!isError) {
+      return this;
+    }
+    Map<String, Object> named = new LinkedHashMap<>(fields);
+    named.put("tool", tool);
+    return new ToolAnswer(true, named);
+  }
+
   String text() {
     return McpJson.write(fields);
   }

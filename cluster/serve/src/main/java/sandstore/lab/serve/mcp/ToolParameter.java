@@ -63,7 +63,8 @@ record ToolParameter(ArgSpec spec, String description, boolean required) {
    * @throws UsageException if the value does not fit the schema
    */
   List<String> words(@Nullable Object value) {
-    if (value == null) {
+    // Assistants send an empty text for a filter that they do not need.
+    if (value == null || (value.equals("") && !required && !name().equals("ifEtag"))) {
       require(!required, "is missing");
       return List.of();
     }

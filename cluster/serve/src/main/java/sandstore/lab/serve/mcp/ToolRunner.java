@@ -52,7 +52,10 @@ final class ToolRunner implements AutoCloseable {
 
   /** Errors are in the answer. An interrupt stops the command. */
   ToolAnswer call(McpTool tool, @Nullable Map<String, Object> given) {
-    Map<String, Object> arguments = given == null ? Map.of() : given;
+    return answer(tool, given == null ? Map.of() : given).naming(tool.name());
+  }
+
+  private ToolAnswer answer(McpTool tool, Map<String, Object> arguments) {
     try {
       requireKnown(tool, arguments.keySet());
       var work = tool.prepare(arguments);

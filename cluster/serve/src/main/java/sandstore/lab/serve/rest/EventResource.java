@@ -1,11 +1,13 @@
 package sandstore.lab.serve.rest;
 
 import com.google.common.base.Preconditions;
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
 import sandstore.lab.Lab;
@@ -26,11 +28,30 @@ record EventResource(Lab lab, Exchange exchange) {
   /** A comment after this time shows whether the reader is still there. */
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(2);
 
+  /** A reader could expect these, and take all events for the matching ones. */
+  private static final Set<String> FILTERS_OF_THE_COMMAND = Set.of("node", "grep", "kind");
+
+  private static boolean flag(Map<String, String> query, String name, boolean otherwise) {
+    String value = query.getOrDefault(name, Boolean.toString(otherwise));
+    Preconditions.checkArgument(
+        value.matches("(?i)true|1|yes|on|false|0|no|off"), "%s is true or false", name);
+    return value.matches("(?i)true|1|yes|on");
+  }
+
   void send() throws IOException, InterruptedException {
     Cluster cluster = lab.lifecycle().requireCluster();
-    Map<String, String> query = UriText.query(exchange.rawQuery());
-    boolean all = !query.getOrDefault("all", "false").equals("false");
-    boolean follow = !query.getOrDefault("follow", "true").equals("false");
+    Map<String, String> query =
+        Maps.filterValues(UriText.query(exchange.rawQuery()), value -> !value.isEmpty());
+    query.keySet().stream()
+        .filter(FILTERS_OF_THE_COMMAND::contains)
+        .findFirst()
+        .ifPresent(
+            name -> {
+              throw new IllegalArgumentException(
+                  "this stream has no filter " + name + "; it takes after, all and follow");
+            });
+    boolean all = flag(query, "all", UriText.query(exchange.rawQuery()).containsKey("all"));
+    boolean follow = flag(query, "follow", true);
     cluster.settle();
     long end = cluster.events().last();
     String from =
