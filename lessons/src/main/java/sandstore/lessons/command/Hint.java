@@ -1,10 +1,13 @@
 package sandstore.lessons.command;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.reply.Reply;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
@@ -12,11 +15,17 @@ import sandstore.lessons.engine.LessonSession;
 @Command(
     name = "hint",
     headerHeading = "Lessons",
-    description = "In a lesson: shows the next hint for the task.",
+    description = "Shows the next hint for a lesson's task, or for an incident.",
     footer = {"  hint"})
 public final class Hint implements LabCommand {
   @Override
   public void run(CommandContext context) {
-    LessonSession.in(context.lab()).hint(context);
+    List<Reply> ofIncident = new ArrayList<>();
+    if (!LessonSession.isUnfinished(context.lab())
+        && context.run("incident hint", ofIncident::add).status() == 0) {
+      ofIncident.forEach(context::reply);
+    } else {
+      LessonSession.in(context.lab()).hint(context);
+    }
   }
 }

@@ -17,7 +17,6 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.chaos.VerbParser;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -33,7 +32,7 @@ import sandstore.lab.text.TypographicCharacters;
     footer = {
       "Clients work meanwhile. The lab hides the fault, and shows only its effects. An answer names",
       "the fault and its place, and cites events that show it (ids are in events, and in view 5).",
-      "You start with 100 points. A command costs 1, every 6 s cost 1, and a wrong answer costs 20.",
+      "You start with 100 points. A command costs 1, every 6 s cost 1, a hint 10, a wrong answer 20.",
       "",
       "  up raft --nodes 5",
       "  incident list",
@@ -42,6 +41,7 @@ import sandstore.lab.text.TypographicCharacters;
       "  incident answer slow-disk node3 --because e812,e840",
       "  incident answer one-way-cut node1 -> node2 --because e77",
       "  incident status",
+      "  incident hint",
       "  incident give-up"
     })
 public final class IncidentCommand implements LabCommand {
@@ -49,6 +49,7 @@ public final class IncidentCommand implements LabCommand {
     LIST,
     START,
     STATUS,
+    HINT,
     ANSWER,
     GIVE_UP;
 
@@ -66,7 +67,7 @@ public final class IncidentCommand implements LabCommand {
       index = "0",
       paramLabel = "VERB",
       parameterConsumer = VerbParser.class,
-      description = "list, start, status, answer or give-up")
+      description = "list, start, status, hint, answer or give-up")
   private Verb verb = Verb.LIST;
 
   @Parameters(
@@ -106,6 +107,10 @@ public final class IncidentCommand implements LabCommand {
       case LIST -> list(context);
       case START -> start(context);
       case STATUS -> status(context);
+      case HINT -> {
+        String hint = IncidentSession.on(context.lab(), context.cluster()).hint();
+        context.result("hint", Map.of("text", hint), hint);
+      }
       case ANSWER -> answer(context);
       case GIVE_UP -> giveUp(context);
     }
@@ -140,7 +145,8 @@ public final class IncidentCommand implements LabCommand {
         "incident",
         Map.of("seed", chosen, "open", true),
         Style.WARN.of("something is wrong") + " with this cluster now; clients are running",
-        "  find what and where: status, watch, events --all, metrics, logs; hints: incident list",
+        "  find what and where: status, watch, events --all, metrics, logs node1",
+        "  incident list shows the possible faults; hint helps, for 10 points",
         "  then incident answer WHAT WHERE --because EVENT,..   (repeat: --seed " + chosen + ")");
   }
 
@@ -188,7 +194,7 @@ public final class IncidentCommand implements LabCommand {
       throw new UsageException(
           "which events show it?", "add --because e812,e840; events says what has happened");
     }
-    List<LabEvent> cited = because.stream().map(id -> event(context.cluster(), id)).toList();
+    List<Long> cited = because.stream().map(id -> event(context.cluster(), id)).toList();
     switch (session.answer(incident, place, cited)) {
       case NOT_SHOWN ->
           throw new ExpectationFailedException(
@@ -200,12 +206,14 @@ public final class IncidentCommand implements LabCommand {
     }
   }
 
-  private static LabEvent event(Cluster cluster, String id) {
+  private static long event(Cluster cluster, String id) {
     String digits = id.startsWith("e") ? id.substring(1) : id;
     try {
-      Optional<LabEvent> event = cluster.events().event(Long.parseLong(digits));
-      return event.orElseThrow(
-          () -> new UsageException("there is no event " + Style.sanitize(id), "events lists them"));
+      long order = Long.parseLong(digits);
+      if (order < 1 || order > cluster.events().last()) {
+        throw new UsageException("there is no event " + Style.sanitize(id), "events lists them");
+      }
+      return order;
     } catch (NumberFormatException e) {
       throw new UsageException(
           Style.sanitize(id) + " is no event", "an event is e and a number: e812");

@@ -3,6 +3,7 @@ package sandstore.lab.incident;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -11,7 +12,6 @@ import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.event.LabEvent;
 import sandstore.lab.syntax.UsageException;
 
 /** The open incident of one cluster, if there is one. Thread-safe. */
@@ -40,6 +40,9 @@ final class IncidentSession implements AutoCloseable {
   private final Cluster cluster;
   private @Nullable Open open;
   private int wrong;
+  private int hints;
+  private @Nullable IncidentEvidence evidence;
+  private AutoCloseable listener = () -> {};
 
   private IncidentSession(Lab lab, Cluster cluster) {
     this.lab = lab;
@@ -78,13 +81,18 @@ final class IncidentSession implements AutoCloseable {
       throw new UsageException("there is no place for that now", "wait leader != ''");
     }
     String place = places.get(random.nextInt(places.size()));
+    IncidentEvidence found = new IncidentEvidence(incident, place, cluster.events().last() + 1);
+    evidence = found;
+    listener = lab.listen((event, view) -> found.observe(event));
     try {
       incident.inject(cluster, place);
     } catch (InterruptedException | RuntimeException | Error e) {
+      stopListening();
       cluster.hiddenFaults().reveal(); // a partly injected fault must not stay hidden
       throw e;
     }
     wrong = 0;
+    hints = 0;
     open = new Open(incident, place, seed, System.nanoTime(), lab.lineCount());
   }
 
@@ -93,20 +101,47 @@ final class IncidentSession implements AutoCloseable {
    *
    * @throws UsageException if no incident is open
    */
-  synchronized Verdict answer(Incident incident, String place, List<LabEvent> because) {
+  synchronized Verdict answer(Incident incident, String place, List<Long> because) {
     Open now = requireOpen();
     long nanos = System.nanoTime();
     long millis = System.currentTimeMillis();
-    if (because.stream()
-        .noneMatch(e -> incident.isShownBy(IncidentTrace.of(e, nanos, millis), place))) {
-      wrong++;
-      return Verdict.NOT_SHOWN;
+    boolean right = incident.name().equals(now.incident().name()) && place.equals(now.place());
+    IncidentEvidence earlier = Objects.requireNonNull(evidence);
+    // For a wrong answer, the lab cannot know what a dropped event showed.
+    boolean shown =
+        because.stream()
+            .anyMatch(
+                order ->
+                    cluster
+                        .events()
+                        .event(order)
+                        .map(e -> incident.isShownBy(IncidentTrace.of(e, nanos, millis), place))
+                        .orElseGet(() -> !right || earlier.includes(order)));
+    if (shown && right) {
+      return Verdict.FOUND;
     }
-    if (!incident.name().equals(now.incident().name()) || !place.equals(now.place())) {
-      wrong++;
-      return Verdict.WRONG;
+    wrong++;
+    return shown ? Verdict.WRONG : Verdict.NOT_SHOWN;
+  }
+
+  /** The next hint, or the last one again. Each new one costs points. */
+  synchronized String hint() {
+    Open now = requireOpen();
+    List<String> steps =
+        List.of(
+            "look for " + now.incident().evidence() + "; events --all shows all events",
+            "the fault is " + now.incident().name() + ": " + now.incident().description(),
+            "it is at " + now.place() + "; now find an event that shows it");
+    hints = Math.min(hints + 1, steps.size());
+    return "hint " + hints + " of " + steps.size() + ": " + steps.get(hints - 1);
+  }
+
+  private void stopListening() {
+    try {
+      listener.close();
+    } catch (Exception e) {
+      throw new IllegalStateException("failed to remove a listener", e);
     }
-    return Verdict.FOUND;
   }
 
   Open requireOpen() {
@@ -117,7 +152,10 @@ final class IncidentSession implements AutoCloseable {
   synchronized IncidentScore score() {
     Open now = requireOpen();
     return new IncidentScore(
-        lab.lineCount() - now.linesBefore(), (System.nanoTime() - now.sinceNanos()) / 1e9, wrong);
+        lab.lineCount() - now.linesBefore(),
+        (System.nanoTime() - now.sinceNanos()) / 1e9,
+        wrong,
+        hints);
   }
 
   /** Ends the incident, and reveals the fault. */
@@ -132,6 +170,7 @@ final class IncidentSession implements AutoCloseable {
   public synchronized void close() throws InterruptedException {
     Open now = open;
     open = null;
+    stopListening();
     if (now != null) {
       now.incident().stop();
     }

@@ -120,8 +120,8 @@ class IncidentEvidenceTest {
 
   @Test
   void pointsAreLostByTimeCommandsAndGuesses() {
-    assertThat(new IncidentScore(0, 0, 0).points()).isEqualTo(100);
-    assertThat(new IncidentScore(7, 60, 1).points()).isEqualTo(100 - 7 - 10 - 20);
-    assertThat(new IncidentScore(7, 3600, 1).points()).isEqualTo(1);
+    assertThat(new IncidentScore(0, 0, 0, 0).points()).isEqualTo(100);
+    assertThat(new IncidentScore(7, 60, 1, 0).points()).isEqualTo(100 - 7 - 10 - 20);
+    assertThat(new IncidentScore(7, 3600, 1, 0).points()).isEqualTo(1);
   }
 }

@@ -54,6 +54,8 @@ class IncidentTest {
           "chunks",
           "invariants",
           "why leader",
+          "why",
+          "df",
           "metrics node1",
           "workload status",
           "incident status");
@@ -162,6 +164,9 @@ class IncidentTest {
               String news = text.startsWith(old) ? text.substring(old.length()) : text;
               news.lines().forEach(line -> assertHidden(incident, log.toString(), line));
             });
+    ok(lab, "incident hint; incident hint");
+    assertThat(session.hint()).startsWith("hint 3 of 3: it is at " + place);
+    assertThat(session.score().hints()).isEqualTo(3);
     String wrongPlace = place.equals("node1") ? "node2" : "node1";
     assertThat(lab.run(answer(incident, wrongPlace, trace), replies::add).status())
         .as("another place")
