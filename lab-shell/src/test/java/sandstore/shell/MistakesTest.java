@@ -170,7 +170,7 @@ class MistakesTest {
               did you mean --json?
             refused: there is no lesson electons
               did you mean elections?
-            refused: there is no command kil
+            refused: there is no command or word kil
               did you mean kill, skip?
             """);
     assertThat(answer.out()).isEmpty();
@@ -222,7 +222,7 @@ class MistakesTest {
             "refused: there is no file " + folder.resolve("nope"),
             "  sample 20MiB makes a file to play with",
             "refused: " + folder.resolve("dir") + " is a folder, not a file",
-            "  make a file of it, with tar cf dir.tar dir, and store that",
+            "  put -r dir stores a folder",
             "refused: there is no node8",
             "  nodes are node1, also leader, follower, followers, any, all",
             "refused: " + folder.resolve("file") + " exists already, and is another file",

@@ -1,10 +1,12 @@
 package sandstore.client;
 
+import com.google.common.base.Stopwatch;
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -38,7 +40,7 @@ record FileUpload(
   private static final int APPEND_TRIES = 5;
 
   /** The stored version. {@code sha256} is empty if the client saw only a part of the file. */
-  record Written(FileInfo info, long index, ByteString sha256) {}
+  record Written(FileInfo info, long index, ByteString sha256, Duration chunkTime) {}
 
   /**
    * @param changes to the policy of the file's folder
@@ -46,18 +48,20 @@ record FileUpload(
   Written put(InputStream from, long length, @Nullable Long ifEtag, Policy changes)
       throws InterruptedException {
     CommitFile.Builder commit;
+    Stopwatch chunkTime = Stopwatch.createUnstarted();
     if (length == 0) {
       // An empty file needs no plan and no early check: it takes one request and one log entry.
       ChunkedUpload.requireEmpty(from);
       commit = CommitFile.newBuilder().setSha256(ByteString.copyFrom(Sha256.begin().digest()));
     } else {
       checkPreconditions(length, ifEtag);
+      chunkTime.start();
       commit =
           new ChunkedUpload(client, call, path, changes)
               .store(from, length, 0, 0, progress)
               .toCommit();
     }
-    return commit(ifEtag == null ? commit : commit.setIfEtag(ifEtag));
+    return commit(ifEtag == null ? commit : commit.setIfEtag(ifEtag), chunkTime.elapsed());
   }
 
   /**
@@ -125,6 +129,7 @@ record FileUpload(
       throw new DefiniteFailure(Failure.Code.IS_A_FOLDER, path + " is a folder");
     }
     List<ChunkRef> chunks = new ArrayList<>(manifest.getChunksList());
+    Stopwatch chunkTime = Stopwatch.createStarted();
     InputStream all = source;
     int last = chunks.size() - 1;
     if (last >= 0 && ChunkRefs.plainLength(chunks.get(last)) < info.getChunkSize()) {
@@ -141,7 +146,7 @@ record FileUpload(
     var whole =
         new ChunkedUpload.Stored(
             chunks, kept + stored.length(), stored.chunkSize(), sha256, stored.policy());
-    return commit(whole.toCommit().setIfEtag(info.getEtag()));
+    return commit(whole.toCommit().setIfEtag(info.getEtag()), chunkTime.elapsed());
   }
 
   private InputStream readChunk(ChunkRef chunk, int index) throws InterruptedException {
@@ -164,10 +169,12 @@ record FileUpload(
     return new ByteArrayInputStream(whole);
   }
 
-  private Written commit(CommitFile.Builder commit) throws InterruptedException {
+  private Written commit(CommitFile.Builder commit, Duration chunkTime)
+      throws InterruptedException {
     beforeCommit.accept(commit.getSha256());
     Operation operation = Operation.newBuilder().setCommitFile(commit.setPath(path)).build();
     var applied = updates.propose(operation, call);
-    return new Written(applied.getResult().getFile(), applied.getIndex(), commit.getSha256());
+    return new Written(
+        applied.getResult().getFile(), applied.getIndex(), commit.getSha256(), chunkTime);
   }
 }

@@ -1,5 +1,6 @@
 package sandstore.client;
 
+import java.time.Duration;
 import sandstore.wire.StoreException;
 
 /**
@@ -15,6 +16,14 @@ public interface Listener {
    * @param seen what was written or read
    */
   void ok(long id, String kind, String path, long index, Content seen);
+
+  /**
+   * Reports a success with the time that an upload took to send its chunks, which is zero for other
+   * operations. By default it calls the method without that time.
+   */
+  default void ok(long id, String kind, String path, long index, Content seen, Duration chunkTime) {
+    ok(id, kind, path, index, seen);
+  }
 
   /**
    * Reports a definite failure or an unknown outcome.

@@ -1,5 +1,6 @@
 package sandstore.client;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
@@ -21,6 +22,11 @@ final class OperationRecorder {
   static final class Entry {
     private Content content = Content.NONE;
     private long index;
+    private Duration chunkTime = Duration.ZERO;
+
+    void setChunkTime(Duration time) {
+      chunkTime = time;
+    }
 
     /** Sets the content to report after a failure. Call it before the operation can take effect. */
     void setIntendedContent(Content intended) {
@@ -45,7 +51,7 @@ final class OperationRecorder {
     listener.invoked(id, kind, path);
     try {
       R result = body.run(CallContext.start(call), entry);
-      listener.ok(id, kind, path, entry.index, entry.content);
+      listener.ok(id, kind, path, entry.index, entry.content, entry.chunkTime);
       return result;
     } catch (StoreException e) {
       listener.failed(id, kind, path, entry.content, e);

@@ -1,5 +1,6 @@
 package sandstore.client;
 
+import java.time.Duration;
 import java.util.List;
 import sandstore.proto.ChunkRef;
 
@@ -23,6 +24,9 @@ public interface Progress {
 
   /** Called after {@link #stored}, with the new chunks and the nodes that have them. */
   default void storedAs(List<ChunkRef> chunks) {}
+
+  /** Called after a successful upload, with the part of its time in which it sent chunks. */
+  default void sentChunksIn(Duration time) {}
 
   Progress NONE = (bytes, total, detail) -> {};
 }

@@ -425,6 +425,8 @@ public final class StoreClient implements AutoCloseable {
           FileUpload.Written written = upload.run(file, preview);
           Content content = Content.of(written.info(), written.sha256(), preview.text(), false);
           entry.complete(written.index(), content);
+          entry.setChunkTime(written.chunkTime());
+          progress.sentChunksIn(written.chunkTime());
           return written.info();
         });
   }

@@ -28,6 +28,7 @@ public final class CommandCatalog {
       Map.ofEntries(
           Map.entry("campaign", "elect"),
           Map.entry("candidate", "elect"),
+          Map.entry("cls", "clear"),
           Map.entry("connect", "heal"),
           Map.entry("copy", "cp"),
           Map.entry("crash", "kill"),
@@ -110,12 +111,10 @@ public final class CommandCatalog {
    * The error for an unknown name. Its hint suggests up to three of the known names, best first.
    */
   public static UsageException noSuchCommand(String typed, List<String> names) {
-    if (typed.equalsIgnoreCase("clear") || typed.equalsIgnoreCase("cls")) {
-      return new UsageException("there is no command " + typed, "Ctrl-L clears the screen");
-    }
+
     String synonym = SYNONYMS.get(typed.toLowerCase(Locale.ROOT));
     List<String> near = synonym != null ? List.of(synonym) : SpellingSuggestion.to(typed, names);
-    String hint = near.isEmpty() ? "help lists all commands" : UsageMessage.didYouMean(near);
+    String hint = near.isEmpty() ? "help all lists the commands" : UsageMessage.didYouMean(near);
     return new UsageException("there is no command " + Style.sanitize(typed), hint);
   }
 

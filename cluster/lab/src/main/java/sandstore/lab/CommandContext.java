@@ -123,6 +123,25 @@ public final class CommandContext {
     }
   }
 
+  /** The folder of the store in which relative paths begin. */
+  public CurrentFolder currentFolder() {
+    CurrentFolder folder = source.folder();
+    boolean valid =
+        !folder.cluster().isEmpty()
+            && lab.lifecycle().storedId().equals(Optional.of(folder.cluster()));
+    return valid ? folder : CurrentFolder.ROOT;
+  }
+
+  /** Sets the folder for the later commands of this terminal. */
+  public void changeFolder(CurrentFolder folder) {
+    source.currentFolder().set(folder);
+  }
+
+  /** Makes a path of the store absolute; see {@link CurrentFolder#resolve}. */
+  public String remote(String typedPath) {
+    return currentFolder().resolve(typedPath);
+  }
+
   /** Whether the user typed the line, and not a lesson or a client on the network. */
   public boolean isTrusted() {
     return source.access() == CommandSource.Access.FULL;

@@ -10,11 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import sandstore.lab.explain.MissingQuorum;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.error.Failures;
@@ -84,11 +86,11 @@ final class CommandOutcomes {
       return new CommandResult(1, message, "");
     }
     if (thrown instanceof DefiniteFailure e) {
-      return ofFailure(e);
+      return withMissingQuorum(ofFailure(e), e);
     }
-    if (thrown instanceof UnknownOutcome) {
+    if (thrown instanceof UnknownOutcome e) {
       String more = message.contains("may have happened") ? "" : " (it may have happened)";
-      return new CommandResult(3, message + more, LOOK_AT_IT);
+      return withMissingQuorum(new CommandResult(3, message + more, LOOK_AT_IT), e);
     }
     if (thrown instanceof StatusRuntimeException e) {
       // From a query of the lab. Calls that change the store throw StoreException.
@@ -113,6 +115,20 @@ final class CommandOutcomes {
             + " stumbled over a mistake of the lab itself: "
             + Style.sanitize(ErrorText.of(thrown)),
         "the details are in " + lab.settings().home().resolve("lab.log"));
+  }
+
+  /** The client knows only the node that it asked last. The lab knows the cause. */
+  private CommandResult withMissingQuorum(CommandResult result, StoreException e) {
+    String outcome = result.message().replaceFirst("; the last answer: .*", "");
+    return MissingQuorum.of(lab.view())
+        .filter(quorum -> MissingQuorum.explains(e.code()))
+        .map(
+            quorum ->
+                new CommandResult(
+                    result.status(),
+                    outcome + "; " + quorum.problem(),
+                    (result.hint().isEmpty() ? "" : result.hint() + "; ") + quorum.advice()))
+        .orElse(result);
   }
 
   /** A path that does not fit the stored files is a usage error, although a node reports it. */

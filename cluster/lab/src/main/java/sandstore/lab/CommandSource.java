@@ -2,7 +2,9 @@ package sandstore.lab;
 
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import sandstore.lab.reply.Reply;
 
@@ -13,13 +15,15 @@ import sandstore.lab.reply.Reply;
  * @param input standard input; empty if the lines come from it, or it belongs to another process
  * @param json whether results are JSON even without {@code --json}
  * @param replies jobs call it from their threads, also after the line has ended
+ * @param currentFolder relative paths of the store begin there; {@code cd} changes it
  */
 public record CommandSource(
     Path workingFolder,
     Access access,
     Optional<InputStream> input,
     boolean json,
-    Consumer<Reply> replies) {
+    Consumer<Reply> replies,
+    AtomicReference<CurrentFolder> currentFolder) {
 
   /** What the commands of a source may do. */
   public enum Access {
@@ -38,16 +42,38 @@ public record CommandSource(
     }
   }
 
+  /** A source whose lines begin in the root folder of the store. */
+  public CommandSource(
+      Path workingFolder,
+      Access access,
+      Optional<InputStream> input,
+      boolean json,
+      Consumer<Reply> replies) {
+    this(workingFolder, access, input, json, replies, new AtomicReference<>(CurrentFolder.ROOT));
+  }
+
   /** A source without standard input. */
   public CommandSource(Path workingFolder, Access access, Consumer<Reply> replies) {
     this(workingFolder, access, Optional.empty(), false, replies);
   }
 
   CommandSource withJson(boolean asJson) {
-    return new CommandSource(workingFolder, access, input, asJson, replies);
+    return new CommandSource(workingFolder, access, input, asJson, replies, currentFolder);
   }
 
   CommandSource withReplies(Consumer<Reply> others) {
-    return new CommandSource(workingFolder, access, input, json, others);
+    return new CommandSource(workingFolder, access, input, json, others, currentFolder);
+  }
+
+  /**
+   * A copy that begins in this folder. A later {@code cd} in one of the two leaves the other alone.
+   */
+  public CommandSource in(CurrentFolder folder) {
+    return new CommandSource(
+        workingFolder, access, input, json, replies, new AtomicReference<>(folder));
+  }
+
+  CurrentFolder folder() {
+    return Objects.requireNonNull(currentFolder.get());
   }
 }

@@ -47,6 +47,9 @@ final class LineRunner {
           statement.background() ? startJob(statement, source) : run(statement, source);
       // The next command must find the effects of this one in the view.
       lab.cluster().ifPresent(Cluster::settle);
+      if (result.status() == 2) {
+        result = HabitHints.addTo(result, statement.source());
+      }
       if (result.status() != 0) {
         if (statement.asksForJson()) {
           source.replies().accept(typed.withAmbiguityHint(result).result());
@@ -65,15 +68,16 @@ final class LineRunner {
       return CommandOutcomes.refused(RemoteLimits.readOnly("start a job"));
     }
     Statement foreground = statement.inForeground();
+    CommandSource ofJob = source.in(source.folder());
     Function<Consumer<Reply>, CommandResult> work =
-        sink -> run(foreground, source.withReplies(sink));
+        sink -> run(foreground, ofJob.withReplies(sink));
     Job job = lab.jobs().start(foreground.source(), work, source.replies());
     source.replies().accept(new Reply.Note("job " + job.number() + ": " + job.source()));
     return CommandResult.OK;
   }
 
   private CommandResult run(Statement statement, CommandSource source) {
-    boolean wantsHelp = statement.arguments().stream().anyMatch(LineRunner::isHelp);
+    boolean wantsHelp = statement.arguments().stream().anyMatch(word -> isHelp(statement, word));
     if (wantsHelp && !statement.name().equals("help")) {
       return run(helpFor(statement), source);
     }
@@ -166,8 +170,14 @@ final class LineRunner {
     return first;
   }
 
-  private static boolean isHelp(Word word) {
-    return word.plain() && (word.text().equals("--help") || word.text().equals("-h"));
+  /** {@code -h} asks for help, unless it is an option of the command, as in {@code df -h}. */
+  private boolean isHelp(Statement statement, Word word) {
+    return word.plain()
+        && (word.text().equals("--help") || word.text().equals("-h"))
+        && catalog
+            .spec(statement.name())
+            .filter(c -> c.optionsMap().containsKey(word.text()))
+            .isEmpty();
   }
 
   private static Statement helpFor(Statement statement) {

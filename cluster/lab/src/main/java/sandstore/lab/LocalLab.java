@@ -40,6 +40,8 @@ public final class LocalLab implements Lab {
   private final ExtensionSlot extension = new ExtensionSlot();
   private final List<Consumer<Reply>> replyListeners = new CopyOnWriteArrayList<>();
   private final AtomicReference<@Nullable LabServer> server = new AtomicReference<>();
+  private final AtomicReference<CurrentFolder> currentFolder =
+      new AtomicReference<>(CurrentFolder.ROOT);
   private volatile IntSupplier columns = () -> DEFAULT_COLUMNS;
   private volatile Runnable beforeClose = () -> {};
   private volatile Optional<InputStream> input = Optional.empty();
@@ -94,7 +96,8 @@ public final class LocalLab implements Lab {
   @Override
   public CommandResult run(String line, Consumer<Reply> replies) {
     Path folder = settings.workingFolder();
-    return runFrom(new CommandSource(folder, Access.FULL, input, false, replies), line);
+    return runFrom(
+        new CommandSource(folder, Access.FULL, input, false, replies, currentFolder), line);
   }
 
   @Override

@@ -139,7 +139,9 @@ public record Completion(
       case HELD -> MessageCompletion.held(view.get(), words);
       case TOPOLOGY -> plain(TopologyKind.words());
       case PACE -> plain(List.copyOf(ClusterSpec.PACES));
-      case REMOTE -> PathCompletion.under(remote, words.current(), "/");
+      case REMOTE ->
+          PathCompletion.under(
+              remote, words.current(), words.current().isEmpty() ? remote.start() : "");
       case LOCAL -> PathCompletion.under(local, words.current(), "");
       case OBJECT -> S3Completion.objects(remote, words.current());
       case COMMAND -> commandNames();

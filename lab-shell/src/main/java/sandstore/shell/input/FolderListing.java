@@ -35,4 +35,9 @@ public interface FolderListing {
    * @param begin the typed part of the name
    */
   Names names(String path, String begin);
+
+  /** What the completions of an empty word begin with. */
+  default String start() {
+    return "/";
+  }
 }

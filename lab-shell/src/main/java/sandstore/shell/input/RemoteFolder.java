@@ -14,12 +14,24 @@ public record RemoteFolder(LabSession lab) implements FolderListing {
 
   @Override
   public Names names(String path, String begin) {
-    if (lab.view().topology().isEmpty() || !path.startsWith("/")) {
+    if (lab.view().topology().isEmpty()) {
       return Names.NONE;
     }
-    String folder = path.length() > 1 ? path.substring(0, path.length() - 1) : path;
+    String folder =
+        path.length() > 1 ? path.substring(0, path.length() - 1) : path.isEmpty() ? "." : path;
     return BoundedLookup.ask(
         () -> new PagedNames((after, limit) -> page(folder, after, limit)).beginning(begin));
+  }
+
+  /** After {@code cd}, completions are relative. */
+  @Override
+  public String start() {
+    List<Reply> replies = new CopyOnWriteArrayList<>();
+    var unused = lab.run("pwd", replies::add);
+    return replies.stream()
+            .anyMatch(r -> r instanceof Reply.Result pwd && !"/".equals(pwd.fields().get("path")))
+        ? ""
+        : "/";
   }
 
   private Names page(String folder, String after, int limit) {

@@ -15,8 +15,8 @@ final class ProgressBar {
   private ProgressBar() {}
 
   /**
-   * {@code put /big [████████──────] 52 % 156/300 MB 118 MB/s node1,node2,node4}. A narrow terminal
-   * loses the detail first, then the rate, then the bar.
+   * {@code put /big [████████──────] 52 % 156/300 MiB 118 MiB/s node1,node2,node4}. A narrow
+   * terminal loses the detail first, then the rate, then the bar.
    *
    * @param perSecond units per second; shown for bytes
    * @param columns of the terminal; the line is shorter than that

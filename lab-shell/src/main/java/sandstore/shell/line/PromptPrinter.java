@@ -113,6 +113,8 @@ final class PromptPrinter implements ReplyPrinter {
         fullScreenResult = result;
       } else if (result.json()) {
         output.printUnwrapped(JsonLines.line(result));
+      } else if (result.kind().equals("clear")) {
+        output.clearScreen();
       } else {
         output.printAbove(views.lines(result, output.columns()));
       }

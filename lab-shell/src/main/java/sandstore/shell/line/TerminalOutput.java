@@ -120,6 +120,18 @@ final class TerminalOutput {
     }
   }
 
+  /** Clears the screen, unless a view or a typed line is on it. */
+  void clearScreen() {
+    reader.locked(
+        () -> {
+          if (redraws && !viewOpen && !reader.typing()) {
+            clear();
+            terminal.writer().print("\033[H\033[2J");
+            draw();
+          }
+        });
+  }
+
   /** Removes the bar and the status line. */
   private void clear() {
     if (drawn) {

@@ -2,30 +2,28 @@ package sandstore.shell.reply;
 
 import java.util.Locale;
 
-/**
- * Formats amounts of data with decimal units and at most three digits, as disks and networks do.
- */
+/** Formats amounts of data in the binary units that all commands use. */
 public final class Amounts {
-  private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
+  private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
 
   /** The time of a smaller transfer is mostly latency, so its rate means nothing. */
-  public static final long LEAST_BYTES_FOR_RATE = 1_000_000;
+  public static final long LEAST_BYTES_FOR_RATE = 1 << 20;
 
   private Amounts() {}
 
-  /** {@code 75 MB}, {@code 1.5 GB}, {@code 12 B}. */
+  /** {@code 75 MiB}, {@code 1.5 GiB}, {@code 12 B}. */
   public static String bytes(double bytes) {
     int unit = unitOf(bytes);
     return scaled(bytes, unit) + " " + UNITS[unit];
   }
 
-  /** {@code 120 MB/s}. */
+  /** {@code 120 MiB/s}. */
   public static String bytesPerSecond(double rate) {
     return bytes(rate) + "/s";
   }
 
   /**
-   * Progress in one unit: {@code 156/300 MB} for bytes, {@code 2/5 nodes} for others. The total is
+   * Progress in one unit: {@code 156/300 MiB} for bytes, {@code 2/5 nodes} for others. The total is
    * left out if it is not known (0).
    */
   public static String of(long done, long total, String unit) {
@@ -46,14 +44,14 @@ public final class Amounts {
 
   private static int unitOf(double bytes) {
     int unit = 0;
-    for (double rest = bytes; rest >= 999.5 && unit < UNITS.length - 1; rest /= 1000) {
+    for (double rest = bytes; rest >= 1023.5 && unit < UNITS.length - 1; rest /= 1024) {
       unit++;
     }
     return unit;
   }
 
   private static String scaled(double bytes, int unit) {
-    double value = bytes / Math.pow(1000, unit);
+    double value = bytes / Math.pow(1024, unit);
     boolean whole = unit == 0 || value >= 9.95 || value == Math.rint(value);
     return String.format(Locale.ROOT, whole ? "%.0f" : "%.1f", value);
   }

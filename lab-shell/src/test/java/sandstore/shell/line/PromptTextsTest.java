@@ -75,30 +75,30 @@ class PromptTextsTest {
   }
 
   private static final Progress PUT =
-      new Progress("put /big", 156_000_000, 300_000_000, "bytes", "node1,node2,node4");
+      new Progress("put /big", 156 << 20, 300 << 20, "bytes", "node1,node2,node4");
 
   private static String bar(Progress progress, int columns) {
-    return Style.strip(ProgressBar.draw(progress, 118e6, columns));
+    return Style.strip(ProgressBar.draw(progress, 118 << 20, columns));
   }
 
   @Test
   void aBarFitsItsTerminal() {
     assertThat(bar(PUT, 80))
         .isEqualTo(
-            "put /big  [██████████──────────]  52 %  156/300 MB  118 MB/s  node1,node2,node4");
+            "put /big  [█████████─────────]  52 %  156/300 MiB  118 MiB/s  node1,node2,node4");
     assertThat(bar(PUT, 120))
         .isEqualTo(
-            "put /big  [███████████████───────────────]  52 %  156/300 MB  118 MB/s"
+            "put /big  [███████████████───────────────]  52 %  156/300 MiB  118 MiB/s"
                 + "  node1,node2,node4");
     assertThat(bar(PUT, 60))
-        .isEqualTo("put /big  [█████████──────────]  52 %  156/300 MB  118 MB/s");
+        .isEqualTo("put /big  [████████─────────]  52 %  156/300 MiB  118 MiB/s");
     assertThat(bar(PUT, 20)).isEqualTo("put /big  52 %  15…");
   }
 
   @Test
   void noBarWithoutATotal() {
-    assertThat(bar(new Progress("cat /x", 1_500_000, 0, "bytes", ""), 80))
-        .isEqualTo("cat /x  1.5 MB  118 MB/s");
+    assertThat(bar(new Progress("cat /x", 3 << 19, 0, "bytes", ""), 80))
+        .isEqualTo("cat /x  1.5 MiB  118 MiB/s");
   }
 
   @Test

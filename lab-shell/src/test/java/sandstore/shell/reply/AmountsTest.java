@@ -11,24 +11,24 @@ class AmountsTest {
   @CsvSource({
     "0, 0 B",
     "999, 999 B",
-    "1000, 1 kB",
-    "1536, 1.5 kB",
-    "75000000, 75 MB",
-    "999600, 1.0 MB",
-    "999600000, 1.0 GB",
-    "2000000000, 2 GB",
-    "2510000000, 2.5 GB"
+    "1024, 1 KiB",
+    "1536, 1.5 KiB",
+    "78643200, 75 MiB",
+    "1048200, 1.0 MiB",
+    "1073400000, 1.0 GiB",
+    "2147483648, 2 GiB",
+    "2700000000, 2.5 GiB"
   })
-  void bytesHaveAtMostThreeFigures(long bytes, String words) {
+  void bytesHaveBinaryUnits(long bytes, String words) {
     assertThat(Amounts.bytes(bytes)).isEqualTo(words);
   }
 
   @Test
   void aPartHasTheUnitOfTheWhole() {
-    assertThat(Amounts.of(156_000_000, 300_000_000, "bytes")).isEqualTo("156/300 MB");
-    assertThat(Amounts.of(500, 2_000_000, "bytes")).isEqualTo("0.0/2 MB");
+    assertThat(Amounts.of(156 << 20, 300 << 20, "bytes")).isEqualTo("156/300 MiB");
+    assertThat(Amounts.of(500, 2 << 20, "bytes")).isEqualTo("0.0/2 MiB");
     assertThat(Amounts.of(2, 5, "nodes")).isEqualTo("2/5 nodes");
-    assertThat(Amounts.of(1_500_000, 0, "bytes")).isEqualTo("1.5 MB");
+    assertThat(Amounts.of(3 << 19, 0, "bytes")).isEqualTo("1.5 MiB");
   }
 
   @Test

@@ -26,8 +26,7 @@ class PlainPrinterTest {
 
   private void put(long atMillis, long megabytes) {
     millis.set(atMillis);
-    printer.accept(
-        new Reply.Progress("put /big", megabytes * 1_000_000, 300_000_000, "bytes", "node1"));
+    printer.accept(new Reply.Progress("put /big", megabytes << 20, 300 << 20, "bytes", "node1"));
   }
 
   @Test
@@ -38,9 +37,9 @@ class PlainPrinterTest {
     assertThat(err.toString(StandardCharsets.UTF_8))
         .isEqualTo(
             """
-            50 % of put /big, 150 MB, 100 MB/s
-            76 % of put /big, 230 MB, 100 MB/s
-            100 % of put /big, 300 MB, 100 MB/s
+            50 % of put /big, 150 MiB, 100 MiB/s
+            76 % of put /big, 230 MiB, 100 MiB/s
+            100 % of put /big, 300 MiB, 100 MiB/s
             """);
     assertThat(out.size()).isZero();
   }
@@ -62,8 +61,8 @@ class PlainPrinterTest {
     assertThat(err.toString(StandardCharsets.UTF_8))
         .isEqualTo(
             """
-            100 % of put /big, 300 MB, 150 MB/s
-            100 % of put /big, 300 MB, 150 MB/s
+            100 % of put /big, 300 MiB, 150 MiB/s
+            100 % of put /big, 300 MiB, 150 MiB/s
             """);
   }
 

@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.Course;
@@ -230,7 +231,9 @@ public final class LessonCommand implements LabCommand {
 
   private List<String> words(CommandContext context) throws IOException, LessonException {
     if (all == lessons.isEmpty()) {
-      return all ? catalog(context).all().stream().map(Lesson::id).toList() : lessons;
+      return all
+          ? catalog(context).all().stream().map(Lesson::id).toList()
+          : LocalPatterns.expand(context, lessons);
     }
     throw new UsageException(
         all ? "give either lessons or --all" : "name a lesson", "lesson " + action + " elections");

@@ -1,16 +1,15 @@
 package sandstore.lessons.command;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
+import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -25,7 +24,7 @@ import sandstore.lessons.work.StoredPasses;
 /** The actions {@code lesson submit} and {@code lesson grade}. */
 final class SubmissionActions {
   private static final String SUBMIT = "lesson submit anna.zip";
-  private static final String ALL = "*.zip";
+
   private static final String GRADE =
       "lesson grade anna.zip ben.zip; lesson grade downloads --report class.md";
 
@@ -65,22 +64,16 @@ final class SubmissionActions {
     context.result("submission", Map.of("file", file.toString(), "screens", screens), lines);
   }
 
-  /** A file, a folder, or all zip files of a folder, as {@code in/*.zip}. */
+  /** A file, a folder, or a pattern. {@code *.zip} also matches {@code A.ZIP}. */
   private static List<Path> named(CommandContext context, String word) throws IOException {
-    boolean zips = word.endsWith(ALL);
-    Path path = context.local(zips ? word.substring(0, word.length() - ALL.length()) + "." : word);
-    List<Path> found = new ArrayList<>();
-    if (!zips && Files.exists(path)) {
-      found.add(path);
-    } else if (zips && Files.isDirectory(path)) {
-      try (DirectoryStream<Path> all = Files.newDirectoryStream(path, "*.[zZ][iI][pP]")) {
-        all.forEach(zip -> found.add(zip.normalize()));
-      }
-    }
+    String pattern =
+        LocalPatterns.isPattern(context, word)
+            ? word.replaceFirst("\\.zip$", ".[zZ][iI][pP]")
+            : word;
+    List<Path> found = LocalPatterns.find(context, pattern).stream().map(context::local).toList();
     if (found.isEmpty()) {
       throw new UsageException("there is no file " + Style.sanitize(word), GRADE);
     }
-    Collections.sort(found);
     return found;
   }
 

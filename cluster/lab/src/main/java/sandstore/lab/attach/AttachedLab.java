@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import sandstore.lab.CommandCatalog;
+import sandstore.lab.CurrentFolder;
 import sandstore.lab.LabSession;
 import sandstore.lab.SidePanel;
 import sandstore.lab.event.EventTimeline;
@@ -49,6 +50,8 @@ public final class AttachedLab implements LabSession {
 
   /** Lines that have ended, but whose jobs may still reply. */
   private final Set<RemoteCommand> withJobs = ConcurrentHashMap.newKeySet();
+
+  private volatile CurrentFolder currentFolder = CurrentFolder.ROOT;
 
   private AttachedLab(
       String holder, Path workingFolder, boolean readOnly, LabHome.AttachAddress address)
@@ -163,8 +166,13 @@ public final class AttachedLab implements LabSession {
     if (over.isPresent()) {
       return new CommandResult(1, over.get(), "");
     }
-    RemoteCommand command = new RemoteCommand(replies);
+    RemoteCommand command = new RemoteCommand(replies.andThen(this::followCd));
     var typed = Typed.newBuilder().setLine(line).setWorkingFolder(workingFolder.toString());
+    CurrentFolder current = currentFolder;
+    typed
+        .setFolderCluster(current.cluster())
+        .setStoreFolder(current.path())
+        .setPreviousFolder(current.previous());
     command.start(lab::run, typed.setOnlyLooks(readOnly).build());
     CommandResult result = command.await();
     if (jobs) {
@@ -174,6 +182,17 @@ public final class AttachedLab implements LabSession {
       command.finish();
     }
     return result;
+  }
+
+  private void followCd(Reply reply) {
+    if (reply instanceof Reply.Result result && result.kind().equals("cd")) {
+      var fields = result.fields();
+      currentFolder =
+          new CurrentFolder(
+              String.valueOf(fields.get("cluster")),
+              String.valueOf(fields.get("path")),
+              String.valueOf(fields.get("previous")));
+    }
   }
 
   /** Has only the events since this terminal attached. */

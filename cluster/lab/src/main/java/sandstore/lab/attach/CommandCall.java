@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.CommandSource;
 import sandstore.lab.CommandSource.Access;
+import sandstore.lab.CurrentFolder;
 import sandstore.lab.Lab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -73,7 +74,13 @@ final class CommandCall implements StreamObserver<RunRequest> {
       return;
     }
     Access access = typed.getOnlyLooks() ? Access.READ_ONLY : Access.FULL;
-    startThread(() -> lab.runFrom(new CommandSource(folder, access, this::reply), typed.getLine()));
+    var current =
+        new CurrentFolder(
+            typed.getFolderCluster(), typed.getStoreFolder(), typed.getPreviousFolder());
+    startThread(
+        () ->
+            lab.runFrom(
+                new CommandSource(folder, access, this::reply).in(current), typed.getLine()));
   }
 
   private void startThread(Supplier<CommandResult> line) {

@@ -45,8 +45,13 @@ public record NodeSelector(NodeList nodeList, ClusterView view) {
       case "followers" -> followers();
       case "follower" -> followers().subList(0, 1);
       case "any" -> running(node -> true, "no node is running").subList(0, 1);
-      default -> named(word);
+      default -> named(fullName(word));
     };
+  }
+
+  /** {@code node2} for {@code 2}, {@code n2} and {@code Node2}. Other words stay. */
+  public static String fullName(String word) {
+    return word.replaceFirst("(?i)^(?:n|node)?([0-9]{1,3})$", "node$1");
   }
 
   private NodeId leader() {

@@ -1,5 +1,6 @@
 package sandstore.lab.event;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.client.Content;
 import sandstore.client.Listener;
@@ -31,9 +32,14 @@ public record ClientEvents(LocalEvents client, AtomicLong unknown) implements Li
 
   @Override
   public void ok(long id, String kind, String path, long index, Content seen) {
+    ok(id, kind, path, index, seen, Duration.ZERO);
+  }
+
+  @Override
+  public void ok(long id, String kind, String path, long index, Content seen, Duration chunkTime) {
     var ok = OperationOk.newBuilder().setId(id).setKind(kind).setPath(path).setIndex(index);
     ok.setValue(seen.value()).setEtag(seen.etag()).setShown(seen.shown()).setStale(seen.stale());
-    client.report(Event.newBuilder().setOperationOk(ok));
+    client.report(Event.newBuilder().setOperationOk(ok.setChunkMicros(chunkTime.toNanos() / 1000)));
   }
 
   @Override

@@ -9,8 +9,17 @@ import sandstore.lab.eventtext.EventSentence;
  *
  * @param says one sentence, without a full stop
  * @param chain the events that support the answer, oldest first
+ * @param details further facts, one line each
  */
-public record Explanation(String says, List<Citation> chain) {
+public record Explanation(String says, List<Citation> chain, List<String> details) {
+  public Explanation(String says, List<Citation> chain) {
+    this(says, chain, List.of());
+  }
+
+  Explanation withDetails(List<String> lines) {
+    return new Explanation(says, chain, List.copyOf(lines));
+  }
+
   /** One step of the chain. */
   public record Citation(LabEvent event, String says) {
     Citation(LabEvent event) {

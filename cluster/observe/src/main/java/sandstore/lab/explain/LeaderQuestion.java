@@ -43,14 +43,14 @@ public final class LeaderQuestion implements Question {
         : PrimaryAnswer.explainStart(story, node, began.get());
   }
 
-  private static NodeId node(List<String> words, EventStory story) {
+  static NodeId node(List<String> words, EventStory story) {
     if (words.size() > 1) {
       throw new UsageException("ask about one node at a time", "like this: why leader node3");
     }
     NodeId named =
         words.isEmpty() || words.get(0).equals("leader")
             ? story.view().leader().map(NodeView::id).orElseThrow(LeaderQuestion::noLeader)
-            : new NodeId(words.get(0));
+            : new NodeId(words.get(0).replaceFirst("^[0-9]+$", "node$0"));
     if (story.view().node(named).isEmpty()) {
       throw new UsageException(
           "there is no node named " + Style.sanitize(words.get(0)), "status shows which there are");
@@ -59,6 +59,6 @@ public final class LeaderQuestion implements Question {
   }
 
   private static UsageException noLeader() {
-    return new UsageException("there is no leader", "name a node: why leader node3");
+    return new UsageException("there is no leader", "ask why no leader, or why leader node3");
   }
 }

@@ -29,11 +29,23 @@ public final class Questions {
    * @throws UsageException if the words are not a valid question
    */
   public static Explanation ask(List<String> words, EventTimeline timeline) {
+    if (words.isEmpty()) {
+      return new ProblemsQuestion().answer(words, timeline);
+    }
     return all().stream()
-        .filter(q -> !words.isEmpty() && q.name().equals(words.get(0)))
+        .filter(q -> q.name().equals(words.get(0)))
         .findFirst()
         .orElseThrow(() -> noSuchQuestion(words))
         .answer(words.subList(1, words.size()), timeline);
+  }
+
+  /** Refuses other words than those of the question's example. */
+  static void requireWords(Question question, List<String> words) {
+    String asked = (question.name() + " " + String.join(" ", words)).strip();
+    if (!asked.equals(question.example())) {
+      throw new UsageException(
+          "the lab cannot explain why " + Style.sanitize(asked), "ask why " + question.example());
+    }
   }
 
   private static UsageException noSuchQuestion(List<String> words) {

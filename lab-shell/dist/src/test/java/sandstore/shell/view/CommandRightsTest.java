@@ -34,14 +34,15 @@ class CommandRightsTest {
   @Test
   void keysProgramsAndLessonsStayLocal() {
     assertThat(String.join(" ", names(c -> !RemoteLimits.allows(c))))
-        .isEqualTo("answer back certs compare figures hint lesson next serve show skip soak task");
+        .isEqualTo(
+            "answer back certs compare figures hint history lesson next serve show skip soak task");
   }
 
   @Test
   void aReadOnlyKeyOnlyLooks() {
     assertThat(String.join(" ", names(RemoteLimits::onlyReads)))
         .isEqualTo(
-            "as cat chunks describe events held help log ls messages metrics stat status votes watch why");
+            "as cat cd chunks clear describe df du events held help log ls messages metrics pwd stat status votes watch why");
   }
 
   private List<String> names(Predicate<CommandSpec> test) {

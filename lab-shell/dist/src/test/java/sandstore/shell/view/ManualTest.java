@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.glossary.Glossary;
+import sandstore.lab.glossary.Term;
 import sandstore.lab.reply.Reply;
 import sandstore.shell.view.screen.ViewHelp;
 
@@ -78,6 +80,22 @@ class ManualTest {
     }
     page.append("\n## Keys\n").append(table("key", ViewHelp.KEYS));
     matches("views.md", "<!-- signs -->", page.toString());
+  }
+
+  @Test
+  void theGlossaryPageHasEachTerm() throws IOException {
+    StringBuilder page = new StringBuilder();
+    for (Term term : Glossary.TERMS) {
+      page.append("\n## %s\n\n%s\n\n".formatted(term.title(), term.meaning()));
+      if (term.names().size() > 1) {
+        page.append(
+            "Also: " + String.join(", ", term.names().subList(1, term.names().size())) + ".\n");
+      }
+      page.append(
+          "Try `%s`. Lesson: `%s`. Read %s.\n"
+              .formatted(term.line(), term.lesson(), term.source()));
+    }
+    matches("glossary.md", "<!-- terms -->", page.toString());
   }
 
   private static String table(String first, List<LegendEntry> entries) {

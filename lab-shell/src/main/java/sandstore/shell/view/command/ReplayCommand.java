@@ -76,6 +76,7 @@ public final class ReplayCommand {
     Explanation explanation =
         Questions.ask(words, Questions.upTo(recording, recording.orderAt(place())));
     out.println(explanation.says());
+    explanation.details().forEach(detail -> out.println("  " + detail));
     explanation.chain().forEach(b -> out.println(String.format("%8s", b.id()) + "  " + b.says()));
   }
 

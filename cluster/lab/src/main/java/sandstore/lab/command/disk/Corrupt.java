@@ -138,7 +138,9 @@ public final class Corrupt implements LabCommand {
     }
     StoreClient client = context.cluster().client();
     Manifest manifest =
-        client.manifest(RemoteFiles.path(what), options.call(context)).getManifest();
+        client
+            .manifest(RemoteFiles.path(context.remote(what)), options.call(context))
+            .getManifest();
     List<ChunkKey> keys = new ArrayList<>();
     for (ChunkRef chunk : manifest.getChunksList()) {
       ChunkKey key = ChunkKey.of(ChunkRefs.idOn(chunk, node.name()));

@@ -53,11 +53,12 @@ public final class Append implements LabCommand {
             "REMOTE is missing", "append LOCAL REMOTE, or append --text STRING REMOTE");
       }
       try (LocalSource source = LocalSource.open(context, first)) {
-        append(context, source, RemoteFiles.target(second, RemoteFiles.name(first)));
+        append(
+            context, source, RemoteFiles.target(context.remote(second), RemoteFiles.name(first)));
       }
     } else if (second == null) {
       LocalSource source = LocalSource.of(text.getBytes(StandardCharsets.UTF_8));
-      append(context, source, RemoteFiles.path(first));
+      append(context, source, RemoteFiles.path(context.remote(first)));
     } else {
       throw new UsageException("--text needs one path in the store", "append --text more /notes");
     }

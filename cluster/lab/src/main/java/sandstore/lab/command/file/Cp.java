@@ -62,8 +62,8 @@ public final class Cp implements LabCommand {
     Cluster cluster = context.cluster();
     VersionClient client = cluster.client().versions();
     Call call = options.call(context);
-    String source = RemoteFiles.path(from);
-    String target = RemoteFiles.target(to, RemoteFiles.name(source));
+    String source = RemoteFiles.path(context.remote(from));
+    String target = RemoteFiles.target(context.remote(to), RemoteFiles.name(source));
     if (!cluster.format().has(StoragePolicy.FORMAT)) {
       // A mistyped line must not change the format of the home.
       if (cluster.client().stat(source, call).getInfo().getFolder()) {

@@ -22,6 +22,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
 import sandstore.wire.NodeId;
@@ -37,6 +38,7 @@ import sandstore.wire.NodeId;
       "It verifies the SHA-256 of a file of up to 4 MiB, and of a larger one with --sha256.",
       "",
       "  get /big.iso copy.iso",
+      "  get -r /photos",
       "  get /big.iso header --range 0-511",
       "  get /big.iso --from node2",
       "  get /big.iso --sha256"
@@ -74,26 +76,39 @@ public final class Get implements LabCommand {
       description = "an older version; ls --versions lists them")
   private @Nullable Long version;
 
+  @Option(
+      names = {"-r", "-R", "--recursive"},
+      description = "fetch a folder with all that is in it")
+  private boolean recursive;
+
   @Mixin private ReadOptions options = new ReadOptions();
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     StoreClient client = context.cluster().client();
-    String path = RemoteFiles.path(remote);
-    Path to = target(context, path);
+    String path = RemoteFiles.path(context.remote(remote));
     Optional<NodeId> source =
         Optional.ofNullable(from).map(name -> context.nodes(List.of(name)).get(0));
+    if (recursive && client.stat(path, options.call(context)).getInfo().getFolder()) {
+      getFolder(context, path, source);
+      return;
+    }
+    Path to = target(context, path);
     TransferReport report = new TransferReport(context, "get " + path);
     FileInfo info;
+
+    FileInfo file =
+        version == null
+            ? client.stat(path, options.call(context)).getInfo()
+            : client
+                .versions()
+                .manifest(path, version, options.call(context))
+                .getManifest()
+                .getInfo();
+    if (file.getFolder()) {
+      throw isAFolder(path);
+    }
     try (LocalTarget target = LocalTarget.open(to, context)) {
-      FileInfo file =
-          version == null
-              ? client.stat(path, options.call(context)).getInfo()
-              : client
-                  .versions()
-                  .manifest(path, version, options.call(context))
-                  .getManifest()
-                  .getInfo();
       Call plain = options.call(context, file.getLength());
       Call call = hashed ? plain.withHash() : plain;
       if (version != null) {
@@ -112,12 +127,65 @@ public final class Get implements LabCommand {
     context.result("get", fields, text);
   }
 
+  private static UsageException isAFolder(String path) {
+    return new UsageException(
+        Style.sanitize(path) + " is a folder",
+        "get -r " + RemoteFiles.typed(path) + " fetches a folder");
+  }
+
+  private void getFolder(CommandContext context, String path, Optional<NodeId> source)
+      throws InterruptedException {
+    if (version != null || !range.equals(Range.WHOLE)) {
+      throw new UsageException(
+          "--version and --range are for one file", "name a file of the folder");
+    }
+    Path named = context.local(local);
+    if (STANDARD_OUTPUT.contains(local) || (Files.exists(named) && !Files.isDirectory(named))) {
+      throw new UsageException(Style.sanitize(local) + " is not a folder", "name a local folder");
+    }
+    Path to = Files.isDirectory(named) ? named.resolve(RemoteFiles.name(path)) : named;
+    BatchTransfer batch = new BatchTransfer(context, "get");
+    addFolder(context, batch, path, to, source);
+    batch.run(to.toString());
+  }
+
+  private void addFolder(
+      CommandContext context, BatchTransfer batch, String path, Path to, Optional<NodeId> source)
+      throws InterruptedException {
+    StoreClient client = context.cluster().client();
+    batch.addFolder(path, progress -> Files.createDirectories(to));
+    for (FileInfo entry : RemoteFiles.entries(client, path, options.call(context))) {
+      Path below = to.resolve(RemoteFiles.name(entry.getPath()));
+      if (Files.isSymbolicLink(below)) {
+        batch.addRefused(
+            entry.getPath(), below + " is a symbolic link, which may lead out of the folder");
+      } else if (entry.getFolder()) {
+        addFolder(context, batch, entry.getPath(), below, source);
+      } else {
+        Call call = options.call(context, entry.getLength());
+        batch.addFile(
+            entry.getPath(),
+            entry.getLength(),
+            progress -> {
+              try (LocalTarget target = LocalTarget.open(below, context)) {
+                client.get(
+                    entry.getPath(),
+                    target.stream(),
+                    source,
+                    hashed ? call.withHash() : call,
+                    progress);
+                target.finish();
+              }
+            });
+      }
+    }
+  }
+
   /** The local file to write. */
   private Path target(CommandContext context, String path) {
     String name = RemoteFiles.name(path);
     if (name.isEmpty()) {
-      throw new UsageException(
-          path + " is a folder; get fetches one file", "ls " + path + " lists it");
+      throw isAFolder(path);
     }
     if (STANDARD_OUTPUT.contains(local)) {
       throw new UsageException(

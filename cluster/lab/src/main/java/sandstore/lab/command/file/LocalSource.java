@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.LocalFiles;
-import sandstore.lab.reply.Style;
+import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.syntax.UsageException;
 
 /**
@@ -85,12 +85,10 @@ public interface LocalSource extends AutoCloseable {
           yield SpooledInput.of(pipe, file.toString(), context);
         }
       }
-      case FOLDER -> {
-        String name = Style.sanitize(String.valueOf(file.getFileName()));
-        throw new UsageException(
-            file + " is a folder, not a file",
-            "make a file of it, with tar cf " + name + ".tar " + name + ", and store that");
-      }
+      case FOLDER ->
+          throw new UsageException(
+              file + " is a folder, not a file",
+              "put -r " + RemoteFiles.typed(typed) + " stores a folder");
       case DEVICE -> {
         if (file.equals(Path.of("/dev/null"))) {
           yield of(new byte[0]);

@@ -1,9 +1,13 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,15 +34,31 @@ import sandstore.proto.ListResponse;
       "The client reads 1000 entries at a time. The folder may change between two reads.",
       "",
       "  ls",
-      "  ls /images",
+      "  ls -l /images",
       "  ls --versions /notes",
       "  ls /images --after cat-0999.png --limit 1000"
     })
 public final class Ls implements LabCommand {
   private static final int PAGE = 1000;
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
 
-  @Parameters(paramLabel = "REMOTE", arity = "0..1", description = "a folder; the default is /")
-  private String remote = "/";
+  @Parameters(
+      paramLabel = "REMOTE",
+      arity = "0..1",
+      description = "a folder; the default is the current one")
+  private String remote = ".";
+
+  @Option(
+      names = {"-l", "-lh", "-lah", "-alh", "--long"},
+      description = "also show time, version and chunks")
+  private boolean details;
+
+  @Option(
+      names = {"-a", "--all"},
+      hidden = true,
+      description = "no effect: no name is hidden")
+  boolean all;
 
   @Option(
       names = "--limit",
@@ -62,7 +82,7 @@ public final class Ls implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    String path = RemoteFiles.path(remote);
+    String path = RemoteFiles.path(context.remote(remote));
     if (versions) {
       VersionListing.show(context, path, after, limit, options.call(context));
       return;
@@ -77,7 +97,9 @@ public final class Ls implements LabCommand {
       entries.addAll(page.getEntriesList());
       last = entries.isEmpty() ? "" : name(entries.get(entries.size() - 1));
     } while (page.getMore() && entries.size() < limit);
-    List<String> text = new ArrayList<>(entries.stream().map(Ls::line).toList());
+    List<String> text =
+        new ArrayList<>(
+            entries.stream().map(info -> (details ? details(info) : "") + line(info)).toList());
     if (entries.isEmpty()) {
       text.add(Style.DIM.of("empty"));
     }
@@ -98,6 +120,19 @@ public final class Ls implements LabCommand {
 
   private static String name(FileInfo info) {
     return RemoteFiles.name(info.getPath());
+  }
+
+  private static String details(FileInfo info) {
+    String time =
+        info.getModifiedMillis() == 0
+            ? ""
+            : TIME.format(Instant.ofEpochMilli(info.getModifiedMillis()));
+    String parts =
+        info.getFolder()
+            ? Quantities.count(info.getEntries(), "entry", "entries")
+            : Quantities.count(info.getChunkCount(), "chunk", "chunks");
+    return "%-16s  %-4s %-11s"
+        .formatted(time, info.getFolder() ? "" : "v" + info.getVersion(), parts);
   }
 
   private static String line(FileInfo info) {

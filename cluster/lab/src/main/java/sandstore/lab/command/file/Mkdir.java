@@ -32,7 +32,7 @@ public final class Mkdir implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    String path = RemoteFiles.path(remote);
+    String path = RemoteFiles.path(context.remote(remote));
     context.cluster().client().makeFolder(path, parents, options.call(context));
     context.result("mkdir", Map.of("path", path), "made " + path);
   }

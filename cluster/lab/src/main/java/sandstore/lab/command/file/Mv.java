@@ -42,8 +42,8 @@ public final class Mv implements LabCommand {
   public void run(CommandContext context) throws InterruptedException {
     StoreClient client = context.cluster().client();
     Call call = options.call(context);
-    String oldPath = RemoteFiles.path(from);
-    String newPath = RemoteFiles.target(to, RemoteFiles.name(oldPath));
+    String oldPath = RemoteFiles.path(context.remote(from));
+    String newPath = RemoteFiles.target(context.remote(to), RemoteFiles.name(oldPath));
     try {
       client.rename(oldPath, newPath, replace, call);
     } catch (DefiniteFailure e) {

@@ -60,8 +60,8 @@ public final class PolicyCommand implements LabCommand {
   @Parameters(
       paramLabel = "REMOTE",
       arity = "0..1",
-      description = "a folder of the store; the default is /")
-  private String remote = "/";
+      description = "a folder of the store; the default is the current one")
+  private String remote = ".";
 
   @Mixin private StorageOptions storage = new StorageOptions();
 
@@ -101,7 +101,7 @@ public final class PolicyCommand implements LabCommand {
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
     StoreClient client = cluster.client();
-    String path = RemoteFiles.path(remote);
+    String path = RemoteFiles.path(context.remote(remote));
     Policy changes = changes(cluster.spec());
     StatResponse folder = client.stat(path, options.call(context));
     if (!folder.getInfo().getFolder()) {

@@ -3,12 +3,19 @@ package sandstore.lab.command.file;
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.client.Call;
+import sandstore.client.Progress;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -16,6 +23,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.HomeFormat;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.LocalFiles;
+import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageOptions;
@@ -35,10 +43,13 @@ import sandstore.wire.chunk.StoragePolicy;
     footer = {
       "OK means: enough nodes have forced every chunk and its checksum to disk, and the metadata",
       "is committed. If the file grows meanwhile, as a log does, the new bytes are left out.",
+      "With several local files, the last word is a folder of the store. Each file is one write.",
       "Piped input is first copied into the lab's home: .. | lab -c 'up; put - /big'",
       "",
       "  put big.iso",
       "  put big.iso /images/",
+      "  put *.txt /notes/",
+      "  put -r photos",
       "  put big.iso --code 3+2 --compress",
       "  put --text hello /greeting",
       "  put --text hello /greeting --if-etag none"
@@ -48,15 +59,23 @@ public final class Put implements LabCommand {
       index = "0",
       paramLabel = "LOCAL",
       arity = "0..1",
-      description = "a local file, or - for standard input (not with --text)")
+      description = "a local file, a pattern, or - for standard input (not with --text)")
   private @Nullable String first;
 
   @Parameters(
       index = "1",
       paramLabel = "REMOTE",
       arity = "0..1",
-      description = "path in the store, or a folder there; the default is the file's name, in /")
+      description = "path in the store, or a folder there; the default is the file's name")
   private @Nullable String second;
+
+  @Parameters(index = "2..*", arity = "0..*", paramLabel = "LOCAL", hidden = true)
+  private List<String> more = List.of();
+
+  @Option(
+      names = {"-r", "-R", "--recursive"},
+      description = "store folders with all that is in them")
+  private boolean recursive;
 
   @Option(names = "--text", paramLabel = "STRING", description = "store this text")
   private @Nullable String text;
@@ -86,6 +105,17 @@ public final class Put implements LabCommand {
       throw new UsageException(
           "LOCAL is missing", "put LOCAL [REMOTE], or put --text STRING REMOTE");
     }
+    if (recursive || !more.isEmpty() || LocalPatterns.isPattern(context, first)) {
+      putSeveral(context);
+      return;
+    }
+    if (second != null
+        && (first + second).matches("\\w+")
+        && !Files.exists(context.local(first), LinkOption.NOFOLLOW_LINKS)) {
+      throw new UsageException(
+          "there is no file " + context.local(first),
+          "to store a value under a key: put --text " + second + " " + first);
+    }
     String name =
         LocalFiles.isStandardInput(first) ? "" : RemoteFiles.name(context.local(first).toString());
     String to = second == null ? name : second;
@@ -97,6 +127,25 @@ public final class Put implements LabCommand {
     }
   }
 
+  private void putSeveral(CommandContext context) throws InterruptedException, IOException {
+    if (ifEtag != null) {
+      throw new UsageException("--if-etag is for one file", "name one local file, without -r");
+    }
+    var unused =
+        storage.changes(context.cluster().spec()); // refuses wrong options before the first file
+    List<String> words =
+        new ArrayList<>(Stream.of(first, second).filter(Objects::nonNull).toList());
+    words.addAll(more);
+    int last = words.size() - 1;
+    String to = last == 0 || words.get(last).contains("*") ? "." : words.remove(last);
+    new BatchUpload(
+            context,
+            options.call(context),
+            recursive,
+            (source, path, progress) -> upload(context, source, path, progress))
+        .run(LocalPatterns.expand(context, words), context.remote(to));
+  }
+
   /**
    * Stores the source as the file {@code to}, or in it if that is a folder.
    *
@@ -104,7 +153,7 @@ public final class Put implements LabCommand {
    */
   private void put(CommandContext context, LocalSource source, String to, String name)
       throws InterruptedException, IOException {
-    String path = RemoteFiles.target(to, name);
+    String path = RemoteFiles.target(context.remote(to), name);
     try {
       putFile(context, source, path);
     } catch (DefiniteFailure e) {
@@ -118,6 +167,12 @@ public final class Put implements LabCommand {
   private void putFile(CommandContext context, LocalSource source, String path)
       throws InterruptedException, IOException {
     TransferReport report = new TransferReport(context, "put " + path);
+    report.uploaded("put", upload(context, source, path, report), source.remark());
+  }
+
+  private FileInfo upload(
+      CommandContext context, LocalSource source, String path, Progress progress)
+      throws InterruptedException, IOException {
     long length = source.length();
     Call call = options.call(context, length, false);
     StoreClient client = context.cluster().client();
@@ -127,7 +182,6 @@ public final class Put implements LabCommand {
       var unused = client.stat(RemoteFiles.parent(path), call); // a typo must not change the format
       format.require(StoragePolicy.FORMAT);
     }
-    FileInfo info = client.put(source.stream(), length, path, ifEtag, changes, call, report);
-    report.uploaded("put", info, source.remark());
+    return client.put(source.stream(), length, path, ifEtag, changes, call, progress);
   }
 }

@@ -53,7 +53,7 @@ public final class QuotaCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    String path = RemoteFiles.path(remote);
+    String path = RemoteFiles.path(context.remote(remote));
     StoreClient client = context.cluster().client();
     Quota.Builder quota = Quota.newBuilder();
     if (files != null) {

@@ -54,7 +54,7 @@ public final class RestoreCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    String path = RemoteFiles.path(remote);
+    String path = RemoteFiles.path(context.remote(remote));
     if (!context.cluster().format().has(StoragePolicy.FORMAT)) {
       throw new DefiniteFailure(
           Failure.Code.NOT_FOUND,

@@ -12,7 +12,10 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Failure;
 import sandstore.proto.RemoveVersions;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
@@ -34,9 +37,14 @@ public final class Rm implements LabCommand {
   private String remote = "";
 
   @Option(
-      names = {"-r", "--recursive"},
+      names = {"-r", "-R", "--recursive"},
       description = "remove a folder with all that is in it")
   private boolean recursive;
+
+  @Option(
+      names = {"-f", "--force"},
+      description = "accept a path that does not exist")
+  private boolean force;
 
   @Option(names = "--versions", description = "delete it and all its older versions for good")
   private boolean versions;
@@ -48,7 +56,21 @@ public final class Rm implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    String path = RemoteFiles.path(remote);
+    if (remote.matches("\\.\\.?/?|\\..*/\\.\\.?/?")) {
+      throw new UsageException("rm does not remove . or ..", "name the folder; pwd shows it");
+    }
+    String path = RemoteFiles.path(context.remote(remote));
+    try {
+      remove(context, path);
+    } catch (DefiniteFailure e) {
+      if (!force || e.code() != Failure.Code.NOT_FOUND || path.contains("*")) {
+        throw e;
+      }
+      context.result("rm", Map.of("path", path), path + " does not exist");
+    }
+  }
+
+  private void remove(CommandContext context, String path) throws InterruptedException {
     StoreClient client = context.cluster().client();
     boolean anyKept = context.cluster().format().has(StoragePolicy.FORMAT);
     if ((versions || older) && anyKept) {

@@ -37,7 +37,8 @@ public final class Stat implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     StoreClient client = context.cluster().client();
-    StatResponse answer = client.stat(RemoteFiles.path(remote), options.call(context));
+    StatResponse answer =
+        client.stat(RemoteFiles.path(context.remote(remote)), options.call(context));
     FileInfo info = answer.getInfo();
     ReadStamp stamp = answer.getStamp();
     Map<String, Object> fields = RemoteFiles.fields(info);

@@ -1,5 +1,6 @@
 package sandstore.lab.command.file;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
+import sandstore.lab.explain.UploadTimeText;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.Survival;
@@ -33,11 +35,15 @@ final class TransferReport implements Progress {
   /** For fewer bytes, a rate would measure the operation's latency. */
   private static final long MIN_BYTES_FOR_RATE = 1 << 20;
 
+  /** A large file takes long without being slow. */
+  private static final long USUAL_BYTES_PER_MICRO = 10;
+
   private final CommandContext context;
   private final String task;
   private final long started = System.nanoTime();
   private long reported;
   private long moved;
+  private long chunkMicros;
   private OptionalInt copies = OptionalInt.empty();
   private List<ChunkRef> chunks = List.of();
 
@@ -66,6 +72,11 @@ final class TransferReport implements Progress {
     chunks = stored;
   }
 
+  @Override
+  public synchronized void sentChunksIn(Duration time) {
+    chunkMicros = time.toNanos() / 1000;
+  }
+
   /**
    * Replies with the stored file, and warns if a chunk has too few copies so far.
    *
@@ -87,6 +98,10 @@ final class TransferReport implements Progress {
     }
     if (!chunks.isEmpty()) {
       describeSurvival(info, text, fields);
+    }
+    long micros = (System.nanoTime() - started) / 1000;
+    if (micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO) {
+      text.add(Style.DIM.of(UploadTimeText.of(chunkMicros, micros)));
     }
     if (!remark.isEmpty()) {
       text.add(Style.WARN.of(Style.sanitize(remark)));

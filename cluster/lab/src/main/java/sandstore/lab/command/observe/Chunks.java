@@ -63,7 +63,7 @@ public final class Chunks implements LabCommand {
     if (remote == null) {
       ofNodes(context);
     } else {
-      ofFile(context, RemoteFiles.path(remote));
+      ofFile(context, RemoteFiles.path(context.remote(remote)));
     }
   }
 

@@ -7,7 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,6 +19,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
+import sandstore.proto.Event;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
@@ -48,7 +49,9 @@ public final class Events implements LabCommand {
   private boolean all;
 
   @Option(names = "--node", paramLabel = "NODE", description = "of this node only")
-  private @Nullable String node;
+  private String node = "";
+
+  private Predicate<Event> byNode = event -> true;
 
   @Option(names = "--grep", paramLabel = "WORD", description = "with this word in the sentence")
   private String grep = "";
@@ -58,6 +61,7 @@ public final class Events implements LabCommand {
   @Override
   public void run(CommandContext context) {
     EventLog log = context.cluster().events();
+    byNode = NodeFilter.of(context, node);
     LatestOption.Found found = latest.in(log, this::isWanted);
     found.events().forEach(e -> show(context, e));
     if (follow) {
@@ -87,8 +91,7 @@ public final class Events implements LabCommand {
   }
 
   private boolean matches(LabEvent e) {
-    return (node == null || node.equals(e.event().getNode()))
-        && (grep.isEmpty() || EventSentence.of(e.event()).contains(grep));
+    return byNode.test(e.event()) && (grep.isEmpty() || EventSentence.of(e.event()).contains(grep));
   }
 
   /** An event as {@code --json} shows it. */

@@ -2,13 +2,14 @@ package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,7 +20,9 @@ import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.glossary.Glossary;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
@@ -27,8 +30,15 @@ import sandstore.lab.reply.Style;
     name = "help",
     aliases = "?",
     headerHeading = "Looking",
-    description = "Lists the commands, or explains a command with examples.",
-    footer = {"  help", "  help kill", "  help network"})
+    description = "Explains a command with examples, a word, or a sign of a view.",
+    footer = {
+      "  help",
+      "  help all",
+      "  help kill",
+      "  help network",
+      "  help words",
+      "  help split vote"
+    })
 public final class Help implements LabCommand {
   /**
    * In a command's footer, this line begins a list of entries of the form {@code word: meaning}.
@@ -39,34 +49,95 @@ public final class Help implements LabCommand {
       List.of("Cluster", "Processes", "Network", "Files", "Looking", "Scripts", "Lessons");
 
   /** Width of the columns with names of commands, in characters. */
-  private static final int WIDTH = 47;
+  private static final int WIDTH = 67;
+
+  private static final String FIRST_STEPS =
+      """
+      lesson start        teaches you step by step; lesson list shows the course
+      up raft             starts three nodes that agree by Raft
+      put --text hi /a    stores a text; put FILE stores a local file
+      cat /a              reads it; ls lists the files, and get fetches one
+      status              shows the nodes, the leader and the faults
+      watch               shows the cluster live; q leaves it
+      kill leader         kills a node; start all brings it back
+      isolate node1       cuts the links of a node
+      heal                ends all faults of links and disks
+      why                 says what is wrong now, and what helps
+
+      help all            lists all commands
+      help kill           explains a command, with examples
+      help quorum         explains a word; help words lists them
+      """;
+
+  /** For completion. */
+  static final class Topics implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return Stream.concat(Stream.of("all", "words"), Glossary.words().stream()).iterator();
+    }
+  }
 
   @Parameters(
+      index = "0",
       paramLabel = "COMMAND",
       arity = "0..1",
-      description = "explain this command or word, or list the commands of this group")
-  private @Nullable String command;
+      completionCandidates = Topics.class,
+      description = "a command, a group of commands, a word or sign; or all, or words")
+  private String first = "";
+
+  @Parameters(index = "1..*", arity = "0..*", paramLabel = "WORD", hidden = true)
+  private List<String> more = List.of();
 
   @Override
   public void run(CommandContext context) {
-    if (command == null) {
+    String topic = (first + " " + String.join(" ", more)).strip();
+    GlossaryHelp glossary = new GlossaryHelp(context);
+    boolean phrase = !more.isEmpty() && Glossary.named(topic).isPresent();
+    Optional<CommandSpec> spec = context.lab().spec(first).filter(command -> !phrase);
+    if (topic.isEmpty()) {
+      firstSteps(context);
+    } else if (topic.equals("all")) {
       listAll(context);
-      return;
-    }
-    Optional<CommandSpec> spec = context.lab().spec(command);
-    if (spec.isPresent()) {
+    } else if (topic.equals("words") || topic.equals("glossary")) {
+      glossary.list();
+    } else if (spec.isPresent()) {
       List<String> text = explain(spec.get());
       List<String> plain = text.stream().map(Style::strip).toList();
-      context.result("help", Map.of("command", command, "text", plain), text);
-    } else if (!define(context, command)) {
-      listGroup(context, command);
+      Glossary.named(first)
+          .ifPresent(
+              term -> {
+                text.add("");
+                text.addAll(glossary.lines(term));
+              });
+      context.result("help", Map.of("command", first, "text", plain), text);
+    } else if (groups(context).keySet().stream().anyMatch(topic::equalsIgnoreCase)
+        || !glossary.explain(topic)) {
+      listGroup(context, topic);
     }
+  }
+
+  private static void firstSteps(CommandContext context) {
+    List<String> text = new ArrayList<>();
+    FIRST_STEPS
+        .lines()
+        .forEach(line -> text.add(line.replaceFirst("^.+?(?=  )", Style.NODE.of("$0"))));
+    text.add("Tab completes. Ctrl-C stops a command. Ctrl-D leaves; the data stays.");
+    context.result("help", Map.of("commands", context.lab().commands()), text);
+  }
+
+  private static UsageException noSuchTopic(CommandContext context, String typed) {
+    Set<String> known = new TreeSet<>(Glossary.words());
+    known.addAll(context.lab().commands());
+    return new UsageException(
+        "there is no command or word " + Style.sanitize(typed),
+        CommandCatalog.noSuchCommand(typed, List.copyOf(known))
+            .hint()
+            .replaceFirst("commands$", "commands, and help words the words"));
   }
 
   private static void listAll(CommandContext context) {
     List<String> text = new ArrayList<>();
     groups(context).forEach((group, specs) -> text.addAll(names(group, specs)));
-    text.add("");
     text.add("help NAME explains a command with examples, or lists the commands of a group.");
     text.add("Nodes: node2, leader, follower, followers, any, all, zone1; lists take commas.");
     text.add("a; b runs one after the other, a & in the background. Tab completes.");
@@ -98,7 +169,7 @@ public final class Help implements LabCommand {
         groups.keySet().stream()
             .filter(g -> g.equalsIgnoreCase(typed))
             .findFirst()
-            .orElseThrow(() -> CommandCatalog.noSuchCommand(typed, context.lab().commands()));
+            .orElseThrow(() -> noSuchTopic(context, typed));
     List<CommandSpec> specs = groups.getOrDefault(group, List.of());
     List<String> text = new ArrayList<>(List.of(Style.STRONG.of(group)));
     for (CommandSpec spec : specs) {
@@ -107,25 +178,6 @@ public final class Help implements LabCommand {
     }
     List<String> names = specs.stream().map(CommandSpec::name).toList();
     context.result("help", Map.of("group", group, "commands", names), text);
-  }
-
-  /** Prints the meaning of a word. Returns false if no command explains it. */
-  private static boolean define(CommandContext context, String word) {
-    Pattern entry = Pattern.compile("(?i) +" + Pattern.quote(word) + "s?: .*");
-    for (String name : context.lab().commands()) {
-      Optional<String> meaning =
-          Stream.of(context.lab().spec(name).orElseThrow().usageMessage().footer())
-              .dropWhile(line -> !line.equals(WORDS))
-              .takeWhile(line -> !line.isEmpty())
-              .filter(entry.asMatchPredicate())
-              .findFirst();
-      if (meaning.isPresent()) {
-        String text = meaning.get().strip() + " (from help " + name + ")";
-        context.result("help", Map.of("word", word, "text", List.of(text)), text);
-        return true;
-      }
-    }
-    return false;
   }
 
   /** The commands by group, in the order of the list. */
@@ -147,11 +199,11 @@ public final class Help implements LabCommand {
     text.add(Style.STRONG.of(synopsis(spec)));
     text.addAll(List.of(spec.usageMessage().description()));
     text.add("");
-    for (PositionalParamSpec p : spec.positionalParameters()) {
+    for (PositionalParamSpec p : visible(spec.positionalParameters())) {
       text.add(detail(p.paramLabel(), p));
     }
-    for (OptionSpec o : spec.options()) {
-      text.add(detail(label(o), o));
+    for (OptionSpec o : visible(spec.options())) {
+      text.add(detail((o.names().length > 1 ? o.names()[0] + ", " : "") + label(o), o));
     }
     text.add("  %-22s %s".formatted("--json", "the result as JSON, for programs"));
     if (spec.usageMessage().footer().length > 0) {
@@ -163,12 +215,16 @@ public final class Help implements LabCommand {
 
   private static String synopsis(CommandSpec spec) {
     StringBuilder line = new StringBuilder(spec.name());
-    for (PositionalParamSpec p : spec.positionalParameters()) {
+    for (PositionalParamSpec p : visible(spec.positionalParameters())) {
       String label = p.paramLabel() + (p.arity().max() > 1 ? " .." : "");
       line.append(' ').append(p.arity().min() == 0 ? "[" + label + "]" : label);
     }
-    spec.options().forEach(o -> line.append(" [").append(label(o)).append(']'));
+    visible(spec.options()).forEach(o -> line.append(" [").append(label(o)).append(']'));
     return line.toString();
+  }
+
+  private static <T extends ArgSpec> List<T> visible(List<T> arguments) {
+    return arguments.stream().filter(argument -> !argument.hidden()).toList();
   }
 
   private static String label(OptionSpec option) {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,8 +18,11 @@ import sandstore.lab.Rights;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.SpellingSuggestion;
+import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Event;
 import sandstore.proto.RpcHeld;
+import sandstore.wire.rpc.RpcKinds;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
@@ -42,10 +44,10 @@ public final class Messages implements LabCommand {
   private static final String HEARTBEAT = "MemberHeartbeat";
 
   @Option(names = "--kind", paramLabel = "KIND", description = "RequestVote, AppendEntries ..")
-  private @Nullable String kind;
+  private String kind = "";
 
   @Option(names = "--node", paramLabel = "NODE", description = "sent or held by this node only")
-  private @Nullable String node;
+  private String node = "";
 
   @Mixin private LatestOption latest = new LatestOption();
 
@@ -55,10 +57,12 @@ public final class Messages implements LabCommand {
   @Override
   public void run(CommandContext context) {
     context.cluster();
+    Predicate<Event> byNode = NodeFilter.of(context, node);
     Map<String, Integer> counts = new TreeMap<>();
     Predicate<LabEvent> counted =
         e -> {
-          Optional<Message> wanted = message(e.event()).filter(m -> isWanted(m, e.event()));
+          Optional<Message> wanted =
+              message(e.event()).filter(m -> isWanted(m) && byNode.test(e.event()));
           wanted.ifPresent(m -> counts.merge(m.kind(), 1, Integer::sum));
           return wanted.isPresent();
         };
@@ -67,17 +71,28 @@ public final class Messages implements LabCommand {
     events.forEach(
         e -> text.add(Style.DIM.of("e" + e.order()) + "  " + EventSentence.of(e.event())));
     if (text.isEmpty()) {
+      requireKnownKind();
       text.add("the lab has seen no such message");
     }
     var messages = events.stream().map(Messages::fields).toList();
     context.result("messages", Map.of("counts", counts, "messages", messages), text);
   }
 
-  private boolean isWanted(Message message, Event e) {
-    return (kind == null
-            ? !message.kind().equals(HEARTBEAT)
-            : message.kind().equalsIgnoreCase(kind))
-        && (node == null || node.equals(e.getNode()));
+  private boolean isWanted(Message message) {
+    return kind.isBlank()
+        ? !message.kind().equals(HEARTBEAT)
+        : message.kind().equalsIgnoreCase(kind);
+  }
+
+  private void requireKnownKind() {
+    if (!kind.isBlank() && RpcKinds.named(kind).isEmpty()) {
+      List<String> near = SpellingSuggestion.to(kind, RpcKinds.all());
+      throw new UsageException(
+          "there is no kind of message named " + Style.sanitize(kind),
+          near.isEmpty()
+              ? "the kinds are " + String.join(", ", RpcKinds.all())
+              : "did you mean " + String.join(", ", near) + "?");
+    }
   }
 
   private static Map<String, Object> fields(LabEvent event) {

@@ -23,11 +23,16 @@ import sandstore.lab.syntax.UsageException;
 @Command(
     name = "why",
     headerHeading = "Looking",
-    description = "Explains a state of the cluster by the events that led to it.",
+    description = "Says what is wrong now, or explains a state by the events that led to it.",
     footer = {
       "Each event has an id; events --all shows all events. The answer says what the lab did not",
       "see. For a recording, type in a shell: lab replay FILE --why 'leader node3'.",
       "",
+      "  why",
+      "  why no leader",
+      "  why failed",
+      "  why slow",
+      "  why term node2",
       "  why leader",
       "  why leader node3",
       "  why leader node3 --at e812",
@@ -40,10 +45,10 @@ import sandstore.lab.syntax.UsageException;
 public final class Why implements LabCommand {
   @Parameters(
       paramLabel = "QUESTION",
-      arity = "1..*",
+      arity = "0..*",
       completionCandidates = Names.class,
       description =
-          "leader [NODE], not committed INDEX, chunk [FILE] NUMBER missing, garbage, request [ID]")
+          "no leader, failed, slow, term [NODE], leader [NODE], not committed INDEX, chunk [FILE] NUMBER missing, garbage, request [ID]")
   private List<String> words = List.of();
 
   @Option(
@@ -68,16 +73,27 @@ public final class Why implements LabCommand {
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> because = new ArrayList<>();
     text.add(Style.STRONG.of(explanation.says()));
+    explanation.details().forEach(detail -> text.add("  " + detail));
     for (var cause : explanation.chain()) {
       text.add(Style.DIM.of("%8s".formatted(cause.id())) + "  " + cause.says());
       because.add(Map.of("event", cause.event().order(), "sentence", cause.says()));
     }
-    context.result("why", Map.of("answer", explanation.says(), "because", because), text);
+    context.result(
+        "why",
+        Map.of("answer", explanation.says(), "because", because, "details", explanation.details()),
+        text);
   }
 
   /** The number of the event that {@code --at} names. */
   private long order(EventTimeline events) {
     long order = at.matches("e?[0-9]{1,15}") ? Long.parseLong(at.replace("e", "")) : 0;
+    if (order > 0
+        && order <= events.last()
+        && (order < events.first() || events.viewAt(order).order() == 0)) {
+      throw new UsageException(
+          "the lab no longer has the state at e" + order,
+          "record run.events --follow keeps all later events");
+    }
     if (order < events.first() || order > events.last()) {
       throw new UsageException(
           "there is no event " + Style.sanitize(at),

@@ -1,7 +1,15 @@
 package sandstore.lab.command.shared;
 
+import com.google.common.collect.EvictingQueue;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -35,5 +43,18 @@ public final class LocalFiles {
     if (!Files.isWritable(Files.exists(path) ? path : folder)) {
       throw new UsageException("not allowed to write " + shown, "name a file in another folder");
     }
+  }
+
+  /** The last lines of a file in UTF-8; none if there is no such file. */
+  public static List<String> lastLines(Path file, int limit) throws IOException {
+    Queue<String> last = EvictingQueue.create(limit);
+    try (var in =
+        new BufferedReader(
+            new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+      in.lines().forEach(last::add);
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
+    return List.copyOf(last);
   }
 }

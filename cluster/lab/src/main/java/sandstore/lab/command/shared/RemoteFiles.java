@@ -1,16 +1,23 @@
 package sandstore.lab.command.shared;
 
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import sandstore.client.Call;
+import sandstore.client.StoreClient;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
+import sandstore.proto.ListResponse;
 import sandstore.proto.Quota;
 import sandstore.proto.ReadStamp;
 
 /** Paths in the store, and descriptions of its files. */
 public final class RemoteFiles {
+  private static final int PAGE = 1000;
+
   private RemoteFiles() {}
 
   /** An absolute path: {@code a/} becomes {@code /a}. */
@@ -107,5 +114,18 @@ public final class RemoteFiles {
     return Style.WARN.of(
         "stale: %s had applied entry %s, and last heard from a leader %s ms ago"
             .formatted(stamp.getNode(), stamp.getAppliedIndex(), stamp.getAgeMillis()));
+  }
+
+  /** All entries of a folder. The folder may change between two pages. */
+  public static List<FileInfo> entries(StoreClient client, String folder, Call call)
+      throws InterruptedException {
+    List<FileInfo> entries = new ArrayList<>();
+    ListResponse page;
+    do {
+      String after = entries.isEmpty() ? "" : name(entries.get(entries.size() - 1).getPath());
+      page = client.list(folder, after, PAGE, call);
+      entries.addAll(page.getEntriesList());
+    } while (page.getMore());
+    return entries;
   }
 }

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import com.google.auto.service.AutoService;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.CurrentFolder;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.command.shared.ReadOptions;
+import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY)
+@Command(
+    name = "cd",
+    headerHeading = "Files",
+    description = "Chooses the folder of the store in which relative paths begin.",
+    footer = {
+      "Each terminal has its own. Local paths still begin where you started the lab.",
+      "",
+      "  cd /images",
+      "  cd ..",
+      "  cd -"
+    })
+public final class Cd implements LabCommand {
+
+  @Parameters(
+      paramLabel = "REMOTE",
+      arity = "0..1",
+      description = "a folder (/), or - for the previous one")
+  private String remote = "/";
+
+  @Mixin private ReadOptions options = new ReadOptions();
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    CurrentFolder before = context.currentFolder();
+    String path =
+        switch (remote) {
+          case "-" -> before.previous();
+          case "~" -> "/";
+          default -> RemoteFiles.path(before.resolve(remote));
+        };
+    if (!path.equals("/")
+        && !context.cluster().client().stat(path, options.call(context)).getInfo().getFolder()) {
+      throw new UsageException(
+          Style.sanitize(path) + " is a file, not a folder",
+          "cat " + RemoteFiles.typed(path) + " shows it");
+    }
+    String cluster = context.lab().lifecycle().storedId().orElse("");
+    context.changeFolder(new CurrentFolder(cluster, path, before.path()));
+    context.result(
+        "cd",
+        Map.of("path", path, "previous", before.path(), "cluster", cluster),
+        Style.sanitize(path) + (context.isTrusted() ? "" : " (until the end of this line)"));
+  }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import com.google.auto.service.AutoService;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.client.StoreClient;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.ReadOptions;
+import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.Style;
+import sandstore.proto.FileInfo;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY)
+@Command(
+    name = "du",
+    headerHeading = "Files",
+    description = "Shows the size of a folder of the store, and of each entry in it.",
+    footer = {
+      "Each file counts once, without its older versions. df shows what all copies take.",
+      "",
+      "  du",
+      "  du -s /images"
+    })
+public final class Du implements LabCommand {
+
+  @Parameters(
+      paramLabel = "REMOTE",
+      arity = "0..1",
+      description = "a file or folder; the default is the current folder")
+  private String remote = ".";
+
+  @Option(
+      names = {"-s", "--summarize"},
+      description = "only the total")
+  private boolean summarize;
+
+  @Option(
+      names = {"-h", "--human-readable"},
+      description = "no effect: sizes always have a unit")
+  boolean humanReadable;
+
+  @Mixin private ReadOptions options = new ReadOptions();
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    String path = RemoteFiles.path(context.remote(remote));
+    StoreClient client = context.cluster().client();
+    FileInfo whole = client.stat(path, options.call(context)).getInfo();
+    List<FileInfo> entries =
+        summarize || !whole.getFolder()
+            ? List.of()
+            : RemoteFiles.entries(client, path, options.call(context));
+    context.result(
+        "du",
+        Map.of(
+            "path",
+            path,
+            "bytes",
+            bytes(whole),
+            "entries",
+            entries.stream().map(RemoteFiles::fields).toList()),
+        Stream.concat(entries.stream(), Stream.of(whole)).map(Du::line).toList());
+  }
+
+  private static long bytes(FileInfo info) {
+    return info.getFolder() ? info.getBytesBelow() : info.getLength();
+  }
+
+  private static String line(FileInfo info) {
+    String files =
+        info.getFolder()
+            ? Style.DIM.of("  " + Quantities.count(info.getFilesBelow(), "file", "files"))
+            : "";
+    return "%10s  %s%s"
+        .formatted(Quantities.bytes(bytes(info)), Style.sanitize(info.getPath()), files);
+  }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.file;
+
+import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.reply.Style;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ANY_KEY, effect = Rights.Effect.OBSERVES)
+@Command(
+    name = "pwd",
+    headerHeading = "Files",
+    description = "Shows the folder of the store that cd has chosen.",
+    footer = {"  pwd"})
+public final class Pwd implements LabCommand {
+
+  @Override
+  public void run(CommandContext context) {
+    String path = context.currentFolder().path();
+    List<String> text = new ArrayList<>(List.of(Style.sanitize(path)));
+    if (context.isTrusted()) {
+      text.add(
+          Style.DIM.of("local paths begin in " + Style.sanitize(context.local(".").toString())));
+    }
+    context.result("pwd", Map.of("path", path), text);
+  }
+}

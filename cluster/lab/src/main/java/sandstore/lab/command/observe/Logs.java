@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.observe;
+
+import com.google.auto.service.AutoService;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.command.shared.LocalFiles;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.Style;
+import sandstore.wire.NodeId;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.OBSERVES)
+@Command(
+    name = "logs",
+    headerHeading = "Looking",
+    description = "Shows the end of a node's text log, also of a dead node.",
+    footer = {
+      "The Raft log is another thing: log shows it. loglevel sets how much a node writes.",
+      "",
+      "  logs node2",
+      "  logs leader --limit 100"
+    })
+public final class Logs implements LabCommand {
+
+  @Parameters(paramLabel = "NODES", arity = "1..*", description = "whose log to show")
+  private List<String> targets = List.of();
+
+  @Option(
+      names = {"-n", "--tail", "--limit"},
+      paramLabel = "N",
+      converter = Quantities.AsCount.class,
+      description = "the last so many lines (${DEFAULT-VALUE})")
+  private int limit = 20;
+
+  @Override
+  public void run(CommandContext context) throws IOException {
+    for (NodeId node : context.nodes(targets)) {
+      Path file = context.lab().lifecycle().home().errorFile(node).resolveSibling(node + ".log");
+      List<String> lines = LocalFiles.lastLines(file, limit);
+      List<String> text = new ArrayList<>(lines.stream().map(Style::sanitize).toList());
+      text.add(
+          Style.DIM.of(
+              lines.isEmpty()
+                  ? node + " has logged nothing"
+                  : "from " + context.lab().home().relativize(file) + " in the lab's home"));
+      context.result("logs", Map.of("node", node.name(), "lines", lines), text);
+    }
+  }
+}

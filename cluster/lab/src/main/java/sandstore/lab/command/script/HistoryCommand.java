@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.script;
+
+import com.google.auto.service.AutoService;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.command.shared.LocalFiles;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.Style;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED, effect = Rights.Effect.OBSERVES)
+@Command(
+    name = "history",
+    headerHeading = "Scripts",
+    description = "Shows the lines that you typed at the prompt.",
+    footer = {
+      "The up arrow brings a line back, and Ctrl-R searches for one.",
+      "",
+      "  history",
+      "  history 100"
+    })
+public final class HistoryCommand implements LabCommand {
+
+  @Parameters(
+      paramLabel = "N",
+      arity = "0..1",
+      converter = Quantities.AsCount.class,
+      description = "the last so many lines (${DEFAULT-VALUE})")
+  private int limit = 20;
+
+  @Override
+  public void run(CommandContext context) throws IOException {
+    List<String> lines =
+        LocalFiles.lastLines(context.lab().home().resolve("history"), limit).stream()
+            .map(HistoryCommand::unescape)
+            .toList();
+    context.result(
+        "history",
+        Map.of("lines", lines),
+        lines.isEmpty()
+            ? List.of("no line was typed at a prompt yet")
+            : lines.stream().flatMap(String::lines).map(Style::sanitize).toList());
+  }
+
+  /** JLine escapes backslashes and line ends in its file. */
+  private static String unescape(String line) {
+    return Pattern.compile("\\\\(.)")
+        .matcher(line)
+        .replaceAll(m -> m.group(1).matches("[nr]") ? "\n" : "$1");
+  }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.explain;
+
+import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import sandstore.lab.event.EventTimeline;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.reply.Style;
+import sandstore.proto.Event;
+import sandstore.proto.Failure;
+import sandstore.proto.OperationFailed;
+import sandstore.proto.OperationUnknown;
+
+/** Explains the last operation without an OK, by the state of the cluster at that time. */
+@AutoService(Question.class)
+public final class FailedQuestion implements Question {
+  @Override
+  public String name() {
+    return "failed";
+  }
+
+  @Override
+  public String example() {
+    return "failed";
+  }
+
+  @Override
+  public Explanation answer(List<String> words, EventTimeline timeline) {
+    EventStory story = new EventStory(timeline);
+    Questions.requireWords(this, words);
+    Optional<LabEvent> last = story.newest(e -> e.hasOperationFailed() || e.hasOperationUnknown());
+    if (last.isEmpty()) {
+      return story.answer(
+          "the lab has no event of a failed operation; why request explains those of S3");
+    }
+    Event event = last.get().event();
+    OperationFailed failed = event.getOperationFailed();
+    OperationUnknown unknown = event.getOperationUnknown();
+    Failure failure = event.hasOperationFailed() ? failed.getFailure() : unknown.getFailure();
+    String outcome =
+        event.hasOperationFailed()
+            ? failed.getKind() + " " + failed.getPath() + " did not happen"
+            : unknown.getKind() + " " + unknown.getPath() + " may have happened";
+    EventStory then = new EventStory(Questions.upTo(timeline, last.get().order()));
+    then.cite(last.get());
+    Optional<MissingQuorum> quorum =
+        MissingQuorum.of(then.view()).filter(q -> MissingQuorum.explains(failure.getCode()));
+    String cause = quorum.map(q -> "at that time, " + q.problem()).orElse(failure.getMessage());
+    List<String> problems =
+        isAboutTheRequest(failure.getCode()) ? List.of() : ClusterProblems.earlier(then);
+    List<String> details =
+        new ArrayList<>(problems.subList(quorum.isPresent() ? 1 : 0, problems.size()));
+    MissingQuorum.of(story.view()).ifPresent(now -> details.add(now.advice()));
+    return then.answer(Style.sanitize(outcome + ": " + cause)).withDetails(details);
+  }
+
+  private static boolean isAboutTheRequest(Failure.Code code) {
+    return switch (code) {
+      case NOT_FOUND,
+          ALREADY_EXISTS,
+          NOT_EMPTY,
+          NOT_A_FOLDER,
+          IS_A_FOLDER,
+          BAD_PATH,
+          ETAG_MISMATCH,
+          QUOTA_EXCEEDED ->
+          true;
+      default -> false;
+    };
+  }
+}

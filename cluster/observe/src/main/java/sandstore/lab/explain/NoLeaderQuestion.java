@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.explain;
+
+import com.google.auto.service.AutoService;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import sandstore.lab.event.EventTimeline;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.wire.settings.TopologyKind;
+
+/** Explains why no node leads, and what would help. */
+@AutoService(Question.class)
+public final class NoLeaderQuestion implements Question {
+  @Override
+  public String name() {
+    return "no";
+  }
+
+  @Override
+  public String example() {
+    return "no leader";
+  }
+
+  @Override
+  public Explanation answer(List<String> words, EventTimeline timeline) {
+    EventStory story = new EventStory(timeline);
+    if (!String.join(" ", words).matches("leader|primary|quorum|majority")) {
+      Questions.requireWords(this, words);
+    }
+    ClusterView view = story.view();
+    Optional<MissingQuorum> quorum = MissingQuorum.of(view);
+    if (view.leader().isPresent() && quorum.isEmpty()) {
+      NodeView leader = view.leader().get();
+      story.citeNewest(EventStory.by(leader.id(), LeadershipPeriod::begins));
+      return story.answer(
+          "%s leads in term %s; why leader explains it".formatted(leader.id(), leader.term()));
+    }
+    List<String> problems = ClusterProblems.of(story);
+    String stale =
+        view.leader().map(l -> l.id() + " still believes that it leads, but ").orElse("");
+    return story
+        .answer(quorum.map(q -> stale + q.sentence()).orElseGet(() -> otherCause(story)))
+        .withDetails(problems.subList(1, problems.size()));
+  }
+
+  private static String otherCause(EventStory story) {
+    ClusterView view = story.view();
+    if (view.running().isEmpty()) {
+      return "no node runs";
+    }
+    if (!view.runs(TopologyKind.RAFT)) {
+      return "no backup has taken over; why leader " + view.running().get(0).id() + " explains it";
+    }
+    var held = Stream.concat(story.held("PreVote"), story.held("RequestVote")).toList();
+    if (!held.isEmpty()) {
+      held.forEach(story::citeHeld);
+      return "the messages of the election are held; step delivers the oldest";
+    }
+    if (view.running().stream().allMatch(n -> n.known() && n.electionTimeoutMillis() == 0)) {
+      return "at pace manual, no election timeout expires; elect any starts an election";
+    }
+    story.citeNewest(e -> e.hasPreVoteStarted() || e.hasElectionStarted());
+    return "a majority runs, but has not elected a leader yet; that takes an election timeout, and votes that arrive in time";
+  }
+}

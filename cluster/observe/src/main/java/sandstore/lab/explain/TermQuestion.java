@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.explain;
+
+import com.google.auto.service.AutoService;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import sandstore.lab.event.EventTimeline;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.Event;
+import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
+
+/** Explains a node's term, and why it stays the same while the node is cut off. */
+@AutoService(Question.class)
+public final class TermQuestion implements Question {
+  @Override
+  public String name() {
+    return "term";
+  }
+
+  @Override
+  public String example() {
+    return "term node2";
+  }
+
+  @Override
+  public Explanation answer(List<String> words, EventTimeline timeline) {
+    EventStory story = new EventStory(timeline);
+    ClusterView view = story.view();
+    NodeId id =
+        words.isEmpty()
+            ? view.nodes().values().stream()
+                .max(
+                    Comparator.comparing((NodeView n) -> isInMinority(n, view))
+                        .thenComparing(NodeView::leads))
+                .map(NodeView::id)
+                .orElseGet(() -> LeaderQuestion.node(words, story))
+            : LeaderQuestion.node(words, story);
+    NodeView node = view.node(id).orElseThrow();
+    Optional<LabEvent> began = story.citeNewest(EventStory.by(id, Event::hasTermAdvanced));
+    String state = id + " is in term " + node.term();
+    if (!isInMinority(node, view) || node.leads()) {
+      story.citeNewest(
+          e -> e.hasElectionStarted() && e.getElectionStarted().getTerm() == node.term());
+      return story.answer(
+          state + ", the highest that it has " + (node.alive() ? "seen" : "seen while it ran"));
+    }
+    view.voters()
+        .forEach(
+            voter -> {
+              var unused = story.whyUnreachable(voter, id);
+            });
+    story
+        .newestIn(
+            began.map(LabEvent::order).orElse(timeline.first()),
+            timeline.last(),
+            EventStory.by(id, Event::hasPreVoteStarted))
+        .ifPresent(story::cite);
+    return story
+        .answer(state + ", and pre-vote keeps it there")
+        .withDetails(
+            List.of(
+                "before it begins a new term, it asks whether a majority would vote for it",
+                "it reaches %s of %s voters, itself included; %s are needed"
+                    .formatted(
+                        MissingQuorum.reachedBy(id, view), view.voters().size(), view.majority())));
+  }
+
+  /** Whether the node is a running voter that reaches no majority. */
+  static boolean isInMinority(NodeView node, ClusterView view) {
+    return view.runs(TopologyKind.RAFT)
+        && node.alive()
+        && view.voters().contains(node.id())
+        && MissingQuorum.reachedBy(node.id(), view) < view.majority();
+  }
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.explain;
+
+import java.util.Locale;
+
+/** Says whether the chunk chain or the log took the time of an upload. Pure. */
+public final class UploadTimeText {
+  /** From this time on, an operation is slow. */
+  public static final long SLOW_MICROS = 1_000_000;
+
+  private UploadTimeText() {}
+
+  /** The time outside the chain is that of the log: the read before the upload, and the commit. */
+  public static String of(long chunkMicros, long totalMicros) {
+    long logMicros = Math.max(0, totalMicros - chunkMicros);
+    return chunkMicros >= logMicros
+        ? "the chunk chain took longest: %s; the log took %s"
+            .formatted(time(chunkMicros), time(logMicros))
+        : "the log took longest: %s to check and commit; the chunk chain took %s"
+            .formatted(time(logMicros), time(chunkMicros));
+  }
+
+  static String time(long micros) {
+    return micros < SLOW_MICROS
+        ? micros / 1000 + " ms"
+        : String.format(Locale.ROOT, "%.1f s", micros / 1e6);
+  }
+}
