@@ -187,6 +187,9 @@ public final class Exchange {
     // A stored page must not run scripts under the origin of the API.
     responseHeaders.putIfAbsent("content-security-policy", "sandbox");
     set("x-content-type-options", "nosniff");
+    if (header("connection").equalsIgnoreCase("close")) {
+      set("connection", "close"); // or Java's client would use the connection again
+    }
     try (var wait = guard.forWrite()) {
       OutputStream out =
           new GuardedOutput(connection.respond(status, responseHeaders, head ? 0 : length));

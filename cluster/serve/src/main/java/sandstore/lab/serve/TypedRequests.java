@@ -81,7 +81,7 @@ record TypedRequests(
 
   private VersionPage versionPage(String pageQuery) throws IOException, InterruptedException {
     return VersionPage.parse(
-        body(client.open("GET", "/" + UriText.encode(bucket) + pageQuery, Map.of())));
+        body(connect("GET", "/" + UriText.encode(bucket) + pageQuery, Map.of())));
   }
 
   /** Prints the versions and delete markers of the keys with a prefix, one result for each page. */
@@ -191,7 +191,7 @@ record TypedRequests(
     String token = "";
     do {
       XmlElement page =
-          XmlElement.parse(body(client.open("GET", target + token, Map.of())), "ListBucketResult");
+          XmlElement.parse(body(connect("GET", target + token, Map.of())), "ListBucketResult");
       List<Map<String, Object>> objects = new ArrayList<>();
       List<String> lines = new ArrayList<>();
       for (XmlElement object : page.all("Contents")) {
@@ -206,8 +206,19 @@ record TypedRequests(
     } while (!token.isEmpty());
   }
 
+  /**
+   * Keeps no connection: the server may restart before the next line, and Java does not send a PUT
+   * again.
+   */
+  private HttpURLConnection connect(String method, String target, Map<String, String> signed)
+      throws IOException {
+    HttpURLConnection request = client.open(method, target, signed);
+    request.setRequestProperty("Connection", "close");
+    return request;
+  }
+
   private HttpURLConnection open(String method) throws IOException {
-    return client.open(
+    return connect(
         method,
         UriText.encodePath("/" + bucket + (key.isEmpty() ? "" : "/" + key)) + query,
         headers);
