@@ -42,6 +42,10 @@ public record Moment(
   public static Moment at(EventTimeline timeline, long order) {
     long there = Math.max(Math.min(timeline.first(), timeline.last()), order);
     long at = Math.min(there, timeline.last());
+    // A full ring has no state for its oldest events.
+    while (timeline.first() > 1 && at < timeline.last() && timeline.viewAt(at).order() == 0) {
+      at++;
+    }
     long nanos = timeline.event(at).map(LabEvent::receivedNanos).orElse(0L);
     return new Moment(timeline.viewAt(at), timeline, at, nanos, false);
   }

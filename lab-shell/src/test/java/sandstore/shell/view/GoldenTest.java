@@ -65,6 +65,10 @@ class GoldenTest {
     all.add(Arguments.of("lesson", "log", "200x60", "ascii"));
     ViewCatalog.ALL.forEach(v -> all.add(Arguments.of("calm", v.name(), "80x24", "signs")));
     all.add(Arguments.of("calm", "overview", "80x24", "keys"));
+    for (String view : List.of("overview", "log", "messages", "chunks", "events")) {
+      all.add(Arguments.of("seven", view, "80x24", "unicode"));
+      all.add(Arguments.of("fifteen", view, "80x24", "unicode"));
+    }
     return all.stream();
   }
 
@@ -104,6 +108,8 @@ class GoldenTest {
 
   private static Scene scene(String story) {
     return switch (story) {
+      case "seven" -> Stories.crowd(7);
+      case "fifteen" -> Stories.crowd(15);
       case "client" -> Stories.clientCall();
       case "calm", "lesson", "end" -> Stories.calm();
       case "election" -> Stories.election();

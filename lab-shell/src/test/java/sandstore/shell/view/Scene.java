@@ -3,6 +3,7 @@ package sandstore.shell.view;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
@@ -28,6 +29,7 @@ import sandstore.proto.NodeSpawned;
 import sandstore.proto.NodeState;
 import sandstore.proto.OperationInvoked;
 import sandstore.proto.OperationOk;
+import sandstore.proto.PeerSuspected;
 import sandstore.proto.ReplicaRepaired;
 import sandstore.proto.ReplicatorMoved;
 import sandstore.proto.Role;
@@ -42,11 +44,11 @@ import sandstore.proto.RpcSent;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
 import sandstore.proto.VoteCast;
+import sandstore.wire.NodeId;
 
 /** Events as a cluster would report them, with a clock of its own. */
 public final class Scene {
   private static final long MILLI = 1_000_000;
-  private static final List<String> FIVE = List.of("node1", "node2", "node3", "node4", "node5");
 
   private final EventLog log = new EventLog(10_000, ClusterView.EMPTY);
   private final Map<String, Long> sequences = new HashMap<>();
@@ -56,20 +58,26 @@ public final class Scene {
 
   /** Five voters; node1 leads in term 1, entries 1 to 4 are committed everywhere. */
   static Scene five() {
+    return of(5);
+  }
+
+  /** The same with further nodes, which are learners. */
+  static Scene of(int size) {
+    List<String> names = IntStream.rangeClosed(1, size).mapToObj(n -> "node" + n).toList();
     Scene scene = new Scene();
-    for (String node : FIVE) {
+    for (String node : names) {
       scene.lab(
           Event.newBuilder()
               .setNodeSpawned(
                   NodeSpawned.newBuilder().setNode(node).setPid(100).setIncarnation(1)));
     }
-    for (String node : FIVE) {
+    for (String node : names) {
       boolean leads = node.equals("node1");
       NodeState.Builder state =
           NodeState.newBuilder()
               .setTopology("raft")
               .setZone("zone1")
-              .setRole(leads ? Role.LEADER : Role.FOLLOWER)
+              .setRole(leads ? Role.LEADER : names.indexOf(node) < 5 ? Role.FOLLOWER : Role.LEARNER)
               .setTerm(1)
               .setLeader("node1")
               .setFirstIndex(1)
@@ -77,7 +85,7 @@ public final class Scene {
               .addTerms(TermRun.newBuilder().setFirst(1).setTerm(1))
               .setCommitIndex(4)
               .setAppliedIndex(4)
-              .addAllVoters(FIVE)
+              .addAllVoters(names.subList(0, 5))
               .setElectionTimeoutMillis(1000)
               .setUptoSequence(1);
       scene.node(node, Event.newBuilder().setNodeState(state));
@@ -194,7 +202,7 @@ public final class Scene {
 
   /** These are switched off, on every node. */
   Scene unsafe(SafetySetting... off) {
-    for (String node : FIVE) {
+    for (String node : view.voters().stream().map(NodeId::name).toList()) {
       NodeRule.Builder rule = NodeRule.newBuilder().setNode(node);
       for (SafetySetting setting : off) {
         setting.set(rule, true);
@@ -242,6 +250,13 @@ public final class Scene {
         Event.newBuilder()
             .setReplicatorMoved(
                 ReplicatorMoved.newBuilder().setPeer(peer).setNext(next).setMatch(match)));
+  }
+
+  Scene suspects(String node, String peer) {
+    return node(
+        node,
+        Event.newBuilder()
+            .setPeerSuspected(PeerSuspected.newBuilder().setPeer(peer).setSilentMillis(1000)));
   }
 
   Scene killed(String node) {

@@ -136,4 +136,22 @@ public final class Stories {
     scene.follows("node1", "node3", 2).truncated("node1", 5, 6, 1, "put /lost");
     return scene.appended("node1", 5, 5, 2).after(200);
   }
+
+  /** The leader of a large cluster dies, all others notice it, and node2 asks for votes. */
+  static Scene crowd(int size) {
+    Scene scene =
+        Scene.of(size)
+            .stored("/a", "u1", 4, List.of("node1", "node4", "node" + size))
+            .cut("node2", "node5")
+            .killed("node1")
+            .after(1000);
+    IntStream.rangeClosed(2, size).forEach(n -> scene.suspects("node" + n, "node1"));
+    return scene
+        .campaigns("node2", 2)
+        .sent(1, "node2", "node3", "RequestVote", 2)
+        .received(1, "node2", "node3", "RequestVote")
+        .answered(1, "node2", "node3", "RequestVote", true)
+        .sent(2, "node2", "node5", "RequestVote", 2)
+        .dropped(2, "node2", "node5", "RequestVote");
+  }
 }

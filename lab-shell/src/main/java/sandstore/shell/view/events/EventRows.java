@@ -2,9 +2,7 @@ package sandstore.shell.view.events;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import sandstore.lab.event.LabEvent;
-import sandstore.lab.eventtext.EventSentence;
 import sandstore.shell.view.draw.Canvas;
 
 /**
@@ -20,24 +18,22 @@ public record EventRows(LabEvent event, List<String> lines) {
    * @param newestFirst events
    * @param width columns for the sentences
    * @param height rows for all events
-   * @param whole whether the sentence of an event may take several rows
    * @return the newest first
    */
-  public static List<EventRows> of(
-      List<LabEvent> newestFirst, int width, int height, Predicate<LabEvent> whole) {
+  public static List<EventRows> of(List<EventGroup> newestFirst, int width, int height) {
     List<EventRows> all = new ArrayList<>();
     int left = height;
-    for (LabEvent e : newestFirst) {
+    for (EventGroup group : newestFirst) {
 
-      String sentence = EventSentence.of(e.event());
-      List<String> lines = whole.test(e) ? Canvas.wrap(sentence, width) : List.of(sentence);
+      String sentence = group.sentence();
+      List<String> lines = Canvas.wrap(sentence, width);
       if (lines.size() > left) {
         if (left <= 0 || !all.isEmpty()) {
           break;
         }
         lines = List.of(sentence);
       }
-      all.add(new EventRows(e, lines));
+      all.add(new EventRows(group.first(), lines));
       left -= lines.size();
     }
     return all;

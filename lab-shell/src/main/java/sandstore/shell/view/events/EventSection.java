@@ -12,16 +12,19 @@ import sandstore.shell.view.PageState;
 /** The latest events of the web page, in sentences. */
 public final class EventSection implements PageSection {
   private static final int KEPT = 50;
+  private final EventGrouping grouping = new EventGrouping();
 
   @Override
   public void add(PageState state, LabEvent event, boolean listed) {
     Event e = event.event();
     if (listed && (EventList.notable(e) || e.hasOperationOk() || e.hasPreVoteStarted())) {
       String tone = EventList.ink(e).name().toLowerCase(Locale.ROOT);
+      EventGroup group = grouping.add(event);
+      String text = group.size() == 1 ? sentence(e) : group.sentence();
       state.append(
           "events",
-          event.order(),
-          List.of(state.millis(event.receivedNanos()), tone, sentence(e)),
+          group.first().order(),
+          List.of(state.millis(group.first().receivedNanos()), tone, text),
           KEPT);
     }
   }

@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
@@ -55,8 +56,12 @@ public final class EventsView implements View {
         && (word.isEmpty() || EventSentence.of(e.event()).toLowerCase(Locale.ROOT).contains(word));
   }
 
-  private static List<LabEvent> newest(Moment moment, ViewOptions options, int limit) {
-    return moment.newest(limit, REACH, e -> isListed(e, options) || isOpen(e, moment, options));
+  /** A user who searches, opens an event, or asks for all events gets each on its own line. */
+  private static List<EventGroup> newest(Moment moment, ViewOptions options, int limit) {
+    Predicate<LabEvent> wanted = e -> isListed(e, options) || isOpen(e, moment, options);
+    return options.has(Flag.ROUTINE) || options.has(Flag.DETAIL) || !options.filter().isEmpty()
+        ? moment.newest(limit, REACH, wanted).stream().map(EventGroup::new).toList()
+        : EventGrouping.newest(moment, limit, REACH, wanted);
   }
 
   /** The opened event is shown even if the filter excludes it. */
@@ -65,8 +70,8 @@ public final class EventsView implements View {
   }
 
   private static Optional<LabEvent> chosen(Moment moment, ViewOptions options) {
-    List<LabEvent> events = newest(moment, options, options.down() + 1);
-    return events.isEmpty() ? Optional.empty() : Optional.of(events.get(events.size() - 1));
+    List<EventGroup> events = newest(moment, options, options.down() + 1);
+    return events.isEmpty() ? Optional.empty() : Optional.of(events.get(events.size() - 1).first());
   }
 
   @Override
@@ -86,19 +91,22 @@ public final class EventsView implements View {
     String filter = options.filter().isEmpty() ? "" : " with “" + options.filter() + "”";
     Canvas inside = list.panel("Events" + filter + (options.has(Flag.ROUTINE) ? ", all" : ""));
     int skip = Math.max(0, options.down() - inside.height() / 2);
-    List<LabEvent> events = newest(moment, options, inside.height() + skip);
+    List<EventGroup> events = newest(moment, options, inside.height() + skip);
     if (events.isEmpty()) {
       inside.text(0, 0, options.filter().isEmpty() ? "no events yet" : "no such event", Ink.DIM);
     }
     boolean choosing = options.frozen() || options.down() > 0;
     LabEvent cursor =
-        choosing && options.down() < events.size() ? events.get(options.down()) : null;
-    List<LabEvent> shown = events.subList(Math.min(skip, events.size()), events.size());
+        choosing && options.down() < events.size() ? events.get(options.down()).first() : null;
+    List<EventGroup> shown = events.subList(Math.min(skip, events.size()), events.size());
     int room = inside.width() - SENTENCE;
-    List<EventRows> rows = EventRows.of(shown, room, inside.height(), e -> true);
-    if (choosing && rows.size() < shown.size()) {
-      // Only the chosen event is wrapped, so that the others keep their rows.
-      rows = EventRows.of(shown, room, inside.height(), e -> e.equals(cursor));
+    List<EventRows> rows = EventRows.of(shown, room, inside.height());
+    while (cursor != null
+        && shown.size() > 1
+        && rows.stream()
+            .noneMatch(row -> row.event().equals(cursor))) { // wrapped lines have pushed it out
+      shown = shown.subList(1, shown.size());
+      rows = EventRows.of(shown, room, inside.height());
     }
     int y = EventRows.height(rows);
     for (EventRows row : rows) {
@@ -106,7 +114,9 @@ public final class EventsView implements View {
       row(inside, y, moment, row, row.event().equals(cursor));
     }
     list.footer(
-        options.has(Flag.ROUTINE) ? "b hides calls and timers" : "b shows calls and timers too");
+        options.has(Flag.ROUTINE)
+            ? "b hides calls and timers"
+            : "b shows each event, with calls and timers");
     if (below > 0) {
       chosen(moment, options).ifPresent(e -> detail(canvas.rows(list.height(), below), e));
     }

@@ -5,7 +5,7 @@ import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 
 /** Draws the calls of a space-time diagram: request, reply, lost and held messages. */
-record CallArrows(Canvas body, Diagram.Grid grid) {
+record CallArrows(Canvas body, LabelLayer labels, Diagram.Grid grid) {
 
   void draw(RpcCall call) {
     Integer fromX = grid.laneX().get(call.from);
@@ -67,7 +67,7 @@ record CallArrows(Canvas body, Diagram.Grid grid) {
       words =
           Canvas.fit("[" + call.letter() + (reply ? "' " : " ") + wait.id + "]", grid.gap() - 4);
     }
-    body.text(toward > 0 ? x + 3 : x - 2 - words.length(), first, words, Ink.WARN);
+    labels.add(toward > 0 ? x + 3 : x - 2 - words.length(), first, words, Ink.WARN);
   }
 
   private void answer(RpcCall call, int fromX, int toX, int begin, int end, Ink ink) {
@@ -79,9 +79,9 @@ record CallArrows(Canvas body, Diagram.Grid grid) {
       case REPLY_DROPPED -> lost(toX, begin, fromX, end, 3, "reply");
       case FAILED -> {
         int toward = Integer.signum(toX - fromX);
-        String words = "╳ " + call.kind + " failed";
+        String words = Canvas.fit("╳ " + call.kind + " failed", grid.gap() - 2);
         int x = toward > 0 ? fromX + 1 : fromX - 1 - words.length();
-        body.fitted(Math.max(Diagram.Grid.CLOCK, x), end, words, grid.gap() - 2, Ink.BAD);
+        labels.add(Math.max(Diagram.Grid.CLOCK, x), end, words, Ink.BAD);
       }
       default -> {}
     }
@@ -103,7 +103,7 @@ record CallArrows(Canvas body, Diagram.Grid grid) {
     String label = Canvas.fit(words.length() <= room ? words : RpcCall.abbreviate(words), room);
     // near the sender, where the lines of several calls are still apart
     int x = toward > 0 ? x1 + 3 : x1 - 2 - label.length();
-    body.text(x, y1, label, ink);
+    labels.add(x, y1, label, ink);
   }
 
   private void head(int fromX, int toX, int y, Ink ink) {

@@ -1,6 +1,7 @@
 package sandstore.shell.view.network;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -67,14 +68,20 @@ final class Diagram {
 
   void draw(Canvas canvas) {
     collect();
-    Grid grid = lanes(canvas, rows(canvas.height() - 1));
+    if (moment.view().nodes().size() >= LinkMatrix.MIN_NODES) {
+      new CallRows(moment, calls, points.values()).draw(canvas, laneNames(), options.down());
+      return;
+    }
+    Grid grid = lanes(canvas, rows(points.values(), canvas.height() - 1, options.down()));
     if (grid.rowOf().isEmpty()) {
       canvas.text(Grid.CLOCK, 2, "only heartbeats lately; b shows them", Ink.DIM);
     }
     Canvas body = canvas.rows(1, canvas.height() - 1);
     new LaneLines(moment, grid, points).draw(body);
-    calls.forEach(new CallArrows(body, grid)::draw);
-    DiagramEvents.draw(body, grid, points.values());
+    LabelLayer labels = new LabelLayer();
+    calls.forEach(new CallArrows(body, labels, grid)::draw);
+    DiagramEvents.draw(labels, body.width(), grid, points.values());
+    labels.draw(body);
   }
 
   private void collect() {
@@ -117,8 +124,7 @@ final class Diagram {
     }
   }
 
-  private Grid lanes(Canvas canvas, Map<Long, Integer> rowOf) {
-    Map<String, Integer> laneX = new LinkedHashMap<>();
+  private Set<String> laneNames() {
     Set<String> names =
         new TreeSet<>(Comparator.comparingInt(Diagram::rank).thenComparing(name -> name));
     moment.view().nodes().keySet().forEach(n -> names.add(n.name()));
@@ -128,6 +134,12 @@ final class Diagram {
     if (points.values().stream().anyMatch(e -> e.event().hasRequestServed())) {
       names.add(NodeId.S3.name());
     }
+    return names;
+  }
+
+  private Grid lanes(Canvas canvas, Map<Long, Integer> rowOf) {
+    Map<String, Integer> laneX = new LinkedHashMap<>();
+    Set<String> names = laneNames();
     int gap = Math.max(NARROWEST, (canvas.width() - Grid.CLOCK) / Math.max(1, names.size()));
     int x = Grid.CLOCK + gap / 2;
     for (String name : names) {
@@ -135,6 +147,7 @@ final class Diagram {
       NodeView n = moment.view().nodes().get(new NodeId(name));
       NodeSymbol symbol = n == null ? NodeSymbol.FOLLOWS : NodeSymbol.of(n);
       String head = n == null ? name : symbol.glyph + " " + name;
+      head = Canvas.fit(head.length() < gap ? head : head.replace("node", ""), gap - 1);
       canvas.text(x - head.length() / 2, 0, head, n == null ? Ink.PLAIN : symbol.ink);
       x += gap;
     }
@@ -146,10 +159,11 @@ final class Diagram {
     return id.isNode() ? id.number() : Integer.MAX_VALUE;
   }
 
-  private Map<Long, Integer> rows(int height) {
+  /** The row of each of the newest events that fit, without the last {@code up}. */
+  static Map<Long, Integer> rows(Collection<LabEvent> points, int height, int up) {
     Map<Long, Integer> rowOf = new HashMap<>();
-    List<Long> events = points.values().stream().sorted(BY_TIME).map(LabEvent::order).toList();
-    int end = Math.max(Math.min(height, events.size()), events.size() - options.down());
+    List<Long> events = points.stream().sorted(BY_TIME).map(LabEvent::order).toList();
+    int end = Math.max(Math.min(height, events.size()), events.size() - up);
     int begin = Math.max(0, end - height);
     for (int i = begin; i < end; i++) {
       rowOf.put(events.get(i), i - begin);

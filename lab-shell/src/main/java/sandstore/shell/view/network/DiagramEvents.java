@@ -58,7 +58,7 @@ final class DiagramEvents {
     };
   }
 
-  static void draw(Canvas body, Diagram.Grid grid, Collection<LabEvent> points) {
+  static void draw(LabelLayer labels, int width, Diagram.Grid grid, Collection<LabEvent> points) {
     for (LabEvent e : points) {
       Label outcome = outcome(e.event());
       Label label = outcome == null ? label(e.event()) : outcome;
@@ -66,8 +66,8 @@ final class DiagramEvents {
       Integer y = grid.row(e);
       if (label != null && x != null && y != null) {
         String shown = Canvas.fit(label.words(), outcome == null ? grid.gap() - 2 : 2 * grid.gap());
-        int at = Math.min(x - shown.length() / 2, body.width() - shown.length());
-        body.text(Math.max(Diagram.Grid.CLOCK, at), y, shown, EventList.ink(e.event()));
+        int at = Math.min(x - shown.length() / 2, width - shown.length());
+        labels.add(Math.max(Diagram.Grid.CLOCK, at), y, shown, EventList.ink(e.event()));
       }
     }
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.view.HeldMessagesView;
@@ -28,7 +29,8 @@ final class HeldMarks {
 
   private HeldMarks() {}
 
-  static void draw(Canvas canvas, HeldMessagesView messages, Map<NodeId, Place> places) {
+  static void draw(
+      Canvas canvas, LabelLayer labels, HeldMessagesView messages, Map<NodeId, Place> places) {
     List<Place> written = new ArrayList<>();
     Map<Link, List<Held>> byLink = new LinkedHashMap<>();
     List<Held> elsewhere = new ArrayList<>();
@@ -45,7 +47,7 @@ final class HeldMarks {
           Place to = places.get(link.to());
           if (from != null && to != null) {
             String words = words(all) + from.arrowTo(to);
-            Place room =
+            Optional<Place> room =
                 freePlace(
                     from,
                     to,
@@ -55,11 +57,13 @@ final class HeldMarks {
                             && place.y() < canvas.height()
                             && written.stream().noneMatch(place::touches)
                             && places.values().stream().noneMatch(box -> covers(place, box)));
-            written.add(room);
-            canvas.text(room.x(), room.y(), words, Ink.WARN);
+            room.ifPresent(written::add);
+            room.ifPresentOrElse(
+                place -> labels.add(place.x(), place.y(), words, Ink.WARN),
+                () -> elsewhere.addAll(all));
           }
         });
-    below(canvas, elsewhere);
+    below(canvas, labels, elsewhere);
   }
 
   private static String words(List<Held> all) {
@@ -69,17 +73,18 @@ final class HeldMarks {
     return "[" + RpcCall.letter(first.message().getKind()) + answer + " " + first.id() + more + "]";
   }
 
-  /** The free place nearest to the sender. In a full picture, the mark covers something. */
-  private static Place freePlace(Place from, Place to, String words, Predicate<Place> free) {
+  /** The free place nearest to the sender. Empty in a full picture. */
+  private static Optional<Place> freePlace(
+      Place from, Place to, String words, Predicate<Place> free) {
     for (int rows : ROWS) {
       for (double way : WAYS) {
         Place place = labelPlace(from, to, words, way).moved(0, rows);
         if (free.test(place)) {
-          return place;
+          return Optional.of(place);
         }
       }
     }
-    return labelPlace(from, to, words, WAYS[0]);
+    return Optional.empty();
   }
 
   /** Whether a mark covers the text of a box. The bottom line of a frame has none. */
@@ -95,13 +100,13 @@ final class HeldMarks {
         from.xToward(to, way) - words.length() / 2, from.yToward(to, way), words.length(), 1);
   }
 
-  private static void below(Canvas canvas, List<Held> elsewhere) {
+  private static void below(Canvas canvas, LabelLayer labels, List<Held> elsewhere) {
     if (!elsewhere.isEmpty()) {
       Held first = elsewhere.get(0);
       String more = elsewhere.size() > 1 ? " (and " + (elsewhere.size() - 1) + " more)" : "";
       String words =
           "held: " + first.id() + " " + HeldMessageSentences.message(first.message()) + more;
-      canvas.fitted(0, canvas.height() - 1, words, canvas.width(), Ink.WARN);
+      labels.add(0, canvas.height() - 1, Canvas.fit(words, canvas.width()), Ink.WARN);
     }
   }
 }

@@ -59,7 +59,7 @@ record LaneLines(Moment moment, Diagram.Grid grid, Map<Long, LabEvent> points) {
             .event(moment.timeline().first())
             .map(first -> first.event().getNanos())
             .orElse(0L);
-    return zero == 0
+    return zero == 0 || moment.timeline().first() > 1
         ? EventList.clock(moment, e)
         : String.format(Locale.ROOT, "%8.3f", (e.event().getNanos() - zero) / 1e9);
   }

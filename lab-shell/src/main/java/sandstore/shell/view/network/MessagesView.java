@@ -62,7 +62,8 @@ public final class MessagesView implements View {
   public void draw(Canvas canvas, Moment moment, ViewOptions options) {
     String title = "Messages" + (options.has(Flag.ROUTINE) ? "" : ", without heartbeats");
     Canvas inside = canvas.panel(title);
-    canvas.footer("─▸ call  ··▸ reply  ╳ lost  ‖ held  ┃ leads  ┊ paused ");
+    String reply = moment.view().nodes().size() < LinkMatrix.MIN_NODES ? "··▸ reply" : "cl client";
+    canvas.footer("─▸ call  " + reply + "  ╳ lost  ‖ held  ┃ leads  ┊ paused ");
     new Diagram(moment, options).draw(inside);
   }
 

@@ -30,7 +30,7 @@ final class NetworkDiagram {
   private static final int REACH = 4_000;
   private static final Place NOWHERE = new Place(0, 0, 0, 0);
 
-  private final List<Label> labels = new ArrayList<>();
+  private final LabelLayer labels = new LabelLayer();
   private final Canvas canvas;
   private final Moment moment;
   private final ClusterView view;
@@ -52,7 +52,8 @@ final class NetworkDiagram {
     links();
     calls(routine);
     places.forEach((id, place) -> view.node(id).ifPresent(n -> node(n, place)));
-    HeldMarks.draw(canvas, view.heldMessages(), places);
+    HeldMarks.draw(canvas, labels, view.heldMessages(), places);
+    labels.draw(canvas);
   }
 
   /** One ring; in a partition one region with a ring for each side. */
@@ -220,13 +221,7 @@ final class NetworkDiagram {
     if (!besideBoxes(label).equals(label)) {
       return; // two boxes leave no room, and a part of a label would mislead
     }
-    // The rest of a covered label would read as a part of the new one.
-    labels.stream()
-        .filter(label::overlaps)
-        .forEach(old -> canvas.text(old.x, old.y, " ".repeat(old.width), Ink.PLAIN));
-    labels.removeIf(label::overlaps);
-    labels.add(label);
-    canvas.text(label.x, label.y, text, ink);
+    labels.add(label.x, label.y, text, ink);
   }
 
   /** Moves a label sideways if the box of a node would cover a part of it. */

@@ -5,7 +5,6 @@ import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
-import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.view.ClusterView;
@@ -21,6 +20,8 @@ import sandstore.shell.view.ViewOptions;
 import sandstore.shell.view.ViewOptions.Flag;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
+import sandstore.shell.view.events.EventGroup;
+import sandstore.shell.view.events.EventGrouping;
 import sandstore.shell.view.events.EventList;
 import sandstore.shell.view.events.EventRows;
 import sandstore.wire.NodeId;
@@ -71,6 +72,13 @@ public final class Overview implements View {
       side(canvas.part(left, 0, right, canvas.height()), moment, ages, options);
     } else if (options.has(Flag.SWAPPED)) {
       side(canvas, moment, ages, options);
+    } else if (moment.view().nodes().size() >= LinkMatrix.MIN_NODES) {
+      int needed = LinkMatrix.height(moment.view()) + 2;
+      int above = canvas.height() - needed >= 4 ? needed : canvas.height();
+      ring(canvas.rows(0, above), moment, ages, options);
+      if (above < canvas.height()) {
+        recent(canvas.rows(above, canvas.height() - above).panel("Lately"), moment);
+      }
     } else {
       int below = moment.view().nodes().size() + 3;
       int above = canvas.height() - below;
@@ -83,6 +91,12 @@ public final class Overview implements View {
   }
 
   private static void ring(Canvas canvas, Moment moment, HeartbeatAges ages, ViewOptions options) {
+    if (moment.view().nodes().size() >= LinkMatrix.MIN_NODES) {
+      new LinkMatrix(moment)
+          .draw(canvas.panel("Network: each row sends to each column"), options.has(Flag.ROUTINE));
+      canvas.footer("H heartbeat A append V vote ╳ cut ~ bad ‖ held");
+      return;
+    }
     Canvas inside = canvas.panel("Network");
     if (inside.height() >= 10) {
       canvas.footer("H heartbeat A append V vote P pre-vote ? more");
@@ -118,10 +132,10 @@ public final class Overview implements View {
 
   /** The newest event is at the bottom. */
   private static void recent(Canvas canvas, Moment moment) {
-    List<LabEvent> events =
-        moment.newest(canvas.height(), REACH, e -> EventList.notable(e.event()));
+    List<EventGroup> events =
+        EventGrouping.newest(moment, canvas.height(), REACH, e -> EventList.notable(e.event()));
     int room = canvas.width() - EventList.CLOCK - 1;
-    List<EventRows> rows = EventRows.of(events, room, canvas.height(), e -> true);
+    List<EventRows> rows = EventRows.of(events, room, canvas.height());
     int y = EventRows.height(rows);
     for (EventRows row : rows) {
       y -= row.lines().size();

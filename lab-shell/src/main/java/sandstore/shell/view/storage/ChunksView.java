@@ -16,7 +16,6 @@ import sandstore.shell.reply.Amounts;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.View;
 import sandstore.shell.view.ViewMemory;
 import sandstore.shell.view.ViewOptions;
@@ -36,8 +35,10 @@ public final class ChunksView implements View {
   private static final int NODE = 9;
   private static final int MIN_LABEL = 18;
 
-  /** A row has its sign near the left of a node's column, so its words can begin in the last. */
-  private static final int FREE_IN_COLUMN = NODE - 4;
+  /**
+   * A row has its sign in these first cells of a column, so its words can begin in the last column.
+   */
+  private static final int SIGN = 4;
 
   private final ViewMemory<ChunkMap> memory = new ViewMemory<>(ChunkMap::new, ChunkMap::add);
 
@@ -147,32 +148,19 @@ public final class ChunksView implements View {
             .mapToInt(r -> r.remark().length() + (r.isPartial() ? "at least ".length() : 0))
             .max()
             .orElse(0);
-    int label = Math.max(MIN_LABEL, Math.min(44, inside.width() - nodes * NODE - 10 - remarks));
+    int column = Math.max(3, Math.min(NODE, (inside.width() - MIN_LABEL - 9) / Math.max(1, nodes)));
+    int label = Math.max(MIN_LABEL, Math.min(44, inside.width() - nodes * column - 10 - remarks));
     List<NodeView> all = List.copyOf(view.nodes().values());
-    long most = Math.max(1, all.stream().mapToLong(NodeView::chunkBytes).max().orElse(1));
     inside.text(0, 0, counts(view), Ink.DIM);
-    for (int i = 0; i < nodes; i++) {
-      NodeView n = all.get(i);
-      NodeSymbol symbol = NodeSymbol.of(n);
-      int x = label + i * NODE;
-      inside.fitted(x, 1, symbol.glyph + n.id().name(), NODE - 1, symbol.ink);
-      String corrupt = n.corruptChunks() > 0 ? " !" + n.corruptChunks() : "";
-      inside.fitted(x, 2, n.chunks() + corrupt, NODE - 1, Ink.PLAIN);
-      inside.fitted(x, 3, Amounts.of(n.chunkBytes(), 0, "bytes"), NODE - 1, Ink.PLAIN);
-      int full = (int) Math.round((NODE - 2.0) * n.chunkBytes() / most);
-      inside.text(x, 4, "█".repeat(full) + "░".repeat(NODE - 2 - full), Ink.ACCENT);
-    }
-    inside.text(0, 2, "chunks on disk", Ink.DIM);
-    inside.text(0, 3, "bytes", Ink.DIM);
-    inside.text(0, 4, "share of fullest", Ink.DIM);
+    DiskColumns.draw(inside.rows(1, 4), all, label, column, column == NODE);
     inside.row(5, '─', Ink.FRAME);
-    int beside = inside.width() - label - nodes * NODE + FREE_IN_COLUMN;
+    int beside = inside.width() - label - nodes * column + Math.max(0, column - SIGN);
     int room = inside.height() - 6;
     int skip = Math.max(0, Math.min(options.down(), firstOfLastPage(rows, room, beside)));
     int y = 6;
     for (Row row : rows.subList(skip, rows.size())) {
       if (y < inside.height()) {
-        y += row(inside, y, row, view, label);
+        y += row(inside, y, row, view, label, column);
       }
     }
     long listed =
@@ -269,7 +257,7 @@ public final class ChunksView implements View {
   }
 
   /** Returns the number of lines. */
-  private static int row(Canvas canvas, int y, Row row, ClusterView view, int label) {
+  private static int row(Canvas canvas, int y, Row row, ClusterView view, int label, int column) {
     String chunks = row.first() == row.last() ? "" + row.first() : row.first() + ".." + row.last();
     boolean unsafe = row.margin() < 1 && !row.isPartial();
     Ink ink = row.upload().removed ? Ink.DIM : unsafe ? Ink.WARN : Ink.PLAIN;
@@ -278,7 +266,7 @@ public final class ChunksView implements View {
     int i = 0;
     for (NodeId node : view.nodes().keySet()) {
       Copy copy = row.chunk().copies.get(node.name());
-      int x = label + i++ * NODE + 1;
+      int x = label + i++ * column + (column == NODE ? 1 : 0);
       if (copy == null) {
         canvas.put(x, y, row.isPartial() ? '?' : '·', Ink.FRAME);
       } else if (copy == Copy.STORED && !runs(view, node.name())) {
@@ -287,11 +275,12 @@ public final class ChunksView implements View {
         canvas.text(x, y, row.sign(node.name(), copy), copy.ink);
       }
     }
-    int x = label + view.nodes().size() * NODE;
-    int beside = canvas.width() - x + FREE_IN_COLUMN;
+    int x = label + view.nodes().size() * column;
+    int free = Math.max(0, column - SIGN);
+    int beside = canvas.width() - x + free;
     int lines = row.lines(beside);
     String says = lines == 1 ? row.words() : row.amountSeen();
-    x -= Math.max(0, Math.min(FREE_IN_COLUMN, x + says.length() - canvas.width()));
+    x -= Math.max(0, Math.min(free, x + says.length() - canvas.width()));
     canvas.fitted(x, y, says, canvas.width() - x, unsafe ? Ink.WARN : Ink.DIM);
     if (lines == 2) {
       canvas.fitted(2, y + 1, row.remark(), canvas.width() - 2, Ink.DIM);

@@ -90,20 +90,21 @@ public final class LogView implements View {
     long begin = Math.max(1, end - columns + 1);
     Grid grid = new Grid(inside, moment, begin, end, cell, digits);
     int nodes = Math.max(1, view.nodes().size());
-    int room = inside.height() - 2 - EXPLANATION;
+    int explanation = Math.max(0, Math.min(EXPLANATION, inside.height() - 1 - nodes));
+    int room = inside.height() - 2 - explanation;
     int pitch = Math.max(1, Math.min(4, room / nodes));
     grid.head(chosen);
     int y = 1 + (pitch > 2 ? 1 : 0);
     for (NodeView node : view.nodes().values()) {
-      if (y < inside.height() - EXPLANATION) {
+      if (y < inside.height() - explanation) {
         grid.row(y, node, truncated.get(node.id()), pitch > 1);
       }
       y += pitch;
     }
     legend(canvas);
-    int top = Math.min(inside.height() - EXPLANATION, y);
+    int top = Math.min(inside.height() - explanation, y);
     if (top > 1 && last > 0) {
-      explain(inside.part(0, top, inside.width(), EXPLANATION), moment, chosen, truncated);
+      explain(inside.part(0, top, inside.width(), explanation), moment, chosen, truncated);
     }
   }
 

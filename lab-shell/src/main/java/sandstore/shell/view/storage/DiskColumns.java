@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.view.storage;
+
+import java.util.List;
+import sandstore.lab.view.NodeView;
+import sandstore.shell.reply.Amounts;
+import sandstore.shell.view.NodeSymbol;
+import sandstore.shell.view.draw.Canvas;
+import sandstore.shell.view.draw.Ink;
+
+/** Draws the head of the view of chunks: each node's name, chunks, bytes and share. */
+final class DiskColumns {
+  private static final List<String> UNITS = List.of("bytes", "KiB", "MiB", "GiB", "TiB");
+
+  private DiskColumns() {}
+
+  /** A narrow column has only numbers, and all nodes share one unit. */
+  static void draw(Canvas canvas, List<NodeView> nodes, int left, int column, boolean wide) {
+    long most = Math.max(1, nodes.stream().mapToLong(NodeView::chunkBytes).max().orElse(1));
+    int unit = 0;
+    while (Long.toString(Math.round(most / Math.pow(1024, unit))).length() >= Math.min(5, column)
+        && unit < UNITS.size() - 1) {
+      unit++;
+    }
+    canvas.text(0, 0, wide ? "" : "node", Ink.DIM);
+    canvas.text(0, 1, "chunks on disk", Ink.DIM);
+    canvas.text(0, 2, UNITS.get(wide ? 0 : unit), Ink.DIM);
+    canvas.text(0, 3, "share of fullest", Ink.DIM);
+    for (int i = 0; i < nodes.size(); i++) {
+      NodeView node = nodes.get(i);
+      NodeSymbol symbol = NodeSymbol.of(node);
+      int x = left + i * column;
+      String number = Integer.toString(node.id().number());
+      canvas.fitted(
+          x,
+          0,
+          wide ? symbol.glyph + node.id().name() : number + (column > 3 ? symbol.glyph : ""),
+          column - 1,
+          symbol.ink);
+      canvas.fitted(
+          x,
+          1,
+          node.chunks() + (wide && node.corruptChunks() > 0 ? " !" + node.corruptChunks() : ""),
+          column - 1,
+          !wide && node.corruptChunks() > 0 ? Ink.BAD : Ink.PLAIN);
+      long amount = Math.round(node.chunkBytes() / Math.pow(1024, unit));
+      canvas.fitted(
+          x,
+          2,
+          wide
+              ? Amounts.of(node.chunkBytes(), 0, "bytes")
+              : amount == 0 && node.chunkBytes() > 0 ? "<1" : Long.toString(amount),
+          column - 1,
+          Ink.PLAIN);
+      int bar = Math.max(2, column - 2);
+      int full = (int) Math.round((double) bar * node.chunkBytes() / most);
+      canvas.text(x, 3, "█".repeat(full) + "░".repeat(bar - full), Ink.ACCENT);
+    }
+  }
+}
