@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lessons.engine.LessonCatalog;
 
 /** A lesson, a progress file and a submission of commit 1930f01. These files are never edited. */
 @Tag("slow")
@@ -59,5 +60,21 @@ class ReleasedLessonsTest {
     assertThat(learner.types("lesson grade anna.zip"))
         .containsPattern("anna +2 +3 of 3 +2 of 4 +1")
         .doesNotContain("Remarks");
+    learner.types("lesson grade an*.zip --report grades.csv");
+    assertThat(Files.readAllLines(home.resolve("grades.csv")))
+        .endsWith("\"anna\",2,3,3,2,4,1,0,\"\"");
+  }
+
+  @Test
+  void eachEditionOfTheSecondReleaseIsStillGraded() throws IOException {
+    assertThat(Files.readAllLines(RELEASED.resolve("editions-56c78128.txt")))
+        .hasSize(22)
+        .allMatch(
+            line ->
+                LessonCatalog.lessons().stream()
+                    .anyMatch(
+                        lesson ->
+                            line.startsWith(lesson.id() + " ")
+                                && lesson.accepts(line.substring(line.indexOf(' ') + 1))));
   }
 }

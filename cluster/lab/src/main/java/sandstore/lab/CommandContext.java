@@ -147,6 +147,11 @@ public final class CommandContext {
     return source.access() == CommandSource.Access.FULL;
   }
 
+  /** Whether the line came over the network. */
+  public boolean isRemote() {
+    return source.access().isRemote();
+  }
+
   /** Standard input, if commands may read it. */
   public Optional<InputStream> input() {
     return source.input();

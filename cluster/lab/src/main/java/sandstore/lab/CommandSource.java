@@ -34,11 +34,13 @@ public record CommandSource(
     READ_ONLY,
     /** Like {@link #CONFINED}, with the limits of {@link RemoteLimits}. */
     REMOTE,
+    /** Like {@link #REMOTE}, and they may play a lesson. */
+    PAGE,
     /** Like {@link #REMOTE}, and they may write nothing, not even a local file. */
     REMOTE_READ_ONLY;
 
     boolean isRemote() {
-      return this == REMOTE || this == REMOTE_READ_ONLY;
+      return this == REMOTE || this == PAGE || this == REMOTE_READ_ONLY;
     }
   }
 

@@ -10,7 +10,8 @@ public final class RemoteLimits {
 
   /** Whether the key that may act can run this command. */
   public static boolean allows(CommandLine.Model.CommandSpec command) {
-    return CommandCatalog.rights(command).remote() != Rights.Remote.REFUSED;
+    return CommandCatalog.rights(command).remote() == Rights.Remote.ACTING_KEY
+        || onlyReads(command);
   }
 
   /** Whether a read-only key can run this command. */
@@ -22,7 +23,10 @@ public final class RemoteLimits {
   static void check(CommandLine parsed, CommandSource.Access access) {
     String name = parsed.getCommandName();
     boolean binds = parsed.getParseResult().hasMatchedOption("--bind");
-    if (!allows(parsed.getCommandSpec()) || binds) {
+    boolean plays =
+        access == CommandSource.Access.PAGE
+            && CommandCatalog.rights(parsed.getCommandSpec()).remote() == Rights.Remote.ACTING_PAGE;
+    if (!(plays || allows(parsed.getCommandSpec())) || binds) {
       throw new UsageException(
           (binds ? "--bind" : name) + " is refused over the network",
           "type it at the lab's prompt");

@@ -21,8 +21,10 @@ public @interface Rights {
 
   /** Which keys may run a command over the network. */
   enum Remote {
-    /** None. For commands that print or make keys, start programs, or run a lesson's lines. */
+    /** None. For commands that print or make keys, or start programs. */
     REFUSED,
+    /** Only the web page's acting key. A person takes a lesson there; a program must not answer. */
+    ACTING_PAGE,
     /** Only the key that may act. */
     ACTING_KEY,
     /** Also a read-only key. The command writes nothing, not even a local file. */

@@ -1,5 +1,6 @@
 package sandstore.shell.line;
 
+import com.google.common.base.CharMatcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,9 +13,11 @@ import java.util.function.Supplier;
 import org.jline.reader.LineReader;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
+import org.jline.utils.NonBlockingReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.LabSession;
+import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
@@ -32,8 +35,7 @@ public final class Prompt {
   private static final Logger LOG = LoggerFactory.getLogger(Prompt.class);
   private static final List<String> EXIT_WORDS = List.of("exit", "quit");
 
-  /** An empty line, the prompt and the status line. */
-  private static final int PROMPT_ROWS = 3;
+  private static final long KEY_POLL_MILLIS = 100;
 
   private final LabSession lab;
   private final Terminal terminal;
@@ -226,7 +228,6 @@ public final class Prompt {
               promptPrinter.started(line);
             }
             news.ifPresent(n -> n.onCommand(true));
-            output.takeLineCount();
             AtomicBoolean fromJob = new AtomicBoolean();
             Consumer<Reply> job = promptPrinter::acceptFromJob;
             CommandResult outcome =
@@ -234,9 +235,7 @@ public final class Prompt {
                     line, reply -> (fromJob.get() ? job : afterNews).accept(reply), resumed);
             fromJob.set(plainPrinter.isEmpty());
             news.ifPresent(n -> n.onCommand(false));
-            if (plainPrinter.isEmpty()) {
-              pointToHiddenLines();
-            }
+
             promptPrinter.takeFullScreenResult().ifPresent(result -> show(result, refresher));
             refresher.refresh();
             return outcome;
@@ -244,7 +243,9 @@ public final class Prompt {
       EnteredText text =
           new EnteredText(
               runner, running::stopped, this::leaves, printer, reader.getHistory()::add);
-      while (entered.isPresent() && runEntered(text, entered.get()) && lab.endReason().isEmpty()) {
+      while (entered.isPresent()
+          && runEntered(text, entered.get(), running)
+          && lab.endReason().isEmpty()) {
         entered = lines.next(this::prompt);
       }
     }
@@ -254,12 +255,35 @@ public final class Prompt {
     leave();
   }
 
-  /** A learner must know if the start of a screen has scrolled away. */
-  private void pointToHiddenLines() {
-    int rows = terminal.getHeight() - PROMPT_ROWS;
-    if (output.takeLineCount() > rows && rows > 0 && !lab.position().isEmpty()) {
-      output.printAbove(
-          Style.DIM.of("(more lines are above: scroll up in your terminal, or make it taller)"));
+  /**
+   * Shows kept lines page by page. Any other key than space and Enter shows all, and begins the
+   * next line.
+   */
+  private void turnPages(RunningCommand running) {
+    try {
+      while (output.keptLines() > 0 && !running.stopped()) {
+        output.bar(
+            Style.WARN.of(
+                "── "
+                    + Quantities.count(output.keptLines(), "more line", "more lines")
+                    + ": press space or Enter ──"));
+        int key = NonBlockingReader.READ_EXPIRED;
+        while (key == NonBlockingReader.READ_EXPIRED
+            && !running.stopped()
+            && lab.endReason().isEmpty()) {
+          key = terminal.reader().peek(KEY_POLL_MILLIS);
+        }
+        if (" \r\n".indexOf(key) < 0) {
+          return;
+        }
+        var unused = terminal.reader().read();
+        output.turnPage(false);
+      }
+    } catch (IOException e) {
+      LOG.debug("the terminal is closed", e);
+    } finally {
+      output.noBar();
+      output.turnPage(true);
     }
   }
 
@@ -291,7 +315,11 @@ public final class Prompt {
   }
 
   /** Returns false if the user leaves. A failure loses only the entered lines. */
-  private boolean runEntered(EnteredText text, String entered) throws InterruptedException {
+  private boolean runEntered(EnteredText text, String entered, RunningCommand running)
+      throws InterruptedException {
+    if (CharMatcher.anyOf(";\n").matchesNoneOf(entered)) { // a later command must not run unseen
+      output.allowPaging();
+    }
     try {
       return text.run(entered);
     } catch (RuntimeException e) {
@@ -299,6 +327,8 @@ public final class Prompt {
       output.printAbove(
           Style.BAD.of("the answer could not be shown (lab.log in the home says why)"));
       return true;
+    } finally {
+      turnPages(running);
     }
   }
 

@@ -3,6 +3,7 @@ package sandstore.shell.line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.reply.CommandResult;
@@ -19,6 +20,9 @@ final class PromptPrinter implements ReplyPrinter {
 
   private static final long CAUSE_NANOS = 1_000_000_000L;
   private static final long FRAME_NANOS = 66_000_000L;
+
+  /** Results that the user reads from their first line. */
+  private static final Set<String> TEXTS = Set.of("lesson", "lessons", "preview", "help", "why");
 
   private final TerminalOutput output;
   private final LongSupplier nanos;
@@ -99,6 +103,9 @@ final class PromptPrinter implements ReplyPrinter {
   @Override
   public synchronized void accept(Reply reply) {
     endSilence();
+    if (reply instanceof Reply.Result result && !result.json() && TEXTS.contains(result.kind())) {
+      output.textBegins();
+    }
     if (reply instanceof Reply.Result result && result.kind().equals("lesson")) {
       printDeferred(); // they belong to the text above
     } else if (reply instanceof Reply.Note note) {

@@ -29,6 +29,10 @@ final class TerminalOutput {
 
   private static final String CLEAR_BELOW = "\r\033[J";
   private static final String UP = "\033[A";
+
+  /** The prompt and the status line. */
+  private static final int PROMPT_ROWS = 2;
+
   private static final int USUAL_COLUMNS = 80;
 
   /** A smaller terminal has no status line. */
@@ -40,7 +44,7 @@ final class TerminalOutput {
 
   private final Terminal terminal;
   private final LabReader reader;
-  private final AtomicInteger printedLines = new AtomicInteger();
+  private final Pager pager = new Pager();
   private final boolean redraws;
   private final boolean colours;
   private Size size;
@@ -90,17 +94,37 @@ final class TerminalOutput {
   }
 
   void printAbove(List<String> texts) {
-    reader.locked(() -> print(WrappedLines.lines(texts, columns())));
+    reader.locked(() -> print(pager.admit(WrappedLines.lines(texts, columns()))));
   }
 
-  /** Returns the number of lines that were printed since the last call. */
-  int takeLineCount() {
-    return printedLines.getAndSet(0);
+  /** The next command may page, if it prints a text to read. */
+  void allowPaging() {
+    reader.locked(
+        () ->
+            pager.begin(
+                redraws && fits(terminal.getSize()) ? terminal.getHeight() - PROMPT_ROWS : 0));
+  }
+
+  /** A text to read begins; see {@link Pager}. */
+  void textBegins() {
+    reader.locked(pager::textBegins);
+  }
+
+  /** Prints the next page, or all pages. */
+  void turnPage(boolean all) {
+    reader.locked(() -> print(pager.next(all)));
+  }
+
+  /** The number of lines that wait for their page. */
+  int keptLines() {
+    AtomicInteger count = new AtomicInteger();
+    reader.locked(() -> count.set(pager.keptLines()));
+    return count.get();
   }
 
   /** Prints a line for programs: it is never wrapped. */
   void printUnwrapped(String text) {
-    reader.locked(() -> print(List.of(text)));
+    reader.locked(() -> print(pager.admit(List.of(text))));
   }
 
   private void print(List<String> texts) {
@@ -108,7 +132,7 @@ final class TerminalOutput {
     if (lines.isEmpty()) {
       return;
     }
-    printedLines.addAndGet(lines.size());
+
     if (viewOpen) {
       waitingLines.addAll(lines);
     } else if (reader.typing()) {
@@ -178,6 +202,7 @@ final class TerminalOutput {
 
   /** Gives the whole terminal to a view while that runs. */
   void showView(Runnable view) {
+    turnPage(true);
     reader.locked(
         () -> {
           noBar();

@@ -203,4 +203,21 @@ class PromptTest {
     @Override
     public void close() {}
   }
+
+  @Test
+  void aLongTextWaitsForItsReader() throws IOException {
+    person.types("lesson list\r");
+    person.sees("more lines: press space or Enter");
+    assertThat(person.screen())
+        .contains("First steps, in ten minutes")
+        .doesNotContain("next: lesson start");
+    person.types(" ");
+    person.sees("next: lesson start first-hour");
+    person.types("help up\r");
+    person.sees("more lines: press space or Enter");
+    person.types("hlep\r"); // other keys begin the next line
+    person.sees("there is no command hlep");
+    person.types("exit\r");
+    person.leaves();
+  }
 }

@@ -10,7 +10,7 @@ import sandstore.lab.Rights;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights(remote = Rights.Remote.ACTING_PAGE)
 @Command(
     name = "answer",
     headerHeading = "Lessons",

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +123,8 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
       int atOnce,
       boolean wrongPaths,
       @Nullable String report,
-      @Nullable String transcript) {}
+      @Nullable String transcript,
+      OptionalLong detourSeed) {}
 
   void test(List<String> words, TestOptions options)
       throws InterruptedException, IOException, LessonException {
@@ -149,7 +151,8 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     long startNanos = System.nanoTime();
     try {
       Consumer<LessonTrial.Result> print = r -> context.result("trial", fields(r), line(r));
-      new LessonTrials(context.lab().settings(), options.wrongPaths(), transcripts)
+      new LessonTrials(
+              context.lab().settings(), options.wrongPaths(), transcripts, options.detourSeed())
           .play(lessons, times, options.atOnce(), print.andThen(results::add));
       summary(lessons.size(), results, (System.nanoTime() - startNanos) / 1_000_000_000);
     } finally {

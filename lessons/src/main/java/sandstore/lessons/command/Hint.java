@@ -11,7 +11,7 @@ import sandstore.lab.reply.Reply;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights(remote = Rights.Remote.ACTING_PAGE)
 @Command(
     name = "hint",
     headerHeading = "Lessons",
@@ -19,7 +19,7 @@ import sandstore.lessons.engine.LessonSession;
     footer = {"  hint"})
 public final class Hint implements LabCommand {
   @Override
-  public void run(CommandContext context) {
+  public void run(CommandContext context) throws InterruptedException {
     List<Reply> ofIncident = new ArrayList<>();
     if (!LessonSession.isUnfinished(context.lab())
         && context.run("incident hint", ofIncident::add).status() == 0) {

@@ -8,6 +8,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,7 +34,7 @@ import sandstore.lessons.script.LessonException;
  * completes a subcommand only directly after the command's name.
  */
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights(remote = Rights.Remote.ACTING_PAGE)
 @Command(
     name = "lesson",
     headerHeading = "Lessons",
@@ -61,10 +63,12 @@ import sandstore.lessons.script.LessonException;
       "  lesson export course.md",
       "  lesson submit anna.zip; lesson submit anna.zip elections",
       "  lesson grade downloads --report class.md",
+      "  lesson grade *.zip --report grades.csv",
       "  lesson start elections --present",
       "  lesson lint my-lesson.md; lesson preview my-lesson.md",
       "  lesson test elections --times 20; lesson test --all --solutions",
       "  lesson test elections --times 3 --transcript runs",
+      "  lesson test elections --detours --times 5",
       "  lesson handout class.md; lesson pack class.zip",
       "  lesson list --lessons class.zip"
     })
@@ -73,6 +77,8 @@ public final class LessonCommand implements LabCommand {
       List.of(
           "list", "start", "check", "reset", "quit", "export", "submit", "grade", "handout", "pack",
           "new", "lint", "preview", "test");
+
+  private static final Set<String> IN_THE_PAGE = Set.of("list", "start", "check", "reset", "quit");
 
   /** For completion. */
   static final class Actions implements Iterable<String> {
@@ -115,9 +121,17 @@ public final class LessonCommand implements LabCommand {
   private boolean solutions;
 
   @Option(
+      names = "--detours",
+      description = "test: a wrong move in each task; the hints must then help")
+  private boolean detours;
+
+  @Option(names = "--seed", paramLabel = "N", description = "test: chooses the wrong moves (1)")
+  private long seed = 1;
+
+  @Option(
       names = "--report",
       paramLabel = "FILE",
-      description = "test, grade: write the results there, as Markdown (test: or JUnit's XML)")
+      description = "test, grade: write the results there, as .md; test also .xml, grade also .csv")
   private @Nullable String report;
 
   @Option(
@@ -148,6 +162,9 @@ public final class LessonCommand implements LabCommand {
 
   private void runAction(CommandContext context)
       throws InterruptedException, IOException, LessonException {
+    if (context.isRemote()) {
+      requireOnlyPlays();
+    }
     switch (action) {
       case "list" -> list(context);
       case "start" -> start(context);
@@ -165,13 +182,35 @@ public final class LessonCommand implements LabCommand {
       case "lint" -> author(context).lint(words(context));
       case "preview" -> author(context).preview(one("lesson preview my-lesson.md"));
       case "test" -> {
-        var options = new AuthorActions.TestOptions(times, atOnce, !solutions, report, transcript);
+        if (detours && (solutions || transcript != null)) {
+          throw new UsageException(
+              "--detours does not go with --solutions or --transcript",
+              "lesson test elections --detours");
+        }
+        var options =
+            new AuthorActions.TestOptions(
+                times,
+                atOnce,
+                !solutions,
+                report,
+                transcript,
+                detours ? OptionalLong.of(seed) : OptionalLong.empty());
         author(context).test(words(context), options);
       }
       default ->
           throw new UsageException(
               "lesson does not know " + Style.sanitize(action),
               "lesson start NAME plays a lesson; the actions are " + String.join(", ", ACTIONS));
+    }
+  }
+
+  /** The other actions read local files, or run the lines of a file. */
+  private void requireOnlyPlays() {
+    if (!IN_THE_PAGE.contains(action)
+        || source != null
+        || lessons.stream().anyMatch(LessonCatalog::isFile)) {
+      throw new UsageException(
+          "the page can only play the lab's own lessons", "type this line at the lab's prompt");
     }
   }
 

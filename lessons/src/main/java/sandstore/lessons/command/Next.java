@@ -1,6 +1,7 @@
 package sandstore.lessons.command;
 
 import com.google.auto.service.AutoService;
+import java.io.IOException;
 import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
@@ -8,7 +9,7 @@ import sandstore.lab.Rights;
 import sandstore.lessons.engine.LessonSession;
 
 @AutoService(LabCommand.class)
-@Rights(remote = Rights.Remote.REFUSED)
+@Rights(remote = Rights.Remote.ACTING_PAGE)
 @Command(
     name = "next",
     headerHeading = "Lessons",
@@ -16,7 +17,7 @@ import sandstore.lessons.engine.LessonSession;
     footer = {"  next"})
 public final class Next implements LabCommand {
   @Override
-  public void run(CommandContext context) throws InterruptedException {
+  public void run(CommandContext context) throws InterruptedException, IOException {
     LessonSession.in(context.lab()).next(context);
   }
 }

@@ -84,7 +84,7 @@ final class SubmissionActions {
     if (words.isEmpty()) {
       throw new UsageException("name the files to grade", GRADE);
     }
-    Path to = report == null ? null : TeacherActions.markdown(context, report);
+    Path to = report == null ? null : TeacherActions.grades(context, report);
     List<Path> files = new ArrayList<>();
     for (String word : words) {
       files.addAll(named(context, word));
@@ -96,7 +96,8 @@ final class SubmissionActions {
       String page = String.join("\n", lines);
       context.result("grades", grades.fields(), MarkdownText.lines(page, context.lab().columns()));
     } else {
-      Files.write(to, lines);
+      Files.writeString(
+          to, TeacherActions.isCsv(to.toString()) ? grades.csv() : String.join("\n", lines) + "\n");
       context.result("grades", Map.of("file", to.toString()), "wrote " + to);
     }
     if (grades.withRemarks() > 0) {

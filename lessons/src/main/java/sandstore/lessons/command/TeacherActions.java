@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import sandstore.lab.CommandContext;
 import sandstore.lab.eventtext.EventSentence;
@@ -62,6 +63,10 @@ final class TeacherActions {
           "a report is JUnit's XML or Markdown: name a file that ends in .xml or .md",
           "lesson test --all --report lessons.xml");
     }
+    return inExistingFolder(context, named);
+  }
+
+  private static Path inExistingFolder(CommandContext context, String named) {
     Path file = context.local(named);
     Path folder = file.getParent();
     if (folder == null || !Files.isDirectory(folder)) {
@@ -72,16 +77,21 @@ final class TeacherActions {
   }
 
   /**
-   * The file for a page in Markdown.
+   * The file for grades, in Markdown or CSV.
    *
    * @throws UsageException if it cannot be written there
    */
-  static Path markdown(CommandContext context, String named) {
-    if (!named.endsWith(MARKDOWN)) {
+  static Path grades(CommandContext context, String named) {
+    if (!named.endsWith(MARKDOWN) && !isCsv(named)) {
       throw new UsageException(
-          "the report is Markdown: name a file that ends in .md", "--report class.md");
+          "the report is Markdown or CSV: name a file that ends in .md or .csv",
+          "--report class.md");
     }
-    return report(context, named);
+    return inExistingFolder(context, named);
+  }
+
+  static boolean isCsv(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith(".csv");
   }
 
   /**

@@ -162,6 +162,15 @@ public final class CheckEvaluator {
     return task(task).stuck();
   }
 
+  synchronized TaskGuide.Advice advice(String task, boolean chosenLeader) {
+    return task(task).advice(latest, chosenLeader);
+  }
+
+  /** Waits up to a second until the checks have seen the event of this order. */
+  synchronized void catchUp(long wanted) throws InterruptedException {
+    var unused = await(() -> evaluated >= wanted, Duration.ofSeconds(1));
+  }
+
   /** How many tasks are done and questions answered. */
   synchronized int completed() {
     return (int)

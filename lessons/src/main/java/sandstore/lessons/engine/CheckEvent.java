@@ -18,6 +18,9 @@ public sealed interface CheckEvent {
   /** The learner has made the mistake of this name, and should start the screen again. */
   record Stuck(ScreenPart.Task task, String mistake) implements CheckEvent {}
 
+  /** The cluster has left the plan of the task. */
+  record Hindered(ScreenPart.Task task, Obstacle obstacle) implements CheckEvent {}
+
   /** All checks of the task are met. */
   record Done(ScreenPart.Task task) implements CheckEvent {}
 

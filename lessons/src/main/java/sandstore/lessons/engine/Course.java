@@ -9,6 +9,8 @@ import sandstore.lessons.script.Lesson;
 
 /** The lessons as a course: which are done, and which comes next. */
 public final class Course {
+  private static final int WIDTH = 80;
+
   private Course() {}
 
   /**
@@ -33,7 +35,8 @@ public final class Course {
   }
 
   /**
-   * The course for the terminal: one line for each lesson, and below it the lessons that it opens.
+   * The course for the terminal: one line for each lesson, and below the next one those that it
+   * opens.
    */
   public static List<String> lines(List<Lesson> all, LearnerProgress progress) {
     String next = next(all, progress).map(Lesson::id).orElse("");
@@ -42,8 +45,8 @@ public final class Course {
     for (Lesson lesson : all) {
       lines.add(line(lesson, widest, next, progress));
       List<String> opens = unlocks(lesson, all, progress);
-      if (!opens.isEmpty() && !progress.done(lesson.id())) {
-        String indent = " ".repeat(widest + 4);
+      if (!opens.isEmpty() && lesson.id().equals(next)) {
+        String indent = "  ";
         lines.add(Style.DIM.of(indent + "└ opens " + String.join(", ", opens)));
       }
     }
@@ -54,7 +57,10 @@ public final class Course {
     }
     if (!next.isEmpty()) {
       lines.add("");
-      lines.add("lesson start " + next + Style.DIM.of("   begins, or goes on where you left it"));
+      lines.add(
+          "next: "
+              + Style.NODE.of("lesson start " + next)
+              + Style.DIM.of("   " + next(all, progress).map(Lesson::title).orElse("")));
     }
     return lines;
   }
@@ -70,7 +76,9 @@ public final class Course {
     String state = state(lesson, progress) + (id.equals(next) ? ", next" : "");
     String after = open ? "" : ", after " + String.join(", ", missing);
     String head = mark + " " + (open ? Style.STRONG.of(name) : name);
-    return String.join("  ", head, lesson.title(), Style.DIM.of(state + after));
+    boolean fits =
+        String.join("  ", Style.strip(head), lesson.title(), state + after).length() < WIDTH;
+    return String.join("  ", head, lesson.title(), Style.DIM.of(fits ? state + after : state));
   }
 
   /** Prerequisites that are not done. */
@@ -88,7 +96,7 @@ public final class Course {
 
   /** {@code at 2 of 4}: the screen at which the lesson goes on. */
   static String position(Lesson lesson, LearnerProgress progress) {
-    return "at " + (progress.screen(lesson.id()) + 1) + " of " + lesson.screens().size();
+    return "at " + (progress.screen(lesson.id()) + 1) + " of " + lesson.guidedScreens();
   }
 
   /** The course for programs. */

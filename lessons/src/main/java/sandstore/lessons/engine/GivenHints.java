@@ -49,6 +49,10 @@ final class GivenHints {
     return next;
   }
 
+  void solutionShown(String task) {
+    var unused = next(task, List.of(-1));
+  }
+
   boolean wasRead(String task, int hint) {
     return read.getOrDefault(task, Set.of()).contains(hint);
   }

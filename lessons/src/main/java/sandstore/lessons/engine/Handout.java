@@ -3,6 +3,7 @@ package sandstore.lessons.engine;
 import static java.util.stream.Collectors.joining;
 
 import java.util.List;
+import sandstore.lab.InterfaceText;
 import sandstore.lab.reply.Markup;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonTexts;
@@ -35,7 +36,7 @@ public final class Handout {
       }
       page.append("\n*Sources: ").append(String.join("; ", lesson.sources())).append("*\n");
     }
-    return page.toString().lines().toList();
+    return InterfaceText.forTerminal(page.toString()).lines().toList();
   }
 
   /**

@@ -3,8 +3,10 @@ package sandstore.lessons.engine;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.reply.CommandResult;
@@ -83,21 +85,63 @@ record LessonPlayer(
    * @throws UsageException if no hint is left that helps
    */
   void hint(CommandContext context, ScreenPart.Task task) {
-    Optional<String> mistake = checks.stuck(task);
-    if (mistake.isPresent()) {
-      texts.print(context, texts.stuck(mistake.get()));
+    if (checks.evaluator().done(task.id())) {
+      texts.print(context, texts.result(new CheckEvent.Done(task)));
       return;
     }
-    List<String> steps = position.lesson().hintSteps(task.id());
-    List<Integer> useful = GivenHints.useful(task, steps, checks.evaluator().statuses(task.id()));
+    TaskHelp help = help(task);
+    if (help.obstacle().isPresent()) {
+      texts.print(context, texts.obstacle(help.obstacle().get()));
+      return;
+    }
+    List<TaskHelp.NumberedHint> offered = help.hints();
+    List<Integer> useful = offered.stream().map(TaskHelp.NumberedHint::number).toList();
     if (useful.isEmpty()) {
       throw new UsageException(
           "there is no hint for this", "task shows it again; skip goes on without it");
     }
     int step = hints.next(task.id(), useful);
     List<String> read =
-        values.hints(position.screen(), task.id(), List.of(steps.get(step)), checks::value);
-    texts.print(context, texts.hint(read.get(0), step, steps.size()));
+        values.hints(
+            position.screen(),
+            task.id(),
+            List.of(offered.get(useful.indexOf(step)).markdown()),
+            checks::value);
+    texts.print(
+        context,
+        texts.hint(
+            read.get(0),
+            step,
+            position.lesson().hintSteps(task.id()).size(),
+            task.guidance().unaided()));
+  }
+
+  TaskHelp help(ScreenPart.Task task) {
+    return new TaskHelp(lab, position, task, checks.evaluator());
+  }
+
+  /**
+   * Undoes the faults that the learner added to a finished task, because the next texts do not
+   * expect them.
+   */
+  void removeObstacles(CommandContext context, ScreenPart.Task task) throws InterruptedException {
+    Set<String> typed = new HashSet<>();
+    while (!task.guidance().unaided()) {
+      checks.evaluator().catchUp(lab.view().order());
+      Optional<Obstacle> left = checks.evaluator().advice(task.id(), false).obstacle();
+      if (left.filter(Obstacle::isDeadEnd).isPresent()) {
+        texts.print(
+            context,
+            texts.aside(
+                "not as planned",
+                "This run has other faults than the lesson expects, so the next texts may not fit. If so, type `lesson reset`."));
+        return;
+      }
+      if (left.isEmpty() || !typed.add(left.get().remedy())) {
+        return;
+      }
+      var unused = type(context, new TypedLine(left.get().remedy(), false, 0));
+    }
   }
 
   /**
@@ -149,6 +193,12 @@ record LessonPlayer(
 
   private void atTheEndOfTheScreen(CommandContext context) {
     Lesson lesson = position.lesson();
+    if (position.beforeTheUnaidedScreen()) {
+      checks.finish();
+      progress.finished(lesson.id(), hints.hints(), LocalDate.now(Clock.systemDefaultZone()));
+      texts.print(context, texts.beforeUnaided(lesson, progress));
+      return;
+    }
     if (!position.onTheLastScreen()) {
       int next = position.screen() + 1;
       progress.at(lesson.id(), next);

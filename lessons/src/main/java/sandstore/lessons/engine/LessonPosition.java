@@ -74,6 +74,10 @@ final class LessonPosition {
     return part >= now().parts().size();
   }
 
+  boolean beforeTheUnaidedScreen() {
+    return !onTheLastScreen() && lesson.screens().get(screen + 1).unaided();
+  }
+
   boolean onTheLastScreen() {
     return screen + 1 == lesson.screens().size();
   }
@@ -130,7 +134,7 @@ final class LessonPosition {
 
   /** {@code elections 2/4}, with {@code ?} if a question is open. */
   String words(boolean asked) {
-    String mark = over ? "done" : (screen + 1) + "/" + lesson.screens().size();
+    String mark = over ? "done" : lesson.number(screen);
     return lesson.id() + " " + mark + (asked ? " ?" : "");
   }
 }

@@ -70,7 +70,13 @@ public final class LessonSession implements SessionExtension {
 
   /** Whether a lesson is being played that is not finished. */
   public static boolean isUnfinished(Lab lab) {
-    return present(lab).filter(session -> !session.isOver()).isPresent();
+    return present(lab)
+        .filter(
+            session ->
+                !session.isOver()
+                    && !(session.position.atTheEndOfTheScreen()
+                        && session.position.beforeTheUnaidedScreen()))
+        .isPresent();
   }
 
   /** Whether all screens were played. The learner may go on to use the cluster. */
@@ -123,13 +129,14 @@ public final class LessonSession implements SessionExtension {
     checks.stop();
     position.begin(screen);
     texts.print(context, texts.started(lesson.setup()));
-    cluster.start(context, folder, screen);
+    boolean unaided = lesson.screens().get(screen).unaided();
+    cluster.start(context, folder, unaided ? 0 : screen);
     progress.at(lesson.id(), screen);
     player.begin(context, screen);
   }
 
   /** Goes on, unless a question or task is open. */
-  public synchronized void next(CommandContext context) throws InterruptedException {
+  public synchronized void next(CommandContext context) throws InterruptedException, IOException {
     if (position.back() > 0) {
       forward(context);
       return;
@@ -137,6 +144,10 @@ public final class LessonSession implements SessionExtension {
     if (position.over()) {
       throw new UsageException(
           "this lesson is over", "lesson list shows the others; lesson quit ends it");
+    }
+    if (position.atTheEndOfTheScreen() && position.beforeTheUnaidedScreen()) {
+      begin(context, position.screen() + 1);
+      return;
     }
     if (position.atTheEndOfTheScreen()) {
       player.begin(context, position.screen() + 1);
@@ -147,17 +158,31 @@ public final class LessonSession implements SessionExtension {
       return;
     }
     refuseIfAsked("answer first, or skip");
+    checks.evaluator().catchUp(lab.view().order());
     Optional<ScreenPart.Task> task =
         position.current(ScreenPart.Task.class).filter(t -> !doneOrSkipped(t));
     if (task.isEmpty()) {
+      Optional<ScreenPart.Task> done = position.current(ScreenPart.Task.class);
+      if (done.isPresent()) {
+        player.removeObstacles(context, done.get());
+      }
       goOn(context);
     } else if (task.get().byLearner()) {
       throw new UsageException(
           "this task is not done yet; these checks are open: " + missing(task.get()),
-          "task shows it again; hint helps; lesson reset starts the screen again");
+          inTheWay(task.get())
+              + "task shows it again; hint helps; lesson reset starts the screen again");
     } else {
       player.playToNextInput(context); // checks again
     }
+  }
+
+  private String inTheWay(ScreenPart.Task task) {
+    TaskHelp help = player.help(task);
+    return help.obstacle()
+        .map(o -> o.text() + " ")
+        .or(() -> help.needs().map(text -> "It needs " + text + ". "))
+        .orElse("");
   }
 
   private void forward(CommandContext context) {
@@ -179,7 +204,9 @@ public final class LessonSession implements SessionExtension {
   /** Leaves the present part. After the last part, the next screen begins. */
   private void goOn(CommandContext context) throws InterruptedException {
     position.nextPart();
-    if (position.atTheEndOfTheScreen() && !position.onTheLastScreen()) {
+    if (position.atTheEndOfTheScreen()
+        && !position.onTheLastScreen()
+        && !position.beforeTheUnaidedScreen()) {
       progress.at(lesson.id(), position.screen() + 1);
       player.begin(context, position.screen() + 1);
     } else {
@@ -227,8 +254,8 @@ public final class LessonSession implements SessionExtension {
       ScreenPart current = values.shown(position.screen(), position.part());
       texts.print(context, texts.part(current, player.watchable()));
       if (current instanceof ScreenPart.Task task) {
-        texts.print(context, texts.statuses(checks.evaluator().statuses(task.id())));
-        checks.stuck(task).ifPresent(mistake -> texts.print(context, texts.stuck(mistake)));
+        texts.print(
+            context, texts.statuses(checks.evaluator().statuses(task.id()), player.help(task)));
       }
     }
   }
@@ -249,10 +276,25 @@ public final class LessonSession implements SessionExtension {
   }
 
   /** Shows the next hint. */
-  public synchronized void hint(CommandContext context) {
+  public synchronized void hint(CommandContext context) throws InterruptedException {
+    checks.evaluator().catchUp(lab.view().order());
     refuseIfAsked("a question has no hints: choose an answer");
     ScreenPart.Task task = learnersTask();
     player.hint(context, task);
+  }
+
+  /** Shows one way from the present state to the goal. It runs nothing, and counts as a hint. */
+  public synchronized void solution(CommandContext context) throws InterruptedException {
+    refuseIfAsked("a question has no solution: choose an answer");
+    ScreenPart.Task task = learnersTask();
+    checks.evaluator().catchUp(lab.view().order());
+    if (!task.guidance().unaided() || checks.evaluator().done(task.id())) {
+      player.hint(context, task);
+      return;
+    }
+    hints.solutionShown(task.id());
+    List<String> text = texts.aside("one solution", player.help(task).solution());
+    context.result("solution", Map.of("text", LessonText.plain(text)), text);
   }
 
   /** Goes on without an answer, or without doing the task. */
@@ -331,7 +373,9 @@ public final class LessonSession implements SessionExtension {
     folder.clear();
     String id = lesson.id();
     String resume =
-        position.over() ? "" : ", your place is kept: lesson start " + id + " goes on there";
+        position.over() || (progress.done(id) && !progress.hasBegun(id))
+            ? ""
+            : ", your place is kept: lesson start " + id + " goes on there";
     String removed = lesson.setup().up().isPresent() ? "; its cluster is gone" : "";
     texts.print(context, List.of("left " + id + removed + resume));
   }
@@ -359,6 +403,12 @@ public final class LessonSession implements SessionExtension {
   List<String> answered() {
     var ids = position.now().parts(ScreenPart.Question.class).map(ScreenPart.Question::id);
     return ids.filter(id -> !checks.evaluator().isOpen(id)).toList();
+  }
+
+  /** The line that the hints lead to now; empty if the learner must wait. */
+  String nextLine(ScreenPart.Task task) throws InterruptedException {
+    checks.evaluator().catchUp(lab.view().order());
+    return player.help(task).nextLine();
   }
 
   CheckEvaluator evaluator() {

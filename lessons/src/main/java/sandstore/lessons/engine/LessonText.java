@@ -42,7 +42,7 @@ record LessonText(IntSupplier columns, Audience audience) {
 
   List<String> heading(Lesson lesson, int screen) {
     String title = lesson.screens().get(screen).title();
-    String number = (screen + 1) + "/" + lesson.screens().size();
+    String number = lesson.number(screen);
     return List.of("", Style.GOOD.of("── " + number + " ") + Style.STRONG.of(title), "");
   }
 
@@ -57,18 +57,31 @@ record LessonText(IntSupplier columns, Audience audience) {
     return lines;
   }
 
+  /** The end of the guided screens. */
+  List<String> beforeUnaided(Lesson lesson, LearnerProgress progress) {
+    List<String> lines = new ArrayList<>();
+    score(lesson, progress).ifPresent(score -> lines.add("  " + score));
+    lines.add(Style.DIM.of("  The lesson counts as done. One task is left, on a new cluster."));
+    lines.addAll(more(lesson.screens().get(lesson.guidedScreens()).title()));
+    return lines;
+  }
+
+  private static Optional<String> score(Lesson lesson, LearnerProgress progress) {
+    List<LearnerProgress.Prediction> all = progress.predictions(lesson.id());
+    long right = all.stream().filter(LearnerProgress.Prediction::right).count();
+    return all.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            right
+                + " of "
+                + EventSentence.count(all.size(), "prediction")
+                + " came true (only first answers count)");
+  }
+
   /** Results, sources, and the next lesson; each is a Markdown paragraph. */
   static List<String> summary(Lesson lesson, LearnerProgress progress) {
     List<String> text = new ArrayList<>();
-    List<LearnerProgress.Prediction> predictions = progress.predictions(lesson.id());
-    if (!predictions.isEmpty()) {
-      long right = predictions.stream().filter(LearnerProgress.Prediction::right).count();
-      text.add(
-          right
-              + " of "
-              + EventSentence.count(predictions.size(), "prediction")
-              + " came true (only first answers count)");
-    }
+    score(lesson, progress).ifPresent(text::add);
     text.add("concepts: " + String.join(", ", lesson.concepts()));
     text.add("papers to read, with section numbers:  " + String.join(", ", lesson.sources()));
     Course.next(LessonCatalog.lessons(), progress)
@@ -127,7 +140,12 @@ record LessonText(IntSupplier columns, Audience audience) {
     }
     List<String> lines = barred(Style.GOOD, "your turn", page(task.text(), 2));
     String show = audience.isPresent() ? "; show types the next line of the solution" : "";
-    lines.add(Style.DIM.of("  hint helps, step by step" + show));
+    lines.add(
+        Style.DIM.of(
+            (task.guidance().unaided()
+                    ? "  hint helps; solution shows one way; skip ends the lesson"
+                    : "  hint helps, step by step")
+                + show));
     return lines;
   }
 
@@ -181,12 +199,24 @@ record LessonText(IntSupplier columns, Audience audience) {
     if (event instanceof CheckEvent.Stuck stuck) {
       return stuck(stuck.mistake());
     }
+    if (event instanceof CheckEvent.Hindered hindered) {
+      Obstacle found = hindered.obstacle();
+      // The command that caused it may not have ended, so the remedy can still change.
+      return found.isDeadEnd()
+          ? obstacle(found)
+          : barred(
+              Style.WARN, "not as planned", page(found.text() + " `hint` shows the way back.", 2));
+    }
     if (event instanceof CheckEvent.Done done) {
       return done.task().byLearner()
           ? List.of(Style.GOOD.of(DONE) + Style.DIM.of("   type next to go on"))
           : List.of();
     }
     return graded((CheckEvent.Graded) event);
+  }
+
+  List<String> obstacle(Obstacle obstacle) {
+    return barred(Style.WARN, "not as planned", page(obstacle.advice(), 2));
   }
 
   /** Tells the learner about a dead end. */
@@ -244,6 +274,15 @@ record LessonText(IntSupplier columns, Audience audience) {
     return statuses.stream().map(LessonText::status).toList();
   }
 
+  /** The same with what the first open check lacks, and what is in the way. */
+  List<String> statuses(List<CheckStatus> statuses, TaskHelp help) {
+    List<String> lines = new ArrayList<>();
+    statuses.forEach(
+        s -> lines.add(s.met() || s.broken() ? status(s) : Style.DIM.of("  · " + help.label(s))));
+    help.obstacle().ifPresent(found -> lines.addAll(obstacle(found)));
+    return lines;
+  }
+
   private static String status(CheckStatus status) {
     if (status.met()) {
       return Style.GOOD.of("  ✓ " + label(status));
@@ -276,8 +315,12 @@ record LessonText(IntSupplier columns, Audience audience) {
     return barred(Style.DIM, word, page(markdown, 2));
   }
 
-  List<String> hint(String step, int n, int of) {
-    String last = n + 1 == of ? "; " + CommandVetoes.RESET : "";
+  List<String> hint(String step, int n, int of, boolean unaided) {
+    if (n >= of) {
+      return aside("hint", step);
+    }
+    String last =
+        n + 1 == of ? "; " + (unaided ? "solution shows one way" : CommandVetoes.RESET) : "";
     return barred(Style.DIM, "hint " + (n + 1) + " of " + of + last, page(step, 2));
   }
 

@@ -113,6 +113,14 @@ public final class LessonTrial {
         });
   }
 
+  /** The lesson with one wrong move in each task; see {@link DetourRun}. */
+  public Walk detours(Lesson lesson, long seed) {
+    return walk(
+        lesson,
+        "detours, seed " + seed,
+        (home, lab, onIdle) -> new DetourRun(lab, lesson, seed).play(home));
+  }
+
   private void requireSameAnswers(Lesson lesson, Map<String, String> now) throws TrialException {
     for (Map.Entry<String, String> answer : now.entrySet()) {
       String before = answers.putIfAbsent(lesson.id() + "/" + answer.getKey(), answer.getValue());

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,8 +21,10 @@ import sandstore.lessons.script.Lesson;
  * @param like gives the Java and the flags for nodes
  * @param wrongPaths whether wrong paths are played, too
  * @param transcripts a folder for the terminal's text of each run; empty for none
+ * @param detourSeed if present, only detours are played; each further run takes the next seed
  */
-public record LessonTrials(LabSettings like, boolean wrongPaths, Optional<Path> transcripts) {
+public record LessonTrials(
+    LabSettings like, boolean wrongPaths, Optional<Path> transcripts, OptionalLong detourSeed) {
   private static final long END_SECONDS = 60;
 
   /** Nodes of most lessons. */
@@ -64,6 +67,9 @@ public record LessonTrials(LabSettings like, boolean wrongPaths, Optional<Path> 
   }
 
   private List<LessonTrial.Walk> walks(LessonTrial trial, Lesson lesson, int run) {
+    if (detourSeed.isPresent()) {
+      return List.of(trial.detours(lesson, detourSeed.getAsLong() + run - 1));
+    }
     List<LessonTrial.Walk> walks = trial.walks(lesson, wrongPaths);
     transcripts.ifPresent(folder -> walks.set(0, trial.recorded(lesson, run, folder)));
     return walks;

@@ -42,7 +42,7 @@ public final class Preview {
       }
       List<String> steps = lesson.hintSteps(task.id());
       for (int i = 0; i < steps.size(); i++) {
-        lines.addAll(texts.hint(steps.get(i), i, steps.size()));
+        lines.addAll(texts.hint(steps.get(i), i, steps.size(), false));
       }
       lines.add("");
     }

@@ -61,10 +61,7 @@ final class RecordedRun {
    * @param folder the lab's working folder
    */
   void play(Path folder) throws TrialException, InterruptedException, IOException {
-    String file = lesson.id() + ".md";
-    // The lessons that come before this one are not needed, and may be missing.
-    Files.writeString(
-        folder.resolve(file), lesson.source().replaceFirst("(?m)^prerequisites:.*\\R", ""));
+    String file = copy(lesson, folder);
     shown.add(lesson.id() + ", run " + run + ": " + firstLeader());
     var untilTheLabCloses = lab.addReplyListener(this::show);
     type("lesson start " + file + leader().map(l -> " --leader " + l).orElse(""));
@@ -74,6 +71,15 @@ final class RecordedRun {
     }
     awaitGrades(session);
     type("quit");
+  }
+
+  /** Writes the lesson into the folder, and returns the name of the file. */
+  static String copy(Lesson lesson, Path folder) throws IOException {
+    String file = lesson.id() + ".md";
+    // The lessons that come before this one are not needed, and may be missing.
+    Files.writeString(
+        folder.resolve(file), lesson.source().replaceFirst("(?m)^prerequisites:.*\\R", ""));
+    return file;
   }
 
   /** The node that leads when the lesson begins; empty where that cannot be chosen. */

@@ -147,15 +147,6 @@ final class ScreenChecks {
     return present().filter(evaluator -> evaluator.screen().equals(position.now()));
   }
 
-  /** The mistake that keeps the learner from finishing this task as planned. */
-  Optional<String> stuck(ScreenPart.Task task) {
-    return present().flatMap(evaluator -> stuck(evaluator, task));
-  }
-
-  static Optional<String> stuck(CheckEvaluator evaluator, ScreenPart.Task task) {
-    return evaluator.done(task.id()) ? Optional.empty() : evaluator.stuck(task.id());
-  }
-
   /** Waits a moment for the ticks of a task that events have completed. */
   void awaitTicks() throws InterruptedException {
     var unused = printed.tryAcquire(200, TimeUnit.MILLISECONDS);

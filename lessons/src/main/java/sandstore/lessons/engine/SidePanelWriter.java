@@ -26,6 +26,7 @@ final class SidePanelWriter {
   /** Verdicts of predictions. They follow the task, because a small panel shows only its end. */
   private final List<Piece> verdicts = new ArrayList<>();
 
+  private Optional<Obstacle> obstacle = Optional.empty();
   private String view = "";
   private String suggests = "";
 
@@ -125,26 +126,30 @@ final class SidePanelWriter {
       return;
     }
     List<CheckStatus> statuses = evaluator.get().statuses(task.id());
+    TaskHelp help = new TaskHelp(player.lab(), position, task, evaluator.get());
     for (CheckStatus s : statuses) {
       Kind kind = s.met() ? Kind.TICKED : s.broken() ? Kind.BROKEN : Kind.OPEN;
       if (task.byLearner() || kind != Kind.OPEN) {
-        add(kind, LessonText.label(s));
+        add(kind, current ? help.label(s) : LessonText.label(s));
       }
     }
     if (!current) {
       return;
     }
-    List<String> steps = lesson.hintSteps(task.id());
     List<String> given =
-        GivenHints.useful(task, steps, statuses).stream()
-            .filter(n -> player.hints().wasRead(task.id(), n))
-            .map(steps::get)
+        help.hints().stream()
+            .filter(h -> !isDone(task) && player.hints().wasRead(task.id(), h.number()))
+            .map(TaskHelp.NumberedHint::markdown)
             .toList();
     player.values().hints(position.screen(), task.id(), given).forEach(h -> add(Kind.HINT, h));
     suggests = suggestedLine(task, statuses);
-    if (stuck(task).isPresent() || statuses.stream().anyMatch(CheckStatus::broken)) {
-      suggests = "lesson reset";
-      view = ""; // a reset need not be watched
+    if (!suggests.isEmpty() && !task.guidance().steps().isEmpty()) {
+      suggests = help.nextLine();
+    }
+    obstacle = help.obstacle();
+    if (obstacle.isPresent()) {
+      suggests = obstacle.get().remedy();
+      view = ""; // a remedy need not be watched
     }
   }
 
@@ -181,8 +186,10 @@ final class SidePanelWriter {
     } else if (task.filter(this::isDone).isPresent()) {
       suggests = "next";
       add(Kind.ONWARD, "done; `next` goes on");
-    } else if (task.flatMap(this::stuck).isPresent()) {
-      add(Kind.QUESTION, LessonText.deadEnd(task.flatMap(this::stuck).orElse("")));
+    } else if (obstacle.isPresent()) {
+      add(Kind.QUESTION, obstacle.get().advice());
+    } else if (task.filter(t -> t.guidance().unaided()).isPresent()) {
+      add(Kind.ONWARD, "`hint` helps; `solution` shows one way");
     } else if (task.filter(ScreenPart.Task::byLearner).isPresent()) {
       add(Kind.ONWARD, "`hint` helps, step by step");
     }
@@ -194,10 +201,6 @@ final class SidePanelWriter {
       suggests = "next";
       add(Kind.ONWARD, "`next` goes on to: " + lesson.screens().get(position.screen() + 1).title());
     }
-  }
-
-  private Optional<String> stuck(ScreenPart.Task task) {
-    return evaluator.flatMap(e -> ScreenChecks.stuck(e, task));
   }
 
   private boolean isDone(ScreenPart.Task task) {

@@ -48,12 +48,22 @@ final class SolutionRun {
   /** Plays the first screens. */
   void screens(int count) throws TrialException, InterruptedException {
     for (Lesson.Screen screen : lesson.screens().subList(0, count)) {
+      if (screen.unaided()) {
+        replaceCluster();
+      }
       try (CheckListener listener = listen(screen)) {
         parts(screen.parts(), listener.evaluator());
         for (var question : screen.parts(ScreenPart.Question.class).toList()) {
           answers.put(question.id(), awaitGrade(lesson, question.id(), listener.evaluator()));
         }
       }
+    }
+  }
+
+  private void replaceCluster() throws TrialException, InterruptedException {
+    Optional<String> up = lesson.setup().up();
+    if (up.isPresent()) {
+      type(List.of(new TypedLine("down; reset; " + up.get(), false, 0)));
     }
   }
 
@@ -77,7 +87,7 @@ final class SolutionRun {
     while (!lesson.screens().get(number).parts().contains(task)) {
       number++;
     }
-    screens(number);
+    screens(task.guidance().unaided() ? 0 : number);
     Lesson.Screen screen = lesson.screens().get(number);
     try (CheckListener listener = listen(screen)) {
       CheckEvaluator evaluator = listener.evaluator();

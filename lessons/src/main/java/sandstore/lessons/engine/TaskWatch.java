@@ -44,12 +44,14 @@ final class TaskWatch {
   private final ScreenPart.Task task;
   private final List<Line> lines = new ArrayList<>();
   private final List<Line> deadEnds = new ArrayList<>();
+  private final TaskGuide guide;
   private Optional<String> stuck = Optional.empty();
   private long reachedAt = Long.MAX_VALUE;
   private boolean done;
 
   TaskWatch(ScreenPart.Task task, ClusterView begin) throws ConditionException {
     this.task = task;
+    this.guide = new TaskGuide(task.guidance(), begin);
     for (NamedCondition clause : Iterables.concat(task.checks(), task.deadEnds())) {
       Line line =
           new Line(clause, new ConditionWatch(Condition.compileWatched(clause.condition()), begin));
@@ -68,6 +70,7 @@ final class TaskWatch {
 
   void reach(ClusterView now) {
     reachedAt = now.order();
+    guide.reach(now);
     Iterables.concat(lines, deadEnds).forEach(l -> l.watch.setStart(now));
   }
 
@@ -79,6 +82,7 @@ final class TaskWatch {
   }
 
   void onEvent(Event event) {
+    guide.onEvent(event);
     Iterables.concat(lines, deadEnds).forEach(l -> l.watch.observe(event));
   }
 
@@ -87,10 +91,15 @@ final class TaskWatch {
    */
   List<CheckEvent> judge(ClusterView view, JobStates jobs, long order) {
     List<CheckEvent> results = new ArrayList<>();
-    if (view.order() < reachedAt || done) {
+    if (view.order() < reachedAt) {
+      return results;
+    }
+    if (done) {
+      var unused = guide.judge(view, statuses()); // for the next screen
       return results;
     }
     lines.forEach(line -> judge(line, view, jobs, order, results));
+    Optional<Obstacle> obstacle = guide.judge(view, statuses());
     if (lines.stream().allMatch(Line::met)) {
       done = true;
       results.add(new CheckEvent.Done(task));
@@ -101,6 +110,10 @@ final class TaskWatch {
               .map(l -> l.clause.name())
               .findFirst();
       stuck.ifPresent(mistake -> results.add(new CheckEvent.Stuck(task, mistake)));
+      // An unaided task has many ways, so another way is no mistake.
+      obstacle
+          .filter(o -> stuck.isEmpty() && !task.guidance().unaided())
+          .ifPresent(o -> results.add(new CheckEvent.Hindered(task, o)));
     }
     return results;
   }
@@ -125,5 +138,21 @@ final class TaskWatch {
 
   List<CheckStatus> statuses() {
     return lines.stream().map(l -> new CheckStatus(l.clause, l.met(), l.broken, l.saw)).toList();
+  }
+
+  /** A mistake that the lesson names comes before what the lab finds itself. */
+  TaskGuide.Advice advice(ClusterView view, boolean chosenLeader) {
+    Optional<String> mistake =
+        stuck.or(() -> lines.stream().filter(l -> l.broken).map(l -> l.clause.name()).findFirst());
+    return mistake
+        .filter(m -> !done)
+        .map(
+            m ->
+                new TaskGuide.Advice(
+                    Optional.of(
+                        new Obstacle("In this run, " + LessonText.words(m) + ".", Obstacle.RESET)),
+                    "",
+                    ""))
+        .orElseGet(() -> guide.advice(view, statuses(), chosenLeader));
   }
 }

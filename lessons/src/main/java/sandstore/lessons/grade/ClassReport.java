@@ -1,5 +1,6 @@
 package sandstore.lessons.grade;
 
+import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -56,11 +57,12 @@ public final class ClassReport {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("who", g.who());
     fields.put("lessons", g.lessons());
-    fields.put("tasks", g.tasks());
+    fields.put("tasks", guidedTasks(g));
     fields.put("tasksOf", tasksOf(g.lessons()));
     fields.put("right", g.right());
     fields.put("predictions", g.graded());
     fields.put("hints", g.hintsTaken());
+    fields.put("unaided", unaidedTasks(g));
     fields.put("remarks", remarks(g));
     return fields;
   }
@@ -80,14 +82,16 @@ public final class ClassReport {
             """
             # Submissions
 
-            | who | lessons | tasks | predictions | hints |
-            |---|---|---|---|---|
+            | who | lessons | tasks | predictions | hints | unaided |
+            |---|---|---|---|---|---|
             """);
     for (GradedSubmission g : all) {
       String who = Markup.markdown(g.who());
-      String tasks = g.tasks() + " of " + tasksOf(g.lessons());
+      String tasks = guidedTasks(g) + " of " + tasksOf(g.lessons());
       page.append("| %s | %s | %s ".formatted(who, g.lessons().size(), tasks));
-      page.append("| %s of %s | %s |\n".formatted(g.right(), g.graded(), g.hintsTaken()));
+      page.append(
+          "| %s of %s | %s | %s |\n"
+              .formatted(g.right(), g.graded(), g.hintsTaken(), unaidedTasks(g)));
     }
     if (withRemarks() > 0) {
       page.append("\n## Remarks\n\n");
@@ -114,10 +118,60 @@ public final class ClassReport {
         .formatted(m.wrong(), m.answered(), m.lesson(), question, m.question().choice(m.most()));
   }
 
+  /**
+   * As CSV (RFC 4180), with one row for each learner. By the byte order mark, Excel knows that it
+   * is UTF-8.
+   */
+  public String csv() {
+    StringBuilder table =
+        new StringBuilder(
+            "\uFEFFname,lessons,tasks,tasks_of,predictions_right,predictions,hints,unaided,remarks\r\n");
+    for (GradedSubmission g : all) {
+      table
+          .append(
+              Joiner.on(',')
+                  .join(
+                      Markup.spreadsheet(g.who()),
+                      g.lessons().size(),
+                      guidedTasks(g),
+                      tasksOf(g.lessons()),
+                      g.right(),
+                      g.graded(),
+                      g.hintsTaken(),
+                      unaidedTasks(g),
+                      Markup.spreadsheet(String.join("; ", remarks(g)))))
+          .append("\r\n");
+    }
+    return table.toString();
+  }
+
+  private long guidedTasks(GradedSubmission g) {
+    return g.tasks() - unaidedTasks(g);
+  }
+
+  /** They count apart, so that editions with and without them give the same grades. */
+  private long unaidedTasks(GradedSubmission g) {
+    return lessons.stream()
+        .mapToLong(
+            lesson ->
+                lesson
+                    .tasks()
+                    .filter(
+                        task ->
+                            task.guidance().unaided()
+                                && g.outcomes().stream()
+                                    .anyMatch(
+                                        o ->
+                                            o.lesson().equals(lesson.id())
+                                                && o.done().contains(task.id())))
+                    .count())
+        .sum();
+  }
+
   private long tasksOf(List<String> ids) {
     return lessons.stream()
         .filter(l -> ids.contains(l.id()))
-        .mapToLong(l -> l.tasks().count())
+        .mapToLong(l -> l.tasks().filter(t -> !t.guidance().unaided()).count())
         .sum();
   }
 

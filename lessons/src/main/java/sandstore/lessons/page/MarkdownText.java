@@ -23,6 +23,7 @@ import org.commonmark.node.SoftLineBreak;
 import org.commonmark.node.StrongEmphasis;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
+import sandstore.lab.InterfaceText;
 import sandstore.lab.reply.Style;
 
 /** Lays out Markdown as lines for a terminal, with the styles of {@link Style}. */
@@ -44,7 +45,7 @@ public final class MarkdownText {
    */
   public static List<String> lines(String markdown, int columns) {
     int width = Math.max(NARROWEST, Math.min(WIDEST, columns - 1));
-    return blocks(PARSER.parse(markdown), width);
+    return blocks(PARSER.parse(InterfaceText.forTerminal(markdown)), width);
   }
 
   private static List<String> blocks(Node parent, int width) {

@@ -20,6 +20,7 @@ import org.commonmark.node.OrderedList;
 import org.commonmark.node.Paragraph;
 import org.commonmark.node.StrongEmphasis;
 import org.commonmark.node.Text;
+import sandstore.lab.InterfaceText;
 import sandstore.lab.reply.Style;
 
 /**
@@ -55,7 +56,7 @@ public final class MarkdownTree {
   /** The blocks of a text. */
   public static List<Object> of(String markdown) {
     List<Object> blocks = new ArrayList<>();
-    addChildren(MarkdownText.PARSER.parse(Style.strip(markdown)), blocks);
+    addChildren(MarkdownText.PARSER.parse(Style.strip(InterfaceText.forPage(markdown))), blocks);
     return blocks;
   }
 

@@ -21,7 +21,7 @@ final class BlockReader {
   private static final Map<String, Set<String>> KINDS =
       Map.of(
           "lab", Set.of(),
-          "try", Set.of("id", "within"),
+          "try", Set.of("id", "within", "aid"),
           "expect", Set.of("id", "within"),
           "predict", Set.of("id", "about"),
           "ask", Set.of("id", "about"),
@@ -32,7 +32,7 @@ final class BlockReader {
           "wrong", Set.of("for", "fails"));
 
   /** Keys that may be missing. */
-  private static final Set<String> OPTIONAL = Set.of("within", "about");
+  private static final Set<String> OPTIONAL = Set.of("within", "about", "aid");
 
   /** Keys whose values are not a single name. */
   private static final Set<String> NAMED_OTHERWISE = Set.of("fails", "file");
@@ -40,6 +40,7 @@ final class BlockReader {
   private static final Pattern FILE = Pattern.compile("[a-z0-9][a-z0-9-]{0,39}\\.[a-z]{1,6}");
   private static final int MOST_EXHIBITS = 12;
   private static final Set<Kind> CHECKS = Set.of(Kind.CHECK, Kind.HOLD, Kind.NEVER);
+  private static final Set<Kind> GUIDING = Set.of(Kind.TYPE, Kind.STEP, Kind.NEEDS);
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,39}");
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,5})(ms|s|m)");
   private static final Duration USUAL_TIMEOUT = Duration.ofSeconds(10);
@@ -49,10 +50,12 @@ final class BlockReader {
   final List<Lesson.Way> ways = new ArrayList<>();
   final List<Lesson.Exhibit> exhibits = new ArrayList<>();
   private final String file;
+  private final int format;
   private final List<LintError> mistakes;
   private final Set<String> ids = new HashSet<>();
 
-  BlockReader(String file, List<LintError> mistakes) {
+  BlockReader(String file, int format, List<LintError> mistakes) {
+    this.format = format;
     this.file = file;
     this.mistakes = mistakes;
   }
@@ -176,13 +179,15 @@ final class BlockReader {
     List<NamedCondition> checks =
         body.clauses.stream().filter(c -> CHECKS.contains(c.kind())).toList();
     List<NamedCondition> deadEnds = body.of(Kind.STUCK);
-    if (checks.size() + offers.size() + deadEnds.size() != body.clauses.size()
+    List<NamedCondition> guiding =
+        body.clauses.stream().filter(c -> GUIDING.contains(c.kind())).toList();
+    if (checks.size() + guiding.size() + deadEnds.size() != body.clauses.size()
         || !body.choices.isEmpty()) {
       wrong(line, kind + " has checks (check, hold, never), and no choices");
     }
-    for (NamedCondition offer : offers) {
+    for (NamedCondition offer : guiding) {
       if (checks.stream().noneMatch(c -> c.name().equals(offer.name()))) {
-        wrong(offer.line(), "type names a check that does not exist: " + offer.name());
+        wrong(offer.line(), offer.kind() + " names a check that does not exist: " + offer.name());
       }
     }
     if (checks.stream().map(NamedCondition::name).distinct().count() != checks.size()) {
@@ -196,7 +201,30 @@ final class BlockReader {
     }
     Duration within = timeout(keys.getOrDefault("within", ""), line);
     return new ScreenPart.Task(
-        id, kind.equals("try"), body.text(), within, checks, offers, deadEnds, line);
+        id,
+        kind.equals("try"),
+        body.text(),
+        within,
+        checks,
+        offers,
+        deadEnds,
+        guidance(keys, body, line),
+        line);
+  }
+
+  private Guidance guidance(Map<String, String> keys, FenceBody body, int line) {
+    boolean unaided = keys.containsKey("aid");
+    if (format < 3
+        && (unaided || !body.of(Kind.STEP).isEmpty() || !body.of(Kind.NEEDS).isEmpty())) {
+      wrong(line, "aid, step and needs need format: 3");
+    }
+    if (unaided
+        && (!"none".equals(keys.get("aid"))
+            || !body.of(Kind.TYPE).isEmpty()
+            || body.of(Kind.STEP).isEmpty())) {
+      wrong(line, "an unaided task has aid=none, and step in place of type");
+    }
+    return format < 3 ? Guidance.NONE : Guidance.of(unaided, body);
   }
 
   private Duration timeout(String text, int line) {
@@ -242,7 +270,8 @@ final class BlockReader {
     if (body.because.isEmpty()) {
       wrong(line, kind + " needs `because: TEXT`");
     }
-    if (body.clauses.stream().anyMatch(c -> CHECKS.contains(c.kind()) || c.kind() == Kind.TYPE)) {
+    if (body.clauses.stream()
+        .anyMatch(c -> CHECKS.contains(c.kind()) || GUIDING.contains(c.kind()))) {
       wrong(line, kind + " has no checks; those are for try and expect");
     }
     return new ScreenPart.Question(
@@ -255,6 +284,13 @@ final class BlockReader {
         screens.stream()
             .flatMap(screen -> screen.parts(ScreenPart.Task.class))
             .collect(Collectors.toMap(ScreenPart.Task::id, t -> t, (a, b) -> a));
+    for (int i = 0; i < screens.size(); i++) {
+      if (screens.get(i).unaided() && (i == 0 || i + 1 < screens.size())) {
+        wrong(
+            screens.get(i).line(),
+            "a task with aid=none stands on the last screen, after the guided ones");
+      }
+    }
     Set<String> hinted = new HashSet<>();
     for (Lesson.Hints hint : hints) {
       known(hint.of(), tasks, hint.line());

@@ -16,7 +16,8 @@ import sandstore.lessons.script.NamedCondition.Kind;
  */
 final class FenceBody {
   private static final Pattern NAMED =
-      Pattern.compile("(check|hold|never|stuck|right|type) +([a-z0-9][a-z0-9-]*) *: *(.*)");
+      Pattern.compile(
+          "(check|hold|never|stuck|right|type|step|needs) +([a-z0-9][a-z0-9-]*) *: *(.*)");
   private static final Pattern BARE = Pattern.compile("(when|because) *: *(.*)");
   private static final Pattern KEYWORD_LIKE =
       Pattern.compile("(check|hold|never|right|when|because)\\b[^:]{0,40}:.*");
@@ -42,8 +43,9 @@ final class FenceBody {
       Matcher bare = BARE.matcher(line);
       Matcher named = NAMED.matcher(line);
       Matcher chosen = CHOICE.matcher(line);
-      // Before the first clause, a line that begins with "stuck" is prose, as it is in format 1.
-      boolean prose = body.clauses.isEmpty() && line.startsWith("stuck");
+      // Before the first clause, a line that begins with a later keyword is prose, as it is in
+      // format 1.
+      boolean prose = body.clauses.isEmpty() && line.matches("(stuck|step|needs) .*");
       if (bare.matches() || (named.matches() && !prose)) {
         while (end < lines.size() && continues(lines.get(end))) {
           end++;

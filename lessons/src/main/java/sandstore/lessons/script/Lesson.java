@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * A lesson.
  *
  * @param file where it was read from, for messages
- * @param format 1; or 2, in which braces in the prose hold values of the run
+ * @param format 1; 2, in which braces in the prose hold values of the run; or 3, with {@link
+ *     Guidance}
  * @param id never changes; progress is saved under it
  * @param minutes for a newcomer
  * @param prerequisites ids of lessons that come first
@@ -51,6 +52,11 @@ public record Lesson(
       return new Screen(title, line, others, values);
     }
 
+    /** Whether it has the final task, which names no command. */
+    public boolean unaided() {
+      return parts(ScreenPart.Task.class).anyMatch(task -> task.guidance().unaided());
+    }
+
     /** The parts of one type, in order. */
     public <T extends ScreenPart> Stream<T> parts(Class<T> kind) {
       return parts.stream().filter(kind::isInstance).map(kind::cast);
@@ -80,9 +86,28 @@ public record Lesson(
     return edition.equals(otherEdition) || replaces.contains(otherEdition);
   }
 
+  /** The number of screens before that of the unaided task. */
+  public int guidedScreens() {
+    return (int) screens.stream().filter(screen -> !screen.unaided()).count();
+  }
+
+  /** {@code 2/4} for screen 1, and {@code final} for that of the unaided task. */
+  public String number(int screen) {
+    return screen < guidedScreens() ? (screen + 1) + "/" + guidedScreens() : "final";
+  }
+
   /** Whether braces in the prose hold values of the run. */
   public boolean takesValues() {
     return format > 1;
+  }
+
+  /** Whether the lesson chooses its leader, so that its texts may name it. */
+  public boolean choosesLeader(int screen) {
+    int first = screens.get(screen).unaided() ? screen : 0;
+    return screens.subList(first, screen + 1).stream()
+        .flatMap(s -> s.parts(ScreenPart.Typing.class))
+        .flatMap(typing -> typing.lines().stream())
+        .anyMatch(line -> line.text().startsWith("transfer "));
   }
 
   Lesson with(List<Screen> otherScreens, List<Hints> otherHints) {

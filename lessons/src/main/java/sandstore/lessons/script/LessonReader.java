@@ -93,13 +93,13 @@ public final class LessonReader {
           "this lesson has a newer format than this lab, which knows 1 to "
               + FrontMatter.FORMAT
               + "; use a newer lab");
-      return head(matter, new BlockReader(file, mistakes));
+      return head(matter, new BlockReader(file, format, mistakes));
     }
     if (!matter.has("format")) {
       matter.wrong("format", "format is missing; write format: " + FrontMatter.FORMAT);
     }
     offset = matter.length;
-    BlockReader blocks = new BlockReader(file, mistakes);
+    BlockReader blocks = new BlockReader(file, format, mistakes);
     if (matter.length > 0) {
       body(blocks);
     }
@@ -148,7 +148,11 @@ public final class LessonReader {
     Set<String> tasks =
         screen.parts(ScreenPart.Task.class).map(ScreenPart.Task::id).collect(Collectors.toSet());
     Stream<String> hinted =
-        hints.stream().filter(h -> tasks.contains(h.of())).flatMap(h -> h.steps().stream());
+        Stream.concat(
+            hints.stream().filter(h -> tasks.contains(h.of())).flatMap(h -> h.steps().stream()),
+            screen
+                .parts(ScreenPart.Task.class)
+                .flatMap(t -> t.guidance().needs().values().stream()));
     Set<String> values =
         Stream.concat(screen.parts().stream().flatMap(p -> LessonTexts.of(p).stream()), hinted)
             .flatMap(text -> Placeholders.in(text).stream())

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
+import sandstore.lab.condition.ValueExpression;
 import sandstore.lab.reply.CommandResult;
 
 /**
@@ -21,7 +22,7 @@ public final class Linter {
 
   /** Commands that control a lesson. A lesson cannot type them. */
   private static final Set<String> PLAYING =
-      Set.of("lesson", "next", "back", "hint", "task", "skip", "answer");
+      Set.of("lesson", "next", "back", "hint", "task", "skip", "answer", "solution");
 
   private static final int MOST_LINES_OF_PROSE = 40;
 
@@ -87,6 +88,19 @@ public final class Linter {
   }
 
   private void task(ScreenPart.Task task, boolean solved) {
+    for (Guidance.Step step : task.guidance().steps()) {
+      step.when().ifPresent(this::condition);
+      if (task.offers().stream().noneMatch(offer -> offer.line() == step.line().line())) {
+        command(step.line());
+      }
+    }
+    for (Placeholder brace : Placeholders.in(String.join(" ", task.guidance().needs().values()))) {
+      try {
+        var unused = ValueExpression.compile(brace.expression());
+      } catch (ConditionException e) {
+        wrong(task.line(), "needs: " + e.getMessage() + "; " + e.hint());
+      }
+    }
     if (lesson.hintsFor(task.id()).isEmpty()) {
       wrong(task.line(), task.id() + " has no hint");
     }

@@ -25,6 +25,10 @@ public record NamedCondition(Kind kind, String name, String condition, int line,
     WHEN,
     /** True if this choice is the right one. */
     RIGHT,
+    /** Like {@link #TYPE}, but only a hint shows it. It may end with {@code if CONDITION}. */
+    STEP,
+    /** Not a condition: a text that says what the open check of that name lacks. */
+    NEEDS,
     /** Not a condition: a command that meets the check of that name. */
     TYPE;
 

@@ -74,10 +74,11 @@ public sealed interface ScreenPart {
       List<NamedCondition> checks,
       List<NamedCondition> offers,
       List<NamedCondition> deadEnds,
+      Guidance guidance,
       int line)
       implements ScreenPart {
     Task with(String newText) {
-      return new Task(id, byLearner, newText, within, checks, offers, deadEnds, line);
+      return new Task(id, byLearner, newText, within, checks, offers, deadEnds, guidance, line);
     }
   }
 }

@@ -9,11 +9,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import sandstore.TestNodes;
+import sandstore.lessons.script.Lesson;
 
 /**
  * Each lesson's solutions lead to its goals, and each wrong path does not, on clusters of real
@@ -37,6 +39,35 @@ class LessonsOnRealProcessesTest {
   @Tag("prove")
   Stream<DynamicContainer> everyPathGoesAsItSays() {
     return played(walks -> walks);
+  }
+
+  /** One short lesson. Its resets also start the S3 server again. */
+  @Test
+  void hintsHelpAfterWrongMoves() throws Exception {
+    Lesson lock =
+        LessonCatalog.lessons().stream()
+            .filter(l -> l.id().equals("lock"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(
+            new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE)
+                .detours(lock, 1)
+                .play()
+                .call()
+                .problem())
+        .isEmpty();
+  }
+
+  @TestFactory
+  @Tag("prove")
+  Stream<DynamicContainer> hintsHelpInEveryLesson() {
+    LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
+    return LessonCatalog.lessons().stream()
+        .map(
+            lesson ->
+                DynamicContainer.dynamicContainer(
+                    lesson.id(),
+                    tests(List.of(trial.detours(lesson, 1), trial.detours(lesson, 2)))));
   }
 
   private static Stream<DynamicContainer> played(UnaryOperator<List<LessonTrial.Walk>> chosen) {

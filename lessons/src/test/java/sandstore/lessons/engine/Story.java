@@ -13,7 +13,10 @@ import sandstore.lessons.work.PassWriter;
 import sandstore.proto.ElectionStarted;
 import sandstore.proto.EntriesTruncated;
 import sandstore.proto.Event;
+import sandstore.proto.FaultCleared;
+import sandstore.proto.FaultSet;
 import sandstore.proto.LeaderElected;
+import sandstore.proto.LinkRule;
 import sandstore.proto.NodeExited;
 import sandstore.proto.NodeSpawned;
 import sandstore.proto.NodeState;
@@ -112,6 +115,26 @@ final class Story {
             .setEntriesTruncated(EntriesTruncated.newBuilder().setFirst(first).setLast(first)));
   }
 
+  Story cuts(int from, int to) {
+    return report(
+        "lab", Event.newBuilder().setFaultSet(FaultSet.newBuilder().setRule(cut(from, to))));
+  }
+
+  Story heals(int from, int to) {
+    return report(
+        "lab",
+        Event.newBuilder().setFaultCleared(FaultCleared.newBuilder().setRule(cut(from, to))));
+  }
+
+  private static LinkRule cut(int from, int to) {
+    return LinkRule.newBuilder().setFrom("node" + from).setTo("node" + to).setCut(true).build();
+  }
+
+  /** The line that the hints name now. */
+  String advises(String task) {
+    return evaluator.advice(task, false).next();
+  }
+
   Story reads(String path, boolean found) {
     Event.Builder event = Event.newBuilder();
     if (found) {
@@ -148,6 +171,9 @@ final class Story {
     }
     if (h instanceof CheckEvent.Broken b) {
       return "broken " + b.check();
+    }
+    if (h instanceof CheckEvent.Hindered hindered) {
+      return hindered.obstacle().advice();
     }
     if (h instanceof CheckEvent.Stuck s) {
       return "stuck " + s.mistake();

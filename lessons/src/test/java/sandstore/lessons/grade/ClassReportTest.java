@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import sandstore.lessons.page.MarkdownTree;
 
@@ -32,5 +33,26 @@ class ClassReportTest {
       assertThat(MarkdownTree.of(page).toString())
           .contains("[tr, [td, " + name + "], [td, 0]", "[li, [p, " + name + ": " + name + "]]");
     }
+  }
+
+  @Test
+  void namesStayTextInASpreadsheet() {
+    var all =
+        Stream.of("=1+1", "@x", "007", "May 5", "a;=1", "Müller, \"Eva\"")
+            .map(name -> new GradedSubmission(name, List.of(), Map.of(), List.of()))
+            .toList();
+    assertThat(
+            new ClassReport(List.of(), all)
+                .csv()
+                .lines()
+                .skip(1)
+                .map(row -> row.replace(",0,0,0,0,0,0,0,\"\"", "")))
+        .containsExactly(
+            "\"'=1+1\"",
+            "\"'@x\"",
+            "\"'007\"",
+            "\"'May 5\"",
+            "\"a;'=1\"",
+            "\"Müller, \"\"Eva\"\"\"");
   }
 }

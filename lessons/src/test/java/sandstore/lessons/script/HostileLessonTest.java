@@ -55,7 +55,7 @@ class HostileLessonTest {
         trick("a lesson that plays itself", "kill all", "lesson reset", 54),
         trick("a file somewhere else", "```hint", "```exhibit file=/etc/x.md\n```\n```hint", 39),
         trick("patience without end", "within=10s", "within=99999m", 33),
-        trick("a later format", "format: 2", "format: 3", 2));
+        trick("a later format", "format: 2", "format: 4", 2));
   }
 
   private static Arguments trick(String name, String from, String to, int line) {

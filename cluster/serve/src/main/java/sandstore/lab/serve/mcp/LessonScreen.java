@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import sandstore.lab.InterfaceText;
 import sandstore.lab.SidePanel;
 import sandstore.lab.SidePanel.Kind;
 import sandstore.lab.SidePanel.Piece;
@@ -71,7 +72,7 @@ final class LessonScreen implements McpTool {
                         "kind",
                         p.kind().name().toLowerCase(Locale.ROOT),
                         "text",
-                        Style.strip(p.text())))
+                        Style.strip(InterfaceText.forTerminal(p.text()))))
             .toList();
     return Map.of(
         "active", true, "position", panel.position(), "title", panel.title(), "parts", parts);

@@ -54,7 +54,10 @@ public final class RemoteLine {
     }
     String line = line(body);
     Path folder = Files.createDirectories(lab.home().resolve("remote"));
-    var access = readOnly ? CommandSource.Access.REMOTE_READ_ONLY : CommandSource.Access.REMOTE;
+    var access =
+        readOnly
+            ? CommandSource.Access.REMOTE_READ_ONLY
+            : asText ? CommandSource.Access.PAGE : CommandSource.Access.REMOTE;
     CommandResult result =
         lab.runFrom(
             new CommandSource(

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.command;
+
+import com.google.auto.service.AutoService;
+import picocli.CommandLine.Command;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lessons.engine.LessonSession;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_PAGE)
+@Command(
+    name = "solution",
+    headerHeading = "Lessons",
+    description = "In the last task of a lesson: shows one way from here to the goal.",
+    footer = {"It runs nothing. In other tasks, it shows the next hint.", "", "  solution"})
+public final class Solution implements LabCommand {
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    LessonSession.in(context.lab()).solution(context);
+  }
+}

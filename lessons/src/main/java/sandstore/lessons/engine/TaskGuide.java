@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import sandstore.lab.command.shared.NodeText;
+import sandstore.lab.condition.Condition;
+import sandstore.lab.condition.ConditionException;
+import sandstore.lab.condition.ConditionWatch;
+import sandstore.lab.condition.JobStates;
+import sandstore.lab.explain.MissingQuorum;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.lessons.script.Guidance;
+import sandstore.proto.Event;
+import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
+
+/** Follows a task of format 3, and knows the next line from the present state. Not thread-safe. */
+final class TaskGuide {
+  /**
+   * Where the learner is.
+   *
+   * @param check the first open check; empty if there is none
+   * @param line leads to that check; empty if the learner must wait
+   */
+  record Advice(Optional<Obstacle> obstacle, String check, String line) {
+    static final Advice NONE = new Advice(Optional.empty(), "", "");
+
+    /** What to type now; empty to wait. */
+    String next() {
+      return obstacle.map(Obstacle::remedy).orElse(line);
+    }
+  }
+
+  private final Guidance guidance;
+  private final Map<Guidance.Step, ConditionWatch> conditions = new HashMap<>();
+  private ObstacleWatch obstacles;
+  private Optional<Obstacle> obstacle = Optional.empty();
+
+  TaskGuide(Guidance guidance, ClusterView begin) throws ConditionException {
+    this.guidance = guidance;
+    this.obstacles = new ObstacleWatch(begin);
+    for (Guidance.Step step : guidance.steps()) {
+      if (step.when().isPresent()) {
+        conditions.put(
+            step,
+            new ConditionWatch(Condition.compileWatched(step.when().get().condition()), begin));
+      }
+    }
+  }
+
+  void reach(ClusterView now) {
+    obstacles = new ObstacleWatch(now);
+    conditions.values().forEach(watch -> watch.setStart(now));
+  }
+
+  void onEvent(Event event) {
+    conditions.values().forEach(watch -> watch.observe(event));
+  }
+
+  /** Takes the next view. Returns an obstacle if it is the first, or the first dead end. */
+  Optional<Obstacle> judge(ClusterView view, List<TaskWatch.CheckStatus> statuses) {
+    if (guidance.steps().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> soFar = new ArrayList<>();
+    for (TaskWatch.CheckStatus status : statuses) {
+      List<String> lines = guidance.lines(status.check().name());
+      soFar.addAll(lines);
+      if (!status.met() && !lines.isEmpty()) {
+        break;
+      }
+    }
+    obstacles.plan(soFar);
+    Optional<Boolean> before = obstacle.map(Obstacle::isDeadEnd);
+    obstacle = obstacles.observe(view);
+    return obstacle.filter(now -> !before.equals(Optional.of(now.isDeadEnd())));
+  }
+
+  /** The leader must be that of the start if the lesson chose it, or if a step names it. */
+  Advice advice(ClusterView view, List<TaskWatch.CheckStatus> statuses, boolean chosenLeader) {
+    String check =
+        statuses.stream().filter(s -> !s.met()).map(s -> s.check().name()).findFirst().orElse("");
+    String line =
+        guidance.steps().stream()
+            .filter(step -> step.check().equals(check) && applies(step, view))
+            .map(step -> step.line().text())
+            .findFirst()
+            .orElse("");
+    boolean needsLeader =
+        !line.isEmpty() && (chosenLeader || line.matches("(kill|isolate) leader"));
+    if (needsLeader && isElecting(view)) {
+      return new Advice(obstacle, check, "");
+    }
+    return new Advice(
+        obstacle.or(() -> obstacles.otherLeader(view).filter(o -> needsLeader)),
+        check,
+        withoutDeadNodes(line, view));
+  }
+
+  /** Whether the nodes will elect a leader soon, without help. */
+  private static boolean isElecting(ClusterView view) {
+    return view.leader().isEmpty()
+        && view.runs(TopologyKind.RAFT)
+        && MissingQuorum.of(view).isEmpty()
+        && view.faults().isEmpty()
+        && view.running().stream().anyMatch(n -> n.electionTimeoutMillis() > 0);
+  }
+
+  private boolean applies(Guidance.Step step, ClusterView view) {
+    ConditionWatch watch = conditions.get(step);
+    return watch == null || watch.evaluate(view, JobStates.NONE).isTrue();
+  }
+
+  /** {@code kill} refuses a node that is dead already. */
+  private static String withoutDeadNodes(String line, ClusterView view) {
+    if (!line.matches("kill( (node|zone)[0-9]+)+")) {
+      return line;
+    }
+    PlannedFaults plan = new PlannedFaults(List.of(line), view);
+    List<NodeId> left =
+        view.nodeIds(n -> plan.stops(n.id()) && n.process() != NodeView.Process.EXITED);
+    boolean all = left.equals(view.nodeIds(n -> plan.stops(n.id())));
+    return all ? line : left.isEmpty() ? "" : "kill " + String.join(" ", NodeText.names(left));
+  }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.LessonReader;
+
+class TaskGuideTest {
+  private static final String READ = "\ncheck read: seen('OperationOk', true)\nstep read: cat /a";
+  private static final String TWO_DEAD =
+      "check dead: !node('node4').alive && !node('node5').alive\ntype dead: kill node4 node5";
+  private static final String CUT = "check cut: faults.size() > 0\ntype cut: cut node1 <-> node3";
+
+  private static Story task(int format, String keys, String clauses) throws Exception {
+    String text =
+        "---\nformat: %s\nid: x\ntitle: X\ntopology: raft\n---\n## A\n\nText.\n\n## B\n\n```try id=t %s\nDo it.\n%s\n```\n"
+            .formatted(format, keys, clauses);
+    Lesson.Screen screen = LessonReader.read("x.md", text).screens().get(1);
+    return Story.ofFive().plays(screen).reaches(screen.parts().get(0));
+  }
+
+  @Test
+  void theLineLeavesOutWhatIsDone() throws Exception {
+    Story story = task(3, "", TWO_DEAD + READ);
+    assertThat(story.advises("t")).isEqualTo("kill node4 node5");
+    assertThat(story.exits(4).advises("t")).isEqualTo("kill node5");
+    assertThat(story.exits(5).advises("t")).isEqualTo("cat /a");
+    assertThat(story.said).containsExactly("ticked dead");
+  }
+
+  @Test
+  void anotherDeadNodeIsReportedOnceAndHasARemedy() throws Exception {
+    Story story = task(3, "", TWO_DEAD + READ).exits(2).exits(3);
+    assertThat(story.said)
+        .singleElement()
+        .asString()
+        .contains("needs all nodes except node4", "node2 is dead");
+    assertThat(story.advises("t")).isEqualTo("start node2 node3");
+  }
+
+  @Test
+  void unnamedNodesAreCounted() throws Exception {
+    Story story =
+        task(3, "", "check dead: nodes.exists(n, !n.alive)\nstep dead: kill follower" + READ)
+            .exits(4)
+            .exits(2);
+    assertThat(story.said).last().asString().contains("needs exactly 1 dead node");
+  }
+
+  @Test
+  void aHealedFaultOfThePlanStaysADeadEnd() throws Exception {
+    Story story = task(3, "", CUT + READ).cuts(1, 3).heals(1, 3).cuts(1, 3);
+    assertThat(story.said).last().asString().contains("they were healed");
+    assertThat(story.advises("t")).isEqualTo("lesson reset");
+    assertThat(story.reads("/a", true).said).endsWith("done t");
+  }
+
+  @Test
+  void anUnaidedTaskAndOlderFormatsDoNotComment() throws Exception {
+    assertThat(task(3, "aid=none", READ.strip()).exits(2).said).isEmpty();
+    assertThat(task(2, "", TWO_DEAD).exits(2).said).isEmpty();
+    assertThatThrownBy(() -> task(2, "", READ.strip())).hasMessageContaining("need format: 3");
+  }
+}
