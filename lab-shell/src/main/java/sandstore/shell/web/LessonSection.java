@@ -50,6 +50,10 @@ final class LessonSection {
             : Map.of(
                 "position",
                 panel.position().replace(" ?", ""), // the prompt's sign of an open question
+                "asks",
+                panel.position().endsWith(" ?"),
+                "suggestion",
+                panel.suggestion(),
                 "title",
                 panel.title(),
                 "pieces",

@@ -13,8 +13,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.http.UriText;
+import sandstore.lab.CommandCatalog;
+import sandstore.lab.CurrentFolder;
 import sandstore.lab.Lab;
-import sandstore.lab.RemoteLimits;
+import sandstore.lab.Rights;
 import sandstore.lab.serve.WebPage;
 import sandstore.lab.serve.rest.RemoteLine;
 import sandstore.lab.serve.rest.RestApi;
@@ -157,14 +159,18 @@ public final class PageRoutes implements WebPage {
   private void complete(Exchange exchange, String line) throws IOException {
     List<String> commands =
         lab.commands().stream()
-            .filter(name -> lab.spec(name).filter(RemoteLimits::allows).isPresent())
+            .filter(
+                name ->
+                    lab.spec(name)
+                        .filter(c -> CommandCatalog.rights(c).remote() != Rights.Remote.REFUSED)
+                        .isPresent())
             .toList();
     var completion =
         new Completion(
             () -> commands,
             lab::spec,
             lab::view,
-            new RemoteFolder(lab),
+            (path, begin) -> new RemoteFolder(lab).names(CurrentFolder.ROOT.resolve(path), begin),
             (path, begin) -> new FolderListing.Names(List.of(), false),
             lab::timeline);
     var offers =

@@ -44,12 +44,30 @@ class Actions {
     let texts;
     try {
       const response = await this.#source.fetch('run', {method: 'POST', body: JSON.stringify({line})});
-      texts = parseLines(await response.text()).flatMap(reply => [reply.text, reply.message && `${reply.outcome}: ${reply.message}`, reply.hint && `  ${reply.hint}`]);
+      // The lesson's own text stands in its panel.
+      texts = parseLines(await response.text()).filter(reply => reply.kind !== 'lesson').flatMap(reply => [reply.text, reply.message && `${reply.outcome}: ${reply.message}`, reply.hint && `  ${reply.hint}`]);
     } catch {
       texts = ['The lab did not answer. The command may have happened.'];
     }
     this.#running--;
+    if (line === 'clear') this.#output = '';
     this.#print(...texts);
+  }
+
+  /** Offers the lessons of the course. */
+  async chooseLesson() {
+    let lessons;
+    try {
+      const response = await this.#source.fetch('run', {method: 'POST', body: 'lesson list --json'});
+      lessons = JSON.parse(parseLines(await response.text())[0].text).lessons;
+    } catch {
+      return this.#print('The lab did not list its lessons.');
+    }
+    const button = ({id, title, minutes, done, next}) => h('button', {autofocus: next, onclick: () => this.run(`lesson start ${id}`)},
+      `${done ? '✔ ' : ''}${title} (${minutes} min${next ? ', next' : ''})`);
+    render($('menu'), h('form', {method: 'dialog'},
+      h('h2', {id: 'menu-title'}, 'Choose a lesson'), h('p', {class: 'course'}, lessons.map(button)), h('button', {}, 'Close')));
+    $('menu').showModal();
   }
 
   #print(...texts) {

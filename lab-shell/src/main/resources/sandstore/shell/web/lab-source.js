@@ -16,7 +16,7 @@ class LabSource {
   }
 
   fetch(path, options) {
-    return fetch(`/web/${path}`, {...options, headers: {authorization: `Bearer ${this.#key}`}});
+    return fetch(`${WEB}/${path}`, {...options, headers: {authorization: `Bearer ${this.#key}`}});
   }
 
   /** Like `fetch`, but a refusal is an error. */
@@ -32,7 +32,7 @@ class LabSource {
   async open() {
     this.mayAct = (await (await this.call('access', {})).json()).act;
     const receive = message => this.#receive(message);
-    const port = window.SharedWorker && new SharedWorker('/web/worker.js').port;
+    const port = window.SharedWorker && new SharedWorker(`${WEB}/worker.js`).port;
     if (port) port.onmessage = event => receive(event.data);
     let stop;
     // A hidden tab reads nothing. So many tabs also work in a browser without shared workers.

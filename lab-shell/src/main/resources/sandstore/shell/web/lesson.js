@@ -1,20 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 // The text and the checks of a lesson, and the questions for a class.
 
-const CHECKS = {ticked: ['✔ done:', 'good'], open: ['☐ open:', 'dim'], broken: ['✘ must not happen:', 'bad'], typed: ['The lesson ran', 'dim']};
+const CHECKS = {ticked: ['✔ done:', 'good'], open: ['☐ open:', 'dim'], broken: ['✘ must not happen:', 'bad'], typed: ['›', 'dim']};
 
 /** Draws the tree that MarkdownTree.java makes. */
 const prose = nodes => nodes.map(node => Array.isArray(node) ? h(node[0], {}, prose(node.slice(1))) : node);
 
-function drawLesson(lesson) {
+function drawLesson(lesson, actions) {
   if (!lesson?.title) return false;
   const asked = lesson.polls.some(poll => !poll.counts) && lesson.pieces.findLast(([kind]) => kind === 'question');
   return [
     h('h2', {}, `${lesson.position} · ${lesson.title}`),
-    lesson.pieces.filter(piece => piece !== asked && piece[0] !== 'onward').map(([kind, text]) =>
+    lesson.pieces.filter(piece => piece !== asked && (piece[0] !== 'onward' || (actions && !lesson.asks))).map(([kind, text]) =>
       h('div', {class: CHECKS[kind] ? `row ${CHECKS[kind][1]}` : kind}, CHECKS[kind]?.[0], prose(text))),
-    caption('The lesson goes on in the terminal.'),
+    !actions && caption('You watch this lesson; your key cannot answer it.'),
   ];
+}
+
+/**
+ * The buttons of the acting key: the lessons to choose from, or what the present step allows.
+ * @param {{position?: string, asks: boolean, suggestion: string, pieces: [string, any[]][]} | undefined} lesson
+ * @param {Actions} actions
+ */
+function drawLessonButtons(lesson, actions) {
+  const button = (line) => h('button', {onclick: () => actions.run(line)}, line);
+  const choose = h('button', {onclick: () => actions.chooseLesson()}, 'Lessons');
+  if (!lesson?.position) return [choose];
+  if (lesson.position.endsWith(' done')) return [choose, button('lesson quit')];
+  const kinds = lesson.pieces.map(([kind]) => kind);
+  const question = lesson.asks ? lesson.pieces[kinds.lastIndexOf('question')]?.[1] ?? [] : [];
+  const letters = question.filter(block => block[1]?.[0] === 'strong' && /^[a-e]$/.test(block[1][1])).map(block => block[1][1]);
+  const inTask = !lesson.asks && lesson.suggestion !== 'next' && (kinds.includes('open') || kinds.includes('broken'));
+  const lines = [
+    lesson.suggestion, inTask && 'hint', inTask && lesson.position.endsWith(' final') && 'solution',
+    inTask || lesson.asks ? 'skip' : 'next', 'lesson reset', 'lesson quit',
+  ];
+  return [letters.map(letter => button(`answer ${letter}`)), [...new Set(lines.filter(Boolean))].map(line => button(line))];
 }
 
 class Polls {

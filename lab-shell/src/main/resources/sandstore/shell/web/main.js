@@ -53,14 +53,23 @@ function draw() {
   const loaded = time - view.load?.leftOutAt < 5000;
   if (changed('events', view.events, loaded)) render($('events'), drawEvents(view, loaded));
   if (polls && changed('polls', source.newest.view.lesson)) polls.draw();
-  if (polls && changed('lesson', view.lesson)) {
-    render($('lesson'), drawLesson(view.lesson));
-    $('lesson').scrollTop = $('lesson').scrollHeight;
-  }
+  // A learner acts in the present, also while the picture shows the past.
+  const lesson = actions ? source.newest.view.lesson : view.lesson;
+  if (polls && changed('lesson', lesson)) showLesson(lesson);
   if (changed('time', mode, player.speed, player.problem, source.marks, Math.round(source.end / 1000), mode !== 'live' && time + moment.n)) drawTime(source, player);
   render($('problem'), source.problem);
   if (changed('event', moment.e)) document.body.dataset.event = moment.e;
   if (!source.isLive && changed('link', mode === 'paused' && time, shownView)) linkSoon();
+}
+
+/** Keeps the new text in sight from its start. A viewer, who may not scroll, sees the end. */
+function showLesson(lesson) {
+  const panel = $('lesson');
+  const read = changed('screen', lesson?.title) ? 0 : panel.children.length - 2;
+  document.body.classList.toggle('learning', Boolean(actions && lesson?.title));
+  render(panel, drawLesson(lesson, actions));
+  if (actions) render($('steps'), drawLessonButtons(lesson, actions));
+  panel.scrollTop = actions ? (panel.children[Math.max(0, read)]?.offsetTop ?? panel.scrollHeight) - 12 : panel.scrollHeight;
 }
 
 function drawStatus(view) {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Reads the frames of a running lab. The page and its shared worker both use this file.
 
+/** The folder of the routes, also below the path prefix of a proxy, and in the worker. */
+const WEB = location.origin + location.pathname.replace(/(\/web(\/|\/worker\.js)?|\/)?$/, '/web');
+
 /** The lab sends its clock every second. */
 const SILENCE_MILLIS = 8000;
 
@@ -18,7 +21,7 @@ function followFrames(key, deliver) {
   async function read() {
     connection = new AbortController();
     expectMore();
-    const response = await fetch('/web/frames', {headers: {authorization: `Bearer ${key}`}, signal: connection.signal, cache: 'no-store'});
+    const response = await fetch(`${WEB}/frames`, {headers: {authorization: `Bearer ${key}`}, signal: connection.signal, cache: 'no-store'});
     if (!response.ok) return (await response.json()).message;
     const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
     let rest = '';

@@ -40,6 +40,22 @@ final class PageAccessTest {
             .startsWith("HTTP/1.1 403");
       }
       assertThat(send(at, "POST /web/run", key(at))).contains("200 OK");
+      for (String origin : List.of("http://localhost:8080", "https://localhost:8080")) {
+        assertThat(send(at, "POST /web/run", key(at), "Host: localhost:8080", "Origin: " + origin))
+            .contains("200 OK");
+      }
+      for (String origin : List.of("http://localhost:8081", "http://other.example:8080", "null")) {
+        assertThat(send(at, "POST /web/run", key(at), "Host: localhost:8080", "Origin: " + origin))
+            .startsWith("HTTP/1.1 403");
+      }
+      assertThat(
+              send(
+                  at,
+                  "POST /web/run",
+                  key(at),
+                  "Origin: https://other.example",
+                  "Sec-Fetch-Site: same-origin"))
+          .startsWith("HTTP/1.1 403");
       assertThat(send(at, "POST /web/run", key(web.looking)))
           .contains("403", "read-only; nothing ran");
       assertThat(send(at, "GET /web/past?t=0&run=earlier", key(at)))

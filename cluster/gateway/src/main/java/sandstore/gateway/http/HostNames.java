@@ -26,14 +26,10 @@ public record HostNames(String scheme, List<String> names, int port) {
    * request must be refused. The port may differ, because containers map ports.
    */
   public Optional<String> subdomain(Exchange exchange) {
-    String origin = exchange.header("origin");
-    if (!origin.isEmpty()
-        && names.stream().map(this::address).noneMatch(origin::equalsIgnoreCase)) {
+    if (!hasOwnOrigin(exchange)) {
       return Optional.empty();
     }
-    String authority = exchange.header("host").toLowerCase(Locale.ROOT);
-    int colon = authority.lastIndexOf(':');
-    String host = colon < 0 || authority.endsWith("]") ? authority : authority.substring(0, colon);
+    String host = withoutPort(exchange.header("host").toLowerCase(Locale.ROOT));
     if (names.contains(host)) {
       return Optional.of("");
     }
@@ -41,5 +37,27 @@ public record HostNames(String scheme, List<String> names, int port) {
         .filter(name -> host.endsWith("." + name))
         .map(name -> host.substring(0, host.length() - name.length() - 1))
         .min(Comparator.comparingInt(String::length));
+  }
+
+  /**
+   * A tunnel or a proxy changes port and scheme. Then the origin must have one of the names, and be
+   * the address that the browser called. {@code Host} shows that; if a proxy has replaced it,
+   * {@code Sec-Fetch-Site} does. A page can set neither.
+   */
+  private boolean hasOwnOrigin(Exchange exchange) {
+    String origin = exchange.header("origin").toLowerCase(Locale.ROOT);
+    if (origin.isEmpty() || names.stream().map(this::address).anyMatch(origin::equals)) {
+      return true;
+    }
+    String authority = origin.replaceFirst("^(https|" + scheme + ")://", "");
+    return !authority.equals(origin)
+        && names.contains(withoutPort(authority))
+        && (authority.equalsIgnoreCase(exchange.header("host"))
+            || exchange.header("sec-fetch-site").equals("same-origin"));
+  }
+
+  private static String withoutPort(String authority) {
+    int colon = authority.lastIndexOf(':');
+    return colon < 0 || authority.endsWith("]") ? authority : authority.substring(0, colon);
   }
 }

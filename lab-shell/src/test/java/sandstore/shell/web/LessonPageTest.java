@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+import sandstore.lab.CommandSource;
+
+/** A learner takes the first lesson in a browser, behind a proxy. */
+@Tag("slow")
+final class LessonPageTest {
+  @TempDir private Path folder;
+
+  @Test
+  void theActingKeyTakesAWholeLesson() throws IOException {
+    try (Browser browser = new Browser();
+        WebLab web = new WebLab(folder);
+        PrefixProxy proxy = new PrefixProxy(web.acting)) {
+      browser.open(proxy.link());
+      press(browser, "Lessons");
+      press(browser, "First steps");
+      browser.awaitText("#lesson", "In the picture, a star", "open:");
+      assertThat(browser.text("#lesson")).doesNotContain("in grey", "The lesson ran", "in-page");
+      press(browser, "hint");
+      browser.awaitText("#lesson .hint", "stores the text hello");
+      type(browser, "kill follower");
+      browser.awaitText("#lesson", "This step needs all nodes");
+      while (!web.lab.position().endsWith(" final")) {
+        pressOffer(browser, web);
+      }
+      press(browser, "solution");
+      browser.awaitText("#output", "put --text mine /alone");
+      assertThat(browser.text("#lesson")).as("what viewers get").doesNotContain("--text mine");
+      type(browser, "kill follower; put --text mine /alone; start all");
+      pressOffer(browser, web);
+      browser.awaitText("#lesson", "done: First steps");
+    }
+  }
+
+  @Test
+  void programsCannotAnswerAndThePageReachesNoFile() {
+    try (WebLab web = new WebLab(folder)) {
+      web.ok("lesson start detective");
+      for (String line : List.of("answer c", "c", "hint", "solution", "repeat 1 skip")) {
+        for (var access :
+            List.of(CommandSource.Access.REMOTE, CommandSource.Access.REMOTE_READ_ONLY)) {
+          assertThat(web.lab.runFrom(new CommandSource(folder, access, reply -> {}), line).status())
+              .as(line)
+              .isNotZero();
+        }
+      }
+      assertThat(web.lab.position()).isEqualTo("detective 1/4 ?");
+      for (String line :
+          List.of(
+              "lesson start own.md",
+              "lesson list --lessons .",
+              "lesson test lock",
+              "lesson preview lock")) {
+        assertThat(
+                web.lab
+                    .runFrom(
+                        new CommandSource(folder, CommandSource.Access.PAGE, reply -> {}), line)
+                    .message())
+            .contains("only play the lab's own lessons");
+      }
+    }
+  }
+
+  /** Presses the button that the lesson offers. The offer can change before the page shows it. */
+  private static void pressOffer(Browser browser, WebLab web) {
+    await()
+        .atMost(Duration.ofSeconds(90))
+        .ignoreExceptions()
+        .untilAsserted(
+            () -> {
+              String offer =
+                  web.lab.position().endsWith("?") ? "answer a" : web.lab.sidePanel().suggestion();
+              assertThat(offer).as("%s", web.lab.sidePanel()).isNotEmpty();
+              browser.click(offer);
+            });
+    awaitReply(browser);
+  }
+
+  private static void press(Browser browser, String button) {
+    await()
+        .atMost(Duration.ofSeconds(90))
+        .ignoreExceptions()
+        .untilAsserted(() -> browser.click(button));
+    awaitReply(browser);
+  }
+
+  private static void type(Browser browser, String line) {
+    browser.find("#line").sendKeys(line, Keys.ENTER);
+    awaitReply(browser);
+  }
+
+  private static void awaitReply(Browser browser) {
+    Browser.eventually(() -> assertThat(browser.text("#output")).doesNotEndWith("running …"));
+  }
+}
