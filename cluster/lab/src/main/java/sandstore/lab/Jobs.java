@@ -41,7 +41,7 @@ public final class Jobs {
     return list().stream().anyMatch(job -> job.running() && job.source().strip().equals(command));
   }
 
-  boolean running() {
+  public boolean running() {
     return list().stream().anyMatch(Job::running);
   }
 

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import sandstore.lab.CommandContext;
 import sandstore.lab.Lab;
 import sandstore.lab.reply.CommandResult;
@@ -125,16 +126,31 @@ record LessonPlayer(
    * expect them.
    */
   void removeObstacles(CommandContext context, ScreenPart.Task task) throws InterruptedException {
+    if (!task.guidance().unaided()) {
+      removeObstacles(context, () -> checks.evaluator().advice(task.id(), false).obstacle());
+    }
+  }
+
+  /** Undoes the faults that the learner added after the end of a screen. */
+  void removeLaterObstacles(CommandContext context) throws InterruptedException {
+    if (position.lesson().format() >= 3 && lab.cluster().isPresent()) {
+      ObstacleWatch watch = new ObstacleWatch(checks.viewAtEnd());
+      removeObstacles(context, () -> watch.observe(lab.view()));
+    }
+  }
+
+  private void removeObstacles(CommandContext context, Supplier<Optional<Obstacle>> obstacles)
+      throws InterruptedException {
     Set<String> typed = new HashSet<>();
-    while (!task.guidance().unaided()) {
+    while (true) {
       checks.evaluator().catchUp(lab.view().order());
-      Optional<Obstacle> left = checks.evaluator().advice(task.id(), false).obstacle();
+      Optional<Obstacle> left = obstacles.get();
       if (left.filter(Obstacle::isDeadEnd).isPresent()) {
         texts.print(
             context,
             texts.aside(
                 "not as planned",
-                "This run has other faults than the lesson expects, so the next texts may not fit. If so, type `lesson reset`."));
+                "This run has left the plan of the lesson, so the next texts may not fit. If so, type `lesson reset`."));
         return;
       }
       if (left.isEmpty() || !typed.add(left.get().remedy())) {
@@ -200,6 +216,7 @@ record LessonPlayer(
       return;
     }
     if (!position.onTheLastScreen()) {
+      checks.markEnd();
       int next = position.screen() + 1;
       progress.at(lesson.id(), next);
       texts.print(context, texts.more(lesson.screens().get(next).title()));

@@ -150,6 +150,7 @@ public final class LessonSession implements SessionExtension {
       return;
     }
     if (position.atTheEndOfTheScreen()) {
+      player.removeLaterObstacles(context);
       player.begin(context, position.screen() + 1);
       return;
     }

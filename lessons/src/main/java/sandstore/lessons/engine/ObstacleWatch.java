@@ -131,13 +131,13 @@ final class ObstacleWatch {
     String needs =
         plan.anyStopped() > 0
             ? "exactly " + EventSentence.count(wanted.size() + plan.anyStopped(), "dead node")
-            : wanted.isEmpty() ? "all nodes" : "all nodes except " + NodeText.joined(wanted);
+            : wanted.isEmpty() ? "all nodes" : "only " + NodeText.joined(wanted) + " dead";
     return Optional.of(
         new Obstacle(
             "This step needs "
                 + needs
-                + "; "
-                + are(view.nodeIds(ObstacleWatch::isStopped))
+                + ", but "
+                + are(plan.anyStopped() > 0 ? view.nodeIds(ObstacleWatch::isStopped) : others)
                 + " dead.",
             line("start", others.subList(plan.anyStopped(), others.size()))));
   }

@@ -43,6 +43,7 @@ final class ScreenChecks {
   private volatile @Nullable CheckListener listener;
   private volatile @Nullable PassRecorder recorder;
   private volatile int screen;
+  private volatile ClusterView viewAtEnd = ClusterView.EMPTY;
 
   /** Only the listener's thread uses it. */
   private volatile boolean reportedNoNode;
@@ -113,6 +114,15 @@ final class ScreenChecks {
       there.close();
       keep(there.evaluator());
     }
+  }
+
+  /** All parts of the screen were shown. */
+  void markEnd() {
+    viewAtEnd = lab.view();
+  }
+
+  ClusterView viewAtEnd() {
+    return viewAtEnd;
   }
 
   /** The lesson is done: later events are still evaluated, but not recorded. */

@@ -56,7 +56,7 @@ final class TaskHelp {
   String nextLine() {
     String line = advice.next();
     boolean runs =
-        line.endsWith("&") && lab.jobs().runs(line.substring(0, line.length() - 1).strip());
+        line.endsWith("&") && lab.jobs().running(); // a job of the learner may be this step
     return runs ? "" : line;
   }
 

@@ -145,7 +145,6 @@ final class TaskWatch {
     Optional<String> mistake =
         stuck.or(() -> lines.stream().filter(l -> l.broken).map(l -> l.clause.name()).findFirst());
     return mistake
-        .filter(m -> !done)
         .map(
             m ->
                 new TaskGuide.Advice(

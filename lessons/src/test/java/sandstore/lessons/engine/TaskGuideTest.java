@@ -37,7 +37,7 @@ class TaskGuideTest {
     assertThat(story.said)
         .singleElement()
         .asString()
-        .contains("needs all nodes except node4", "node2 is dead");
+        .contains("needs only node4, node5 dead", "node2 is dead");
     assertThat(story.advises("t")).isEqualTo("start node2 node3");
   }
 

@@ -162,6 +162,7 @@ public final class EventNotifier {
         && !event.getElectionStarted().getForced() // elect reports it
         && !isPartOfTransfer(event)
         && !foundDeadBefore(event)
+        && !suspectedBefore(event)
         && !isAboutStartingNode(event)
         && (event.getRequestServed().getStatus() >= 500
             || !before.nodes().equals(after.nodes())
@@ -198,6 +199,13 @@ public final class EventNotifier {
         && before.running().stream()
             .anyMatch(
                 n -> n.health().get(new NodeId(event.getPeerDead().getPeer())) == Health.DEAD);
+  }
+
+  private boolean suspectedBefore(Event event) {
+    return event.hasPeerSuspected()
+        && before.running().stream()
+            .map(n -> n.health().get(new NodeId(event.getPeerSuspected().getPeer())))
+            .anyMatch(health -> health == Health.SUSPECT);
   }
 
   private void alarm(String text) {

@@ -166,7 +166,7 @@ public final class EventSentence {
               : fillTemplate(
                   event.getRepairDone().getRebuilt() == 0
                       ? "{id} was copied from {from} to {to}"
-                      : "{to} computed {id}: it read {bytes:byte} from {from} to get {rebuilt}");
+                      : "{to} computed {id}: it read {bytes:byte} from {from} to get {rebuilt:byte}");
       case REPAIR_PROGRESS -> progress(event.getRepairProgress().getWork());
       case SCRUB_PROGRESS ->
           progress(event.getScrubProgress().getWork()) + fillTemplate(", {work.problems} damaged");
@@ -233,8 +233,12 @@ public final class EventSentence {
   }
 
   /** Calls the operation by the name of its command. */
+  public static String command(String kind) {
+    return kind.replace("makeFolder", "mkdir");
+  }
+
   private String operation(String outcome) {
-    String kind = fillTemplate("{kind}").replace("makeFolder", "mkdir");
+    String kind = command(fillTemplate("{kind}"));
     return kind + fillTemplate("[ {path}] (operation {id}) " + outcome);
   }
 

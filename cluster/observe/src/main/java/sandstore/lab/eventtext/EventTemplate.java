@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
 
@@ -16,7 +17,7 @@ import sandstore.proto.Event;
  *   <li>{@code {self}} is the node that reported the event.
  *   <li>{@code {term}} and {@code {work.total}} are fields of the event's kind.
  *   <li>{@code {voters_list}} is the repeated field {@code voters}, with commas.
- *   <li>{@code {bytes:byte}} is a count with its noun: "1 byte", "2 bytes".
+ *   <li>{@code {bytes:byte}} is a count with its noun: "1 byte", "2 bytes", "2.0 KiB".
  *   <li>{@code [: {reason}]} is left out when its field is 0 or empty.
  * </ul>
  */
@@ -39,8 +40,7 @@ record EventTemplate(Event event) {
           Object value = parts[0].equals("self") ? event.getNode() : field(parts[0]);
           String text = plain(value);
           set = value instanceof Number number ? number.longValue() != 0 : !text.isEmpty();
-          out.append(
-              parts.length == 1 ? text : EventSentence.count(Long.parseLong(text), parts[1]));
+          out.append(parts.length == 1 ? text : amount(Long.parseLong(text), parts[1]));
           i = end;
         }
         default -> out.append(template.charAt(i));
@@ -85,5 +85,11 @@ record EventTemplate(Event event) {
     return value instanceof List<?> list
         ? list.stream().map(String::valueOf).collect(Collectors.joining(", "))
         : value.toString();
+  }
+
+  private static String amount(long count, String noun) {
+    return noun.equals("byte") && count >= 1024
+        ? ByteSizes.of(count)
+        : EventSentence.count(count, noun);
   }
 }

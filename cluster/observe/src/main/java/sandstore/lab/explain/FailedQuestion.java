@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
@@ -41,8 +42,11 @@ public final class FailedQuestion implements Question {
     Failure failure = event.hasOperationFailed() ? failed.getFailure() : unknown.getFailure();
     String outcome =
         event.hasOperationFailed()
-            ? failed.getKind() + " " + failed.getPath() + " did not happen"
-            : unknown.getKind() + " " + unknown.getPath() + " may have happened";
+            ? EventSentence.command(failed.getKind()) + " " + failed.getPath() + " did not happen"
+            : EventSentence.command(unknown.getKind())
+                + " "
+                + unknown.getPath()
+                + " may have happened";
     EventStory then = new EventStory(Questions.upTo(timeline, last.get().order()));
     then.cite(last.get());
     Optional<MissingQuorum> quorum =

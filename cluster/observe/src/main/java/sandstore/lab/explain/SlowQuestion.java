@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.RetainedEvents;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
 import sandstore.proto.OperationOk;
@@ -67,7 +68,7 @@ public final class SlowQuestion implements Question {
             ? ""
             : "; " + UploadTimeText.of(ok.getChunkMicros(), last.micros());
     return then.answer(
-            Style.sanitize(ok.getKind() + " " + ok.getPath())
+            Style.sanitize(EventSentence.command(ok.getKind()) + " " + ok.getPath())
                 + " took "
                 + UploadTimeText.time(last.micros())
                 + parts)

@@ -34,7 +34,7 @@ class EventNotifierTest {
     assertThat(printed)
         .containsExactly(
             "10000 NOTE node2 heard nothing from node1 for 500 ms and suspects that it is down",
-            "11000 NOTE node3 won the election for term 2 (other events: 12; type events)");
+            "11000 NOTE node3 won the election for term 2");
   }
 
   @Test

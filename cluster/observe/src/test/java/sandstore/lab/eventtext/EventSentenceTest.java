@@ -109,7 +109,7 @@ class EventSentenceTest {
             ROUTINE: node4 answered node2's RequestVote with yes after 0.8 ms
             NOTE: node2 won the election for term 3
             NOTE: node1 removed (struck out) entries 17..18 from its log: CommitFile /a, Remove /b\u00b7
-            ROUTINE: node2 applied entry 19: /a has 20971520 bytes in 3 chunks, version 2
+            ROUTINE: node2 applied entry 19: /a has 20.0 MiB in 3 chunks, version 2
             ROUTINE: the link node1 -> node2 delays by 200 +- 50 ms, loses 20 %
             ROUTINE: the reply to AppendEntries node1 -> node2 was dropped: cut node1 -> node2
             LOUD: node2's copy of chunk 3 of upload 00112233aabbccdd is damaged: block 7

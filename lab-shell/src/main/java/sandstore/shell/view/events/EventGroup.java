@@ -58,7 +58,7 @@ public final class EventGroup {
           EventSentence.of(event)
               + (reporters.size() == 1
                   ? " (" + size + " times)"
-                  : " (" + reporters.size() + " nodes report this)");
+                  : " (likewise " + EventSentence.count(reporters.size() - 1, "other node") + ")");
     };
   }
 

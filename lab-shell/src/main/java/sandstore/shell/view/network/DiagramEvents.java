@@ -3,6 +3,7 @@ package sandstore.shell.view.network;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.eventtext.EventSentence;
 import sandstore.proto.Event;
 import sandstore.proto.Role;
 import sandstore.shell.view.draw.Canvas;
@@ -50,10 +51,14 @@ final class DiagramEvents {
   /** How an operation ended; null for other events. A client reports this, and not each reply. */
   static @Nullable Label outcome(Event e) {
     return switch (e.getKindCase()) {
-      case OPERATION_OK -> new Label(e.getNode(), e.getOperationOk().getKind() + " ok");
-      case OPERATION_FAILED -> new Label(e.getNode(), e.getOperationFailed().getKind() + " failed");
+      case OPERATION_OK ->
+          new Label(e.getNode(), EventSentence.command(e.getOperationOk().getKind()) + " ok");
+      case OPERATION_FAILED ->
+          new Label(
+              e.getNode(), EventSentence.command(e.getOperationFailed().getKind()) + " failed");
       case OPERATION_UNKNOWN ->
-          new Label(e.getNode(), e.getOperationUnknown().getKind() + " unknown");
+          new Label(
+              e.getNode(), EventSentence.command(e.getOperationUnknown().getKind()) + " unknown");
       default -> null;
     };
   }

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 
 /** Reads durations, sizes and percentages as users type them, and writes amounts for users. */
@@ -117,15 +118,7 @@ public final class Quantities {
 
   /** {@code 96 MiB}, {@code 1.5 GiB}: three digits at most. */
   public static String bytes(long bytes) {
-    String[] units = {"B", "KiB", "MiB", "GiB", "TiB"};
-    double value = bytes;
-    int unit = 0;
-    while (value >= 1024 && unit < units.length - 1) {
-      value /= 1024;
-      unit++;
-    }
-    String format = unit == 0 || value >= 100 ? "%.0f %s" : "%.1f %s";
-    return String.format(Locale.ROOT, format, value, units[unit]);
+    return ByteSizes.of(bytes);
   }
 
   /**
