@@ -102,7 +102,9 @@ final class TerminalOutput {
     reader.locked(
         () ->
             pager.begin(
-                redraws && fits(terminal.getSize()) ? terminal.getHeight() - PROMPT_ROWS : 0));
+                redraws && fits(terminal.getSize())
+                    ? terminal.getSize().getRows() - PROMPT_ROWS
+                    : 0));
   }
 
   /** A text to read begins; see {@link Pager}. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * grade.
  *
  * @param unaided the task names no command; it ends the lesson, on a new cluster
- * @param steps from {@code step} clauses, then from {@code type} clauses
+ * @param steps those that only hints show, then those that the prompt offers
  * @param needs by check: what it lacks while it is open, with values in braces
  */
 public record Guidance(boolean unaided, List<Step> steps, Map<String, String> needs) {

@@ -69,7 +69,7 @@ final class ChaosUsageErrorsTest {
       nemesis start: NAME is missing / nemesis start partitions; see nemesis list
       nemesis start partitions: no cluster is up / start one: up raft --nodes 3
       nemesis replay: which file? / nemesis replay FILE
-      incident dance: VERB: 'dance' is none of list, start, status, answer, give-up / usage: incident [--seed=N] [--because=EVENTS[,EVENTS...]]... VERB [WHAT] [WHERE...] (more: help incident)
+      incident dance: VERB: 'dance' is none of list, start, status, hint, answer, give-up / usage: incident [--seed=N] [--because=EVENTS[,EVENTS...]]... VERB [WHAT] [WHERE...] (more: help incident)
       incident --seed 1 give-up: no cluster is up / start one: up raft --nodes 3
       workload --rate 5 status registers: no cluster is up / start one: up raft --nodes 3
       nemesis --seed 1 -- start kills: no cluster is up / start one: up raft --nodes 3

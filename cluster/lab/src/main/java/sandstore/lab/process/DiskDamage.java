@@ -146,9 +146,7 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, Kin
     ByteBuffer bytes = ByteBuffer.allocate(BYTES);
     int n = file.read(bytes, offset);
     for (int i = 0; i < n; i++) {
-      bytes.put(
-          i,
-          (byte) (bytes.get(i) + 0x55)); // inverted bits would be sound again after a second time
+      bytes.put(i, (byte) ~bytes.get(i));
     }
     file.write(bytes.flip(), offset);
   }

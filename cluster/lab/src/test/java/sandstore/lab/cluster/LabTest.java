@@ -106,7 +106,7 @@ class LabTest {
     CommandResult ending = lab.run("# nothing\n frobnicate now", replies::add);
     assertThat(ending.status()).isEqualTo(2);
     assertThat(ending.message()).isEqualTo("there is no command frobnicate");
-    assertThat(ending.hint()).isEqualTo("help lists all commands");
+    assertThat(ending.hint()).isEqualTo("help all lists the commands");
     assertThat(lab.run("clear", replies::add).hint()).isEqualTo("Ctrl-L clears the screen");
     assertThat(lab.run("put 'a", replies::add).status()).isEqualTo(2);
     assertThat(lab.run("", replies::add)).isEqualTo(CommandResult.OK);

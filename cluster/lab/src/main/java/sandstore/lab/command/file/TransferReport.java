@@ -101,7 +101,7 @@ final class TransferReport implements Progress {
     }
     long micros = (System.nanoTime() - started) / 1000;
     if (micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO) {
-      text.add(Style.DIM.of(UploadTimeText.of(chunkMicros, micros)));
+      context.note(UploadTimeText.of(chunkMicros, micros));
     }
     if (!remark.isEmpty()) {
       text.add(Style.WARN.of(Style.sanitize(remark)));

@@ -27,8 +27,8 @@ final class HelpTest {
   @Test
   void aWordOfStatusIsExplained() {
     assertThat(help("Orphan"))
-        .containsExactly(
-            "orphans: chunks of failed uploads, which belong to no file (from help status)");
+        .anyMatch(line -> line.startsWith("orphan: An orphan is a chunk on a disk"))
+        .contains("  here:    no cluster is up", "  lesson:  lesson start two-planes");
   }
 
   @Test

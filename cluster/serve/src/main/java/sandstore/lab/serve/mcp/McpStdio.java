@@ -96,6 +96,7 @@ public final class McpStdio {
   }
 
   /** Ends at the next line end. */
+  @SuppressWarnings("InputStreamSlowMultibyteRead") // each byte may be the line end
   private static final class RestOfLine extends InputStream {
     private final InputStream in;
     private boolean ended;
