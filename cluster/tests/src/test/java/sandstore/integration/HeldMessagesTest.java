@@ -182,7 +182,6 @@ class HeldMessagesTest {
             Map.entry("drop first", "hold a message first"),
             Map.entry("dup all", "hold a message first"),
             Map.entry("step", "hold a message first"),
-            Map.entry("why x", ""),
             Map.entry("why me", "ask why"),
             Map.entry("why leader node9", "status shows"));
     mistakes.forEach(

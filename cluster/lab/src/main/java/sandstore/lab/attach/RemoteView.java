@@ -25,7 +25,9 @@ import sandstore.proto.WatchResponse;
 /** The view of the other lab, folded here from a snapshot and the events after it. */
 final class RemoteView implements StreamObserver<WatchResponse> {
   private static final int MAX_EVENTS = 50_000;
-  private static final long FIRST_TIMEOUT_SECONDS = 5;
+
+  /** On a busy machine, loading gRPC alone can take over five seconds. */
+  private static final long FIRST_TIMEOUT_SECONDS = 30;
 
   private final ViewListeners viewListeners = new ViewListeners();
   private final EventLog events = new EventLog(MAX_EVENTS, ClusterView.EMPTY);

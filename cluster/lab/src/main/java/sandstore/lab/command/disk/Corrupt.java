@@ -36,6 +36,7 @@ import sandstore.wire.chunk.Redundancy;
     headerHeading = "Disks",
     description = "Changes or removes bytes on a node's disk, and the node does not notice it.",
     footer = {
+      "A second flip of the same place restores its bytes.",
       "FILE damages each of its chunks on the node. A client or the scrubber (scrub now) detects",
       "it when it reads the chunk. The node detects damage of log, meta (term and vote) and",
       "snapshot at its next start, and then does not join the cluster. If it writes meta or",
