@@ -107,7 +107,7 @@ class LabTest {
     assertThat(ending.status()).isEqualTo(2);
     assertThat(ending.message()).isEqualTo("there is no command frobnicate");
     assertThat(ending.hint()).isEqualTo("help all lists the commands");
-    assertThat(lab.run("clear", replies::add).hint()).isEqualTo("Ctrl-L clears the screen");
+    assertThat(lab.run("cls", replies::add).hint()).isEqualTo("did you mean clear?");
     assertThat(lab.run("put 'a", replies::add).status()).isEqualTo(2);
     assertThat(lab.run("", replies::add)).isEqualTo(CommandResult.OK);
     assertThat(replies).isEmpty();

@@ -101,8 +101,9 @@ public final class Help implements LabCommand {
     } else if (topic.equals("words") || topic.equals("glossary")) {
       glossary.list();
     } else if (spec.isPresent()) {
-      List<String> text = explain(spec.get());
-      List<String> plain = text.stream().map(Style::strip).toList();
+      List<String> footer = List.of(spec.get().usageMessage().footer());
+      List<String> text = explain(spec.get(), joinSentences(footer));
+      List<String> plain = explain(spec.get(), footer).stream().map(Style::strip).toList();
       Glossary.named(first)
           .ifPresent(
               term -> {
@@ -194,7 +195,24 @@ public final class Help implements LabCommand {
     return groups;
   }
 
-  private static List<String> explain(CommandSpec spec) {
+  /**
+   * A terminal would wrap the lines of a long sentence a second time. Examples begin with blanks,
+   * and stay.
+   */
+  private static List<String> joinSentences(List<String> footer) {
+    List<String> lines = new ArrayList<>();
+    for (String line : footer) {
+      int last = lines.size() - 1;
+      if (last >= 0 && !line.isEmpty() && lines.get(last).matches("\\S.{70,}[^.:]")) {
+        lines.set(last, lines.get(last) + " " + line.strip());
+      } else {
+        lines.add(line);
+      }
+    }
+    return lines;
+  }
+
+  private static List<String> explain(CommandSpec spec, List<String> footer) {
     List<String> text = new ArrayList<>();
     text.add(Style.STRONG.of(synopsis(spec)));
     text.addAll(List.of(spec.usageMessage().description()));
@@ -208,7 +226,7 @@ public final class Help implements LabCommand {
     text.add("  %-22s %s".formatted("--json", "the result as JSON, for programs"));
     if (spec.usageMessage().footer().length > 0) {
       text.add("");
-      text.addAll(List.of(spec.usageMessage().footer()));
+      text.addAll(footer);
     }
     return text;
   }

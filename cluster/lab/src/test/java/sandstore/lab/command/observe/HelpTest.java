@@ -12,6 +12,7 @@ import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.Style;
 
 final class HelpTest {
   @TempDir Path folder;
@@ -27,7 +28,8 @@ final class HelpTest {
   @Test
   void aWordOfStatusIsExplained() {
     assertThat(help("Orphan"))
-        .anyMatch(line -> line.startsWith("orphan: An orphan is a chunk on a disk"))
+        .anyMatch(line -> Style.strip(line).startsWith("orphan: An orphan is a chunk on a disk"))
+        .map(Style::strip)
         .contains("  here:    no cluster is up", "  lesson:  lesson start two-planes");
   }
 
@@ -36,5 +38,12 @@ final class HelpTest {
     try (Lab lab = new LocalLab(TestNodes.settings(folder))) {
       assertThat(lab.run("help trace", reply -> {}).message()).contains("there is no command");
     }
+  }
+
+  @Test
+  void aSentenceIsOneLineForTheTerminalToWrap() {
+    assertThat(help("up"))
+        .anyMatch(line -> line.contains("Messages of Raft"))
+        .contains("  up replicated");
   }
 }
