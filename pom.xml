@@ -166,6 +166,11 @@
       </dependency>
       <dependency>
         <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
         <artifactId>sandstore-lessons</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -29,6 +29,8 @@
     <module>lab</module>
     <module>chaos</module>
     <module>serve</module>
+    <module>junit</module>
+    <module>junit-example</module>
     <module>tests</module>
   </modules>
 

@@ -67,6 +67,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- the command exercise gives these sources to learners -->
+      <resource>
+        <directory>src/main/java/sandstore/node/rule</directory>
+        <targetPath>exercises</targetPath>
+        <includes>
+          <include>*Rule.java</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <!-- tests of other modules use classes of these tests -->
       <plugin>

@@ -33,6 +33,7 @@ final class ArchitectureTest {
   private static final String DISK = "sandstore.node.disk..";
   private static final String METADATA = "sandstore.node.metadata..";
   private static final String PLACEMENT = "sandstore.node.placement..";
+  private static final String RULES = "sandstore.node.rule..";
   private static final String LAB = "sandstore.lab";
   private static final String CLUSTER = "sandstore.lab.cluster";
 
@@ -73,7 +74,7 @@ final class ArchitectureTest {
   static final ArchRule THE_NAMESPACE_HAS_NO_CLOCK =
       noClasses()
           .that()
-          .resideInAnyPackage(METADATA, PLACEMENT)
+          .resideInAnyPackage(METADATA, PLACEMENT, RULES)
           .should(callMethod(System.class, "currentTimeMillis"))
           .orShould(callMethod(System.class, "nanoTime"))
           .orShould(callMethod(Math.class, "random"))
@@ -88,7 +89,7 @@ final class ArchitectureTest {
               resideInAPackage("sandstore.node..")
                   .and(
                       com.tngtech.archunit.base.DescribedPredicate.not(
-                          resideInAnyPackage(METADATA, PLACEMENT))));
+                          resideInAnyPackage(METADATA, PLACEMENT, RULES))));
 
   @ArchTest
   static final ArchRule NO_PACKAGE_CYCLES =

@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
       "lab watch [VIEW]             shows a live view of the lab of another terminal",
       "lab replay FILE [VIEW]       plays a recording, without a cluster",
       "lab check FILE [OPTIONS]     checks whether a saved history is linearizable",
+      "lab run [OPTIONS] -- COMMAND tests your program against a temporary S3 store",
       "lab soak [OPTIONS]           tests hundreds of clusters with faults",
       "lab mcp [--act] [--config]   lets an assistant look at the lab of a terminal",
       "lab doctor                   finds problems of this machine"

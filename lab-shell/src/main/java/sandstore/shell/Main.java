@@ -47,6 +47,9 @@ public final class Main {
     ProgramCall call = new ProgramCall(arguments, out, err, Path.of("").toAbsolutePath());
     try {
       DecodedText.require(args);
+      if (RunMode.isNamedBy(args)) {
+        return RunMode.parse(args).run(call);
+      }
       Optional<Check> check = LaunchVerbs.check(args, arguments);
       if (check.isPresent()) {
         return check

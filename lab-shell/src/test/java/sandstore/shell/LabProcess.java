@@ -109,7 +109,9 @@ final class LabProcess {
       if (!process.waitFor(120, TimeUnit.SECONDS)) {
         throw new AssertionError("still running: " + name);
       }
-      return new Answer(process.exitValue(), out(), err());
+      // A busy machine can make any put slow, and tests judge no time.
+      String err = err().replaceAll("(?m)^the (chunk chain|log) took longest: .*\n", "");
+      return new Answer(process.exitValue(), out(), err);
     }
 
     @Override

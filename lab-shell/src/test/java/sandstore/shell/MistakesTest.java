@@ -129,19 +129,23 @@ class MistakesTest {
             refused: a chunk is 64KiB to 64MiB
               the usual size is 8MiB
             refused: --chunk-size: "big" is not a size; sizes look like 64KiB, 8MiB, 300MB
-              usage: up [--lasting] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--tls=DIR] [--zones=N] [TOPOLOGY] (more: help up)
+              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
+             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
+             [--witness=SITE] [--zones=N] [TOPOLOGY] (more: help up)
             refused: --nodes: 'two' is not a whole number, or far too large
-              usage: up [--lasting] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--tls=DIR] [--zones=N] [TOPOLOGY] (more: help up)
+              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
+             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
+             [--witness=SITE] [--zones=N] [TOPOLOGY] (more: help up)
             refused: there is no pace quick
               paces are fast, real, slow, manual
             refused: there is no option --colour
-              usage: up [--lasting] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--tls=DIR] [--zones=N] [TOPOLOGY] (more: help up)
+              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
+             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
+             [--witness=SITE] [--zones=N] [TOPOLOGY] (more: help up)
             refused: 'raft' does not belong here
-              usage: up [--lasting] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
-             [--placement=POLICY] [--replicas=N] [--tls=DIR] [--zones=N] [TOPOLOGY] (more: help up)
+              usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
+             [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
+             [--witness=SITE] [--zones=N] [TOPOLOGY] (more: help up)
             refused: SIZE: "10XB" is not a size; sizes look like 64KiB, 8MiB, 300MB
               usage: sample [--kind=KIND] SIZE [LOCAL] (more: help sample)
             refused: SIZE: 99999999999999999999 is too large; sizes look like 64KiB, 8MiB, 300MB
@@ -153,7 +157,8 @@ class MistakesTest {
               durations look like 200ms, 5s, 2m
             refused: there is no name leadr (at character 13)
               did you mean leader? known names: topology, leader, leaders, term, nodes, faults,\
-             files, chunks, underReplicated, corrupt, orphans, draining, drained,\
+             files, chunks, underReplicated, lagChunks, lagBytes, lagSeconds, crossedBytes,\
+             storedBytes, clientSite, corrupt, orphans, draining, drained,\
              awaited, quorum, voters, learners, elections, operations, held, health, unsafe,\
              node(..), job(..)
             refused: equality is written == (at character 8)

@@ -77,4 +77,12 @@ class ReleasedLessonsTest {
                             line.startsWith(lesson.id() + " ")
                                 && lesson.accepts(line.substring(line.indexOf(' ') + 1))));
   }
+
+  @Test
+  void aSubmissionOfTheSecondReleaseGetsTheSameGrades() throws IOException {
+    Files.copy(RELEASED.resolve("saving-56c78128.zip"), home.resolve("ben.zip"));
+    assertThat(learner.types("lesson grade ben.zip"))
+        .containsPattern("ben +1 +5 of 5 +3 of 4 +0")
+        .doesNotContain("Remarks");
+  }
 }

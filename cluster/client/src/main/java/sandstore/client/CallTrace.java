@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import sandstore.proto.ReadStamp;
 import sandstore.proto.RequestServed;
 import sandstore.wire.NodeId;
 
@@ -13,10 +14,12 @@ public final class CallTrace {
 
   private final Set<String> problems = new LinkedHashSet<>();
   private final Set<NodeId> nodes = new TreeSet<>();
+  final StepLog steps = new StepLog();
   private int retries;
   private int chunks;
   private long bytes;
   private long index;
+  private long seenIndex;
 
   CallTrace() {}
 
@@ -29,8 +32,18 @@ public final class CallTrace {
 
   synchronized void transferred(long length, List<NodeId> replicas) {
     chunks++;
+    steps.transferred(replicas);
     bytes += length;
     nodes.addAll(replicas);
+  }
+
+  /** The highest applied index that a read of this operation has seen. */
+  synchronized long seenIndex() {
+    return seenIndex;
+  }
+
+  synchronized void saw(ReadStamp stamp) {
+    seenIndex = Math.max(seenIndex, stamp.getAppliedIndex());
   }
 
   synchronized void committed(long logIndex) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
@@ -18,6 +19,7 @@ import sandstore.proto.WriteHeader;
 import sandstore.proto.WriteResult;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.StoreException;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkKey;
@@ -72,6 +74,7 @@ record ChunkUpload(
     Redundancy redundancy = policy.redundancy().forLength(length);
     List<ReplicaOutcome> failed = new ArrayList<>();
     int minReplicas = 1;
+    SiteGroups sites = SiteGroups.NONE;
     for (int attempt = 0; attempt < MAX_ATTEMPTS && !call.deadline().passed(); attempt++) {
       if (attempt > 0) {
         double jitter = 1 - ThreadLocalRandom.current().nextDouble() / 2;
@@ -87,11 +90,12 @@ record ChunkUpload(
         plan.invalidate();
         continue; // it would only leave orphans. The last attempt tests whether there is room again
       }
+      sites = plan.sites(index);
       Sent sent = new Sent();
       List<ReplicaOutcome> outcomes =
           redundancy.isCoded()
               ? sendFragments(key, chain, bytes, length, sent)
-              : send(key, chain, bytes, length, sent);
+              : sendCopies(key, chain, bytes, length, sent);
       List<String> stored =
           outcomes.stream().filter(ReplicaOutcome::getStored).map(ReplicaOutcome::getNode).toList();
       List<ReplicaOutcome> notStored = outcomes.stream().filter(o -> !o.getStored()).toList();
@@ -100,7 +104,10 @@ record ChunkUpload(
           .limit(redundancy.isCoded() ? chain.size() : 1)
           .forEach(o -> plan.avoid(o.getNode()));
       fullNodes(notStored).forEach(plan::avoid);
-      if (stored.size() >= minReplicas && sent.length == length) {
+      if (stored.size() >= minReplicas
+          && sent.length == length
+          && sites.survivesAnySite(
+              stored.stream().map(NodeId::new).toList(), redundancy.needed())) {
         call.trace().transferred(length, stored.stream().map(NodeId::new).toList());
         call.deadline().progressed();
         ChunkRef.Builder ref = ChunkRef.newBuilder().setId(key.toProto()).setLength(length);
@@ -114,7 +121,7 @@ record ChunkUpload(
           .findFirst()
           .ifPresent(o -> call.trace().retried(o.getNode(), o.getProblem()));
     }
-    throw failure(index, redundancy, minReplicas, failed);
+    throw failure(index, redundancy, minReplicas, !sites.isEmpty(), failed);
   }
 
   /** Whether a chain cannot succeed without a node that has reported a full disk. */
@@ -143,6 +150,10 @@ record ChunkUpload(
   private List<ReplicaOutcome> sendFragments(
       ChunkKey key, List<NodeId> nodes, byte[] bytes, int length, Sent sent)
       throws InterruptedException {
+    for (NodeId node : nodes) {
+      client.awaitLink(
+          client.channels().self(), node, policy.redundancy().bytesOnNode(length), call);
+    }
     IntConsumer progress =
         more -> {
           sent.add(more, Crc32c.of(bytes, sent.length, more));
@@ -156,17 +167,24 @@ record ChunkUpload(
   }
 
   private DefiniteFailure failure(
-      int index, Redundancy redundancy, int minReplicas, List<ReplicaOutcome> failed) {
+      int index,
+      Redundancy redundancy,
+      int minReplicas,
+      boolean acrossSites,
+      List<ReplicaOutcome> failed) {
     String problems =
         failed.stream()
             .map(o -> o.getNode() + ": " + o.getProblem())
             .distinct()
             .collect(Collectors.joining("; "));
     boolean late = call.deadline().passed();
-    String nodes = minReplicas + (minReplicas == 1 ? " node" : " nodes");
+    String nodes =
+        acrossSites
+            ? "enough nodes to survive the loss of a site, as it must without --async"
+            : minReplicas + (minReplicas == 1 ? " node" : " nodes");
     String within = late ? " within " + call.deadline().timeoutText() : "";
     String why = problems.isEmpty() ? "" : " (" + problems + ")";
-    if (redundancy.isCoded()) {
+    if (redundancy.isCoded() && !acrossSites) {
       return new DefiniteFailure(
           late ? Failure.Code.TIMEOUT : code(failed),
           "%s needs %s live nodes to write, and fewer took chunk %s%s%s; nothing was stored"
@@ -196,10 +214,34 @@ record ChunkUpload(
     }
   }
 
+  /**
+   * With three sites, the chain has branches. They run at the same time, so the chunk waits for one
+   * round trip.
+   */
+  private List<ReplicaOutcome> sendCopies(
+      ChunkKey key, List<NodeId> chain, byte[] bytes, int length, Sent sent)
+      throws InterruptedException {
+    List<List<NodeId>> branches =
+        ChainBranches.of(chain, client.channels().sites(), client.channels().self());
+    if (branches.size() == 1) {
+      return send(key, chain, bytes, length, sent);
+    }
+    ChunkUpload unmetered =
+        new ChunkUpload(
+            client, plan, policy, upload, call, new TransferMeter(Progress.NONE, length, "on"));
+    List<Callable<List<ReplicaOutcome>>> sends = new ArrayList<>();
+    sends.add(() -> send(key, branches.get(0), bytes, length, sent));
+    branches.stream()
+        .skip(1)
+        .forEach(branch -> sends.add(() -> unmetered.send(key, branch, bytes, length, new Sent())));
+    return ChainBranches.sendAll(client.workers(), sends);
+  }
+
   /** One attempt along one chain; a failed call is an outcome too. */
   private List<ReplicaOutcome> send(
       ChunkKey key, List<NodeId> chain, byte[] bytes, int length, Sent sent)
       throws InterruptedException {
+    client.awaitLink(client.channels().self(), chain.get(chain.size() - 1), length, call);
     long began = System.nanoTime();
     try {
       WriteResult result = stream(key, chain, bytes, length, sent);

@@ -178,8 +178,26 @@ record ChunkedUpload(
       var unused = Thread.interrupted();
       throw new InterruptedException();
     } catch (IOException e) {
-      throw badRequest("the source cannot be read: " + ErrorText.of(e), e);
+      throw unreadable(e);
     }
+  }
+
+  static DefiniteFailure unreadable(IOException e) {
+    return badRequest("the source cannot be read: " + ErrorText.of(e), e);
+  }
+
+  /** Reads a stream of this length to its end, and returns its SHA-256. */
+  static ByteString hash(InputStream from, long length, Progress progress)
+      throws InterruptedException {
+    MessageDigest sha = Sha256.begin();
+    byte[] buffer = new byte[SLICE_BYTES];
+    long total = 0;
+    for (int n = read(from, buffer); n > 0; n = read(from, buffer)) {
+      Sha256.update(sha, buffer, n);
+      total += n;
+      progress.hashed(total, length);
+    }
+    return ByteString.copyFrom(sha.digest());
   }
 
   private static DefiniteFailure badRequest(String reason, @Nullable Throwable cause) {

@@ -35,7 +35,7 @@ final class Deadline {
   /** Reports that a transfer has made a step. */
   void progressed() {
     if (sliding) {
-      nanos.set(System.nanoTime() + timeout.toNanos());
+      nanos.accumulateAndGet(System.nanoTime() + timeout.toNanos(), Math::max);
     }
   }
 

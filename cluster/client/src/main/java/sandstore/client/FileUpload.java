@@ -4,6 +4,7 @@ import com.google.common.base.Stopwatch;
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.Operation;
 import sandstore.proto.Policy;
+import sandstore.proto.StatResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkRefs;
@@ -47,6 +49,64 @@ record FileUpload(
    */
   Written put(InputStream from, long length, @Nullable Long ifEtag, Policy changes)
       throws InterruptedException {
+    if (length != 0) {
+      var unused = checkPreconditions(length, ifEtag);
+    }
+    return upload(from, length, ifEtag, changes);
+  }
+
+  /**
+   * Sends no chunk if the folder has an equal file. It hashes first only if some file there has
+   * this length.
+   */
+  Written put(RepeatableSource source, long length, @Nullable Long ifEtag, Policy changes)
+      throws InterruptedException {
+    StatResponse checked =
+        length == 0 ? StatResponse.getDefaultInstance() : checkPreconditions(length, ifEtag);
+    try {
+      Written shared =
+          checked.getMatches() == 0
+              ? null
+              : share(
+                  source,
+                  length,
+                  ifEtag,
+                  StoragePolicy.of(checked.getPolicy()).withoutVersions().with(changes));
+      if (shared != null) {
+        return shared;
+      }
+      return upload(source.open(), length, ifEtag, changes);
+    } catch (IOException e) {
+      throw ChunkedUpload.unreadable(e);
+    }
+  }
+
+  /** Returns null if the bytes must be sent. */
+  private @Nullable Written share(
+      RepeatableSource source, long length, @Nullable Long ifEtag, StoragePolicy form)
+      throws IOException, InterruptedException {
+    ByteString sha256 = ChunkedUpload.hash(source.open(), length, progress);
+    if (new MetadataReads(client.loop()).matches(path, length, sha256, call) == 0) {
+      return null;
+    }
+    var commit =
+        CommitFile.newBuilder()
+            .setOnlyShared(true)
+            .setLength(length)
+            .setSha256(sha256)
+            .setPolicy(form.withoutVersions().toProto());
+    try {
+      return commit(ifEtag == null ? commit : commit.setIfEtag(ifEtag), Duration.ZERO);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.VERSION_GONE) {
+        throw e;
+      }
+      return null;
+    }
+  }
+
+  private Written upload(InputStream from, long length, @Nullable Long ifEtag, Policy changes)
+      throws InterruptedException {
     CommitFile.Builder commit;
     Stopwatch chunkTime = Stopwatch.createUnstarted();
     if (length == 0) {
@@ -54,7 +114,6 @@ record FileUpload(
       ChunkedUpload.requireEmpty(from);
       commit = CommitFile.newBuilder().setSha256(ByteString.copyFrom(Sha256.begin().digest()));
     } else {
-      checkPreconditions(length, ifEtag);
       chunkTime.start();
       commit =
           new ChunkedUpload(client, call, path, changes)
@@ -69,11 +128,13 @@ record FileUpload(
    * majority, and that node then plans the upload. A node in a minority would use only its side of
    * the partition. Skipped if the caller named the node.
    */
-  private void checkPreconditions(long length, @Nullable Long ifEtag) throws InterruptedException {
+  private StatResponse checkPreconditions(long length, @Nullable Long ifEtag)
+      throws InterruptedException {
     if (call.oneNode()) {
-      return;
+      return StatResponse.getDefaultInstance();
     }
-    FileInfo current = new MetadataReads(client.loop()).beforePut(path, 0, length, call);
+    StatResponse answer = new MetadataReads(client.loop()).beforePut(path, 0, length, call);
+    FileInfo current = answer.getInfo();
     if (ifEtag != null && ifEtag != current.getEtag()) {
       throw new DefiniteFailure(
           Failure.newBuilder()
@@ -82,6 +143,7 @@ record FileUpload(
               .setMessage(path + " has etag " + current.getEtag() + ", not " + ifEtag)
               .build());
     }
+    return answer;
   }
 
   /**

@@ -52,7 +52,14 @@ record FragmentDownloads(
     List<ChunkDownload> downloads = new ArrayList<>();
     try {
       List<Part> started = parts.stream().filter(part -> start(part, true, downloads)).toList();
-      long lateAt = System.nanoTime() + LATE.toNanos();
+      long lateAt =
+          System.nanoTime()
+              + LATE.plusMillis(
+                      parts.stream()
+                          .mapToInt(part -> client.rttMillis(part.node()))
+                          .max()
+                          .orElse(0))
+                  .toNanos();
       List<Integer> silent = new ArrayList<>();
       for (int i = 0; i < started.size(); i++) {
         if (spare == 0
@@ -71,6 +78,11 @@ record FragmentDownloads(
       }
     } finally {
       downloads.forEach(download -> download.release(client.latencies()));
+    }
+    for (Part part : parts) {
+      if (checksums.containsKey(part.fragment())) {
+        client.awaitLink(part.node(), client.channels().self(), part.piece().length(), call);
+      }
     }
     return checksums;
   }

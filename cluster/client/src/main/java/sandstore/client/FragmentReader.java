@@ -162,7 +162,9 @@ final class FragmentReader {
       List<Integer> left =
           ErasureCoder.range(1, chunk.getReplicasCount()).stream()
               .filter(this::isWorthAsking)
-              .sorted(Comparator.comparing(f -> failed.contains(node(f))))
+              .sorted(
+                  Comparator.comparing((Integer f) -> failed.contains(node(f)))
+                      .thenComparingInt(f -> client.rttMillis(node(f))))
               .toList();
       if (round > 1 && !left.isEmpty()) {
         call.deadline().pause(ReplicaReader.PAUSE.multipliedBy(round));

@@ -1,6 +1,8 @@
 package sandstore.client;
 
 import java.time.Duration;
+import java.util.List;
+import sandstore.proto.OperationStep;
 import sandstore.wire.StoreException;
 
 /**
@@ -23,6 +25,21 @@ public interface Listener {
    */
   default void ok(long id, String kind, String path, long index, Content seen, Duration chunkTime) {
     ok(id, kind, path, index, seen);
+  }
+
+  /**
+   * Reports a success with its steps, which only a client in a site has. By default it calls the
+   * method without them.
+   */
+  default void ok(
+      long id,
+      String kind,
+      String path,
+      long index,
+      Content seen,
+      Duration chunkTime,
+      List<OperationStep> steps) {
+    ok(id, kind, path, index, seen, chunkTime);
   }
 
   /**

@@ -1,5 +1,7 @@
 package sandstore.client;
 
+import com.google.protobuf.ByteString;
+import sandstore.proto.Consistency;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.FileServiceGrpc;
@@ -24,19 +26,36 @@ record MetadataReads(RetryLoop loop) {
   }
 
   /**
-   * Returns the file that a put would replace; an empty message if there is none.
+   * The answer has the file that a put would replace; an empty message if there is none.
    *
    * @param length the bytes to put; negative if unknown
    */
-  FileInfo beforePut(String path, int bucketDepth, long length, CallContext call)
+  StatResponse beforePut(String path, int bucketDepth, long length, CallContext call)
       throws InterruptedException {
     var request = StatRequest.newBuilder().setPath(path).setConsistency(call.consistency());
     request.setToPut(true).setBucketDepth(bucketDepth).setLength(Math.max(0, length));
     StatResponse answer = loop.read(MetadataServiceGrpc.getStatMethod(), request.build(), call);
+    call.trace().saw(answer.getStamp());
     if (!answer.getLeader().isEmpty()) {
       loop.finder().setLeader(new NodeId(answer.getLeader())); // the plan and the commit go there
     }
-    return answer.getInfo();
+    return answer;
+  }
+
+  /**
+   * Counts the separately stored files with these bytes in the path's folder, up to 2. The answer
+   * is only advice, so it may be stale.
+   */
+  int matches(String path, long length, ByteString sha256, CallContext call)
+      throws InterruptedException {
+    var request =
+        StatRequest.newBuilder()
+            .setPath(path)
+            .setToPut(true)
+            .setLength(length)
+            .setSha256(sha256)
+            .setConsistency(Consistency.STALE);
+    return loop.read(MetadataServiceGrpc.getStatMethod(), request.build(), call).getMatches();
   }
 
   ListResponse list(String path, String after, int limit, CallContext call)
@@ -98,6 +117,7 @@ record MetadataReads(RetryLoop loop) {
     ManifestRequest request =
         file.toBuilder().setConsistency(call.consistency()).setAllForms(true).build();
     ManifestResponse response = loop.read(FileServiceGrpc.getManifestMethod(), request, call);
+    call.trace().saw(response.getStamp());
     if (!response.getManifest().hasPacked()) {
       return response;
     }

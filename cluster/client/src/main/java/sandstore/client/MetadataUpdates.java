@@ -24,6 +24,9 @@ record MetadataUpdates(
 
   private static final Duration EXTRA_PER_CHUNK = Duration.ofMillis(1);
 
+  /** With deduplication, the nodes first read the equal file. */
+  private static final long VERIFIED_BYTES_PER_MILLI = 200_000;
+
   /**
    * Returns the result of the state machine, and the log index.
    *
@@ -95,6 +98,9 @@ record MetadataUpdates(
     }
     CommitFile commit = operation.getCommitFile();
     int chunks = PackedChunkList.count(commit.getChunksList(), commit.getPacked());
-    return limit.plus(EXTRA_PER_COMMIT).plus(EXTRA_PER_CHUNK.multipliedBy(chunks));
+    return limit
+        .plusMillis(commit.getLength() / VERIFIED_BYTES_PER_MILLI)
+        .plus(EXTRA_PER_COMMIT)
+        .plus(EXTRA_PER_CHUNK.multipliedBy(chunks));
   }
 }

@@ -99,7 +99,8 @@ public final class ObjectClient {
    */
   public FileInfo beforePut(ObjectName name, long length) throws InterruptedException {
     return new MetadataReads(client.loop())
-        .beforePut(name.path(), name.bucketDepth(), length, call());
+        .beforePut(name.path(), name.bucketDepth(), length, call())
+        .getInfo();
   }
 
   /**

@@ -50,8 +50,10 @@ final class OperationRecorder {
     Entry entry = new Entry();
     listener.invoked(id, kind, path);
     try {
-      R result = body.run(CallContext.start(call), entry);
-      listener.ok(id, kind, path, entry.index, entry.content, entry.chunkTime);
+      CallContext context = CallContext.start(call);
+      R result = body.run(context, entry);
+      listener.ok(
+          id, kind, path, entry.index, entry.content, entry.chunkTime, context.trace().steps.all());
       return result;
     } catch (StoreException e) {
       listener.failed(id, kind, path, entry.content, e);

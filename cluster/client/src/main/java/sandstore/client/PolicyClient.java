@@ -80,7 +80,9 @@ public final class PolicyClient {
             return info;
           }
           InputStream bytes = new VersionStream(client, context, old, Range.WHOLE);
-          var upload = new ChunkedUpload(client, context, path, policy.toProto());
+          var upload =
+              new ChunkedUpload(
+                  client, context, path, policy.toProto().toBuilder().setAsync(false).build());
           try {
             CommitFile.Builder commit =
                 upload.store(bytes, info.getLength(), 0, 0, progress).toCommit();
@@ -94,5 +96,36 @@ public final class PolicyClient {
             throw e;
           }
         });
+  }
+
+  /**
+   * Lets an existing file share the chunks of an equal one, in a folder with deduplication. Its
+   * etag, version and time stay, and no byte is sent.
+   *
+   * @return false if no other stored file is equal, or if the others should share the chunks of
+   *     this one
+   * @throws StoreException ETAG_MISMATCH if the file has changed; VERSION_GONE if no equal file is
+   *     sound
+   */
+  public boolean deduplicate(FileInfo file, Call call) throws InterruptedException {
+    if (file.getSha256().isEmpty()
+        || new MetadataReads(client.loop())
+                .matches(
+                    file.getPath(), file.getLength(), file.getSha256(), CallContext.start(call))
+            < 2) {
+      return false;
+    }
+    var commit =
+        CommitFile.newBuilder()
+            .setPath(file.getPath())
+            .setConvert(true)
+            .setOnlyShared(true)
+            .setIfEtag(file.getEtag())
+            .setLength(file.getLength())
+            .setSha256(file.getSha256())
+            .setPolicy(file.getPolicy());
+    return recorder
+        .propose("convert", updates, Operation.newBuilder().setCommitFile(commit), call)
+        .getShared();
   }
 }

@@ -28,5 +28,8 @@ public interface Progress {
   /** Called after a successful upload, with the part of its time in which it sent chunks. */
   default void sentChunksIn(Duration time) {}
 
+  /** Called while the client reads a source only to look for an equal file. */
+  default void hashed(long bytes, long total) {}
+
   Progress NONE = (bytes, total, detail) -> {};
 }

@@ -2,6 +2,7 @@ package sandstore.client;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,9 @@ final class ReplicaReader {
           throw readFailure(piece, Failure.Code.TIMEOUT, problems);
         }
         try {
-          return download(piece, node, buffer, true);
+          NodeId sender = download(piece, node, buffer, true);
+          client.awaitLink(sender, client.channels().self(), piece.length(), call);
+          return sender;
         } catch (StoreException e) {
           failed.add(node);
           problems.put(node, e);
@@ -83,19 +86,26 @@ final class ReplicaReader {
         problems);
   }
 
-  /** Reads from this node. If it is slower than usual, hedges with the next replica. */
+  /**
+   * Reads from this node. If it is slower than usual, hedges with the next replica that is no
+   * farther.
+   */
   private NodeId download(Piece piece, NodeId node, byte[] buffer, boolean zeroCopy)
       throws InterruptedException {
     Race race = new Race(piece, buffer, 0, zeroCopy);
     List<ChunkDownload> downloads = new ArrayList<>();
     ChunkDownload best;
     try {
-      Duration hedgeDelay = client.hedging().begin();
+      Duration hedgeDelay = client.hedging().begin().plusMillis(client.rttMillis(node));
       downloads.add(new ChunkDownload(client.channels(), node, race, call.deadline()).start());
       ChunkDownload first = race.awaitWinner(downloads, hedgeDelay);
       if (first == null) {
         order(piece).stream()
-            .filter(n -> !n.equals(node) && !failed.contains(n))
+            .filter(
+                n ->
+                    !n.equals(node)
+                        && !failed.contains(n)
+                        && client.rttMillis(n) <= client.rttMillis(node))
             .findFirst()
             .ifPresent(second -> hedge(second, race, downloads));
         first = race.awaitWinner(downloads, ChunkDownload.IDLE_TIMEOUT);
@@ -152,6 +162,7 @@ final class ReplicaReader {
     }
     List<NodeId> order = new ArrayList<>();
     piece.chunk().getReplicasList().forEach(name -> order.add(new NodeId(name)));
+    order.sort(Comparator.comparingInt(client::rttMillis));
     moveToEnd(order, client.latencies()::isSlow);
     moveToEnd(order, failed::contains);
     return order;

@@ -20,6 +20,9 @@ final class RetryBudget {
 
   private final TokenBucket bucket = new TokenBucket(PER_SECOND);
 
+  /** False: retries wait neither for a token nor for their backoff. */
+  volatile boolean enabled = true;
+
   /**
    * Takes a token, on credit if necessary. Returns how long to wait for it: at most a second,
    * because an aborted operation must not delay others for long.

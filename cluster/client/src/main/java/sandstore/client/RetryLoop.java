@@ -9,6 +9,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.Operation;
+import sandstore.proto.OperationStep;
 import sandstore.proto.ProposeRequest;
 import sandstore.proto.ProposeResponse;
 import sandstore.wire.Channels;
@@ -64,6 +65,9 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
           finder.setLeader(node); // only the leader accepts a proposal
         }
         budget.succeeded();
+        if (!channels.sites().isEmpty()) {
+          call.trace().steps.answered(node, request);
+        }
         prefer(node, call);
         return answer;
       } catch (StoreException failure) {
@@ -73,6 +77,9 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
           throw history.finalFailure();
         }
         finder.forget(node);
+        if (!channels.sites().isEmpty()) {
+          call.trace().steps.add(OperationStep.Kind.FAILED, node);
+        }
         if (next == AttemptHistory.Next.ANOTHER) {
           call.trace().retried(node.name(), failure.failure().getMessage());
         }
@@ -92,6 +99,9 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
   }
 
   private void backOff(CallContext call, AttemptHistory history) throws InterruptedException {
+    if (!budget.enabled) {
+      return;
+    }
     Duration backoff = history.pause(ThreadLocalRandom.current().nextDouble());
     Duration budgeted = budget.take(System.nanoTime());
     try {

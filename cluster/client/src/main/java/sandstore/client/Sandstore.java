@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import sandstore.proto.Address;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
+import sandstore.proto.Policy;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
 import sandstore.wire.LinkGate;
@@ -73,16 +75,35 @@ public final class Sandstore implements AutoCloseable {
 
   /** Stores a local file. It replaces a file at {@code path} atomically. */
   public FileInfo put(Path file, String path) throws IOException, InterruptedException {
-    try (InputStream from = Files.newInputStream(file)) {
+    try (SeekableByteChannel channel = Files.newByteChannel(file)) {
+      InputStream from = java.nio.channels.Channels.newInputStream(channel);
       long size = Files.size(file); // 0 for a pipe and for files in /proc, whatever they hold
-      return client.put(from, size == 0 ? -1 : size, path, null, call(false), progress);
+      return size == 0 || !Files.isRegularFile(file)
+          ? client.put(from, size == 0 ? -1 : size, path, null, call(false), progress)
+          : client.putRepeatable(
+              () -> {
+                channel.position(0);
+                return from;
+              },
+              size,
+              path,
+              null,
+              Policy.getDefaultInstance(),
+              call(false),
+              progress);
     }
   }
 
   /** Stores the bytes as a file. */
   public FileInfo put(byte[] bytes, String path) throws InterruptedException {
-    return client.put(
-        new ByteArrayInputStream(bytes), bytes.length, path, null, call(false), progress);
+    return client.putRepeatable(
+        () -> new ByteArrayInputStream(bytes),
+        bytes.length,
+        path,
+        null,
+        Policy.getDefaultInstance(),
+        call(false),
+        progress);
   }
 
   /** Stores a stream of any length with bounded memory. The caller closes the stream. */

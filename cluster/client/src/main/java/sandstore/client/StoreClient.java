@@ -65,6 +65,7 @@ public final class StoreClient implements AutoCloseable {
   public record OpenQuestion(Operation operation, String why) {}
 
   private final ClientResources resources;
+  private final RetryBudget budget = new RetryBudget();
   private final MetadataReads reads;
   private final MetadataUpdates updates;
   private final OperationRecorder recorder;
@@ -95,7 +96,7 @@ public final class StoreClient implements AutoCloseable {
       Listener listener,
       Duration attemptTimeout) {
     LeaderFinder finder = new LeaderFinder(nodes);
-    RetryLoop loop = new RetryLoop(channels, finder, new RetryBudget());
+    RetryLoop loop = new RetryLoop(channels, finder, budget);
     var workers = Executors.newCachedThreadPool(new DaemonThreads("client-transfer"));
     var latencies = new NodeLatencyReporter(name, channels, finder::first);
     var sessions = new ClientSessions(name, loop, attemptTimeout);
@@ -112,6 +113,13 @@ public final class StoreClient implements AutoCloseable {
    */
   public void verify(boolean enabled) {
     resources.verifyChecksums().set(enabled);
+  }
+
+  /**
+   * Sets whether retries of metadata calls pause first. Switch it off only to show a retry storm.
+   */
+  public void backOff(boolean enabled) {
+    budget.enabled = enabled;
   }
 
   /**
@@ -192,6 +200,33 @@ public final class StoreClient implements AutoCloseable {
         call,
         progress,
         (file, preview) -> file.put(preview.wrap(from), length, ifEtag, changes));
+  }
+
+  /**
+   * Like {@code put}, but in a folder with deduplication it sends no chunk if an equal file is
+   * there.
+   */
+  public FileInfo putRepeatable(
+      RepeatableSource from,
+      long length,
+      String path,
+      @Nullable Long ifEtag,
+      Policy changes,
+      Call call,
+      Progress progress)
+      throws InterruptedException {
+    AtomicBoolean opened = new AtomicBoolean();
+    return upload(
+        "put",
+        path,
+        call,
+        progress,
+        (file, preview) ->
+            file.put(
+                () -> opened.getAndSet(true) ? from.open() : preview.wrap(from.open()),
+                length,
+                ifEtag,
+                changes));
   }
 
   /**

@@ -11,6 +11,7 @@ import sandstore.proto.PlanUploadResponse;
 import sandstore.proto.Policy;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.StoragePolicy;
 
 /**
@@ -65,6 +66,11 @@ final class UploadPlan {
     return windowOf(chunk).getMinReplicas();
   }
 
+  /** Returns the sites whose loss a chunk must survive; none for an asynchronous write. */
+  synchronized SiteGroups sites(int chunk) throws InterruptedException {
+    return new SiteGroups(windowOf(chunk).getSitesList());
+  }
+
   /** Discards the window after a failure. The next plan may know which node is down. */
   synchronized void invalidate() {
     window = null;
@@ -86,7 +92,10 @@ final class UploadPlan {
     if (fresh.getChainsCount() == 0 || fresh.getChunkSize() <= 0) {
       throw new DefiniteFailure(Failure.Code.INTERNAL, "a plan without chains");
     }
-    changes = StoragePolicy.of(fresh.getPolicy()).toProto(); // the folder's policy may change
+    changes =
+        changes.toBuilder()
+            .mergeFrom(StoragePolicy.of(fresh.getPolicy()).toProto())
+            .build(); // the folder's policy may change
     windowStart = chunk;
     window = fresh;
     return fresh;
@@ -111,6 +120,7 @@ final class UploadPlan {
             .setPath(path)
             .setUpload(upload)
             .setPolicy(changes)
+            .setSeenIndex(call.trace().seenIndex())
             .setFirstChunk(chunk)
             .setCount(WINDOW)
             .addAllAvoid(avoid)

@@ -111,7 +111,7 @@ public final class ClusterLifecycle {
 
   /** Starts a cluster on loopback, with the default compiler flags. */
   public Cluster up(ClusterSpec spec, StartupListener progress) throws InterruptedException {
-    return up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.DEFAULT, progress);
+    return up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.DEFAULT, false, progress);
   }
 
   /**
@@ -123,7 +123,11 @@ public final class ClusterLifecycle {
    * @throws sandstore.wire.DefiniteFailure if the cluster did not start
    */
   public synchronized Cluster up(
-      ClusterSpec spec, NodeEndpoints endpoints, CompilerFlags compiler, StartupListener progress)
+      ClusterSpec spec,
+      NodeEndpoints endpoints,
+      CompilerFlags compiler,
+      boolean onlySurvivors,
+      StartupListener progress)
       throws InterruptedException {
     if (cluster != null) {
       throw new UsageException("a cluster is up already", "down takes it down");
@@ -140,7 +144,8 @@ public final class ClusterLifecycle {
     List<String> command = NodeSpawner.nodeCommand(settings.java(), flags, settings.classPath());
     try {
       return start(
-          new Cluster.Config(home, stored, before.isEmpty(), endpoints, command), progress);
+          new Cluster.Config(home, stored, before.isEmpty(), endpoints, command, onlySurvivors),
+          progress);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -169,7 +169,7 @@ public final class CommandContext {
                 + Style.sanitize(typed),
             "name it without folders, or send the bytes to /files/PATH");
       }
-      return path;
+      return source.access() == CommandSource.Access.PAGE ? orOfLesson(path, typed) : path;
     }
     if (source.access() == CommandSource.Access.CONFINED) {
       if (!path.startsWith(source.workingFolder().normalize())) {
@@ -179,6 +179,10 @@ public final class CommandContext {
       }
       return path;
     }
+    return orOfLesson(path, typed);
+  }
+
+  private Path orOfLesson(Path path, String typed) {
     boolean bare = path.getFileName() != null && path.getFileName().toString().equals(typed);
     return bare && !Files.exists(path)
         ? lab.extension().active().flatMap(e -> e.file(typed)).orElse(path)

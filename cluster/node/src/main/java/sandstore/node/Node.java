@@ -16,6 +16,7 @@ import sandstore.node.disk.RingFile;
 import sandstore.node.fault.ActiveFaultConfig;
 import sandstore.node.fault.NodeClock;
 import sandstore.node.journal.Journal;
+import sandstore.node.journal.ReadLease;
 import sandstore.node.journal.UnsafeJournal;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.SlowNodeTracker;
@@ -125,7 +126,7 @@ public final class Node implements AutoCloseable {
             new ApplySideEffects(settings.node(), reporter, chunks, differences),
             fatal,
             parts);
-    slowWriters = new SlowNodeTracker(reporter);
+    slowWriters = new SlowNodeTracker(reporter, network.channels()::sites);
     placement = PlacementPolicy.named(settings.placement());
     scheduler =
         new RepairScheduler(
@@ -158,6 +159,9 @@ public final class Node implements AutoCloseable {
     publisher.onActivity(scheduler::wake);
     if (journal.group().isPresent() && !settings.manual()) {
       parts.add(new ReplicaRegistration(settings.node(), metadata)).start();
+      if (!network.channels().sites().isEmpty()) {
+        parts.add(new LeaderReturn(metadata, network.channels(), faults::chosenTerm)).start();
+      }
     }
     LOG.info("{} listens on {}, incarnation {}", settings.node(), port, incarnation());
   }
@@ -169,9 +173,12 @@ public final class Node implements AutoCloseable {
     UnsafeJournal journal = metadata.journal();
     Membership membership = metadata.membership();
     FencingIndex fencing = new FencingIndex(nodeDisk.disk(), settings.folder().resolve("fence"));
-    faults.listen(rule -> switchOffChecks(rule, fencing));
+    ReadLease lease = new ReadLease(clock, settings.electionTimeout());
+    faults.listen(rule -> switchOffChecks(rule, fencing, lease));
+    faults.listen(rule -> chunks.limitWrites(rule.getDiskLimit()));
 
-    NamespaceAccess access = new NamespaceAccess(self, journal, clock, faults::format);
+    NamespaceAccess access =
+        new NamespaceAccess(self, journal, clock, faults::format, channels::sites);
     CallMeter meter = new CallMeter();
     List<BindableService> services =
         List.of(
@@ -194,7 +201,10 @@ public final class Node implements AutoCloseable {
   }
 
   /** Switches off the safety checks that the fault configuration names. */
-  private void switchOffChecks(NodeRule rule, FencingIndex fencing) {
+  private void switchOffChecks(NodeRule rule, FencingIndex fencing, ReadLease lease) {
+    metadata.journal().useLease(rule.getUnsafeReadindex() ? lease : null);
+    metadata.journal().disablePreVote(rule.getUnsafePrevote());
+    metadata.membership().acceptLostState(rule.getUnsafeIdentity());
     metadata.journal().disableChecks(rule.getUnsafeReads(), rule.getUnsafeDedup());
     metadata.journal().disableFencing(rule.getUnsafeFencing());
     fencing.disable(rule.getUnsafeFencing());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each of twelve mistakes is noticed, and where none was made nothing is. */
+/** Each mistake is noticed, and where none was made nothing is. */
 @Tag("slow")
 final class BrokenOnPurposeTest {
   @TempDir Path folder;

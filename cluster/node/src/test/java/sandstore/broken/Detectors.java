@@ -23,6 +23,7 @@ enum Detectors {
   ROTTEN_CHUNK(RottenChunk::isNotHandedOut),
   SHARED_CHUNK(NamespaceDetectors::aSharedChunkOutlivesOneOwner),
   FRAGMENT_POSITIONS(NamespaceDetectors::fragmentsKeepTheirPositions),
+  SECOND_SITE(NamespaceDetectors::aWriteWaitsForTheSecondSite),
   FORGED_PARITY(ForgedParity::isNotUsedForARepair),
   ORDER_OF_A_DEPOSED_LEADER(DeposedLeader::isNotObeyed);
 

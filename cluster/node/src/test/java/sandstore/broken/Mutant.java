@@ -84,6 +84,12 @@ record Mutant(String mistake, Detectors detector, String source, String passage,
               " && FragmentChecksums.fit(chunk, checksums)",
               ""),
           new Mutant(
+              "answers before the second site has the chunk",
+              Detectors.SECOND_SITE,
+              "sandstore/node/metadata/ApplyCommitFile.java",
+              "new SiteRules(draft).check(path, after, request.getConvert());",
+              ""),
+          new Mutant(
               "obeys any order",
               Detectors.ORDER_OF_A_DEPOSED_LEADER,
               "sandstore/node/repair/FencingIndex.java",

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.model;
 
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,10 +10,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import sandstore.lab.chaos.model.ModelDifferenceException;
+import sandstore.lab.chaos.model.ModelFeatures;
 import sandstore.lab.chaos.model.ModelRun;
 import sandstore.lab.chaos.model.ModelStep;
 import sandstore.lab.chaos.model.RandomSteps;
 import sandstore.proto.ChunkId;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * Steps that run on the model and on a state machine in memory.
@@ -23,13 +27,19 @@ record ModelSequence(List<ModelStep> steps, int format) {
   static final int LENGTH = 200;
 
   static ModelSequence of(long seed, int format) {
-    RandomSteps random = new RandomSteps(seed, NamespaceTarget.BUCKET, true);
+    boolean newest = format >= StoragePolicy.SITES_AND_DEDUP_FORMAT;
+    RandomSteps random =
+        new RandomSteps(
+            seed,
+            NamespaceTarget.BUCKET,
+            new ModelFeatures(Optional.of(new Redundancy(3, 2)), newest, newest && seed % 2 == 0));
     return new ModelSequence(Stream.generate(random::next).limit(LENGTH).toList(), format);
   }
 
   /** Plays the steps, and describes the first difference. */
   Optional<String> difference(Consumer<ModelStep> onAccepted) throws InterruptedException {
-    NamespaceTarget store = new NamespaceTarget(format);
+    NamespaceTarget store =
+        new NamespaceTarget(format, steps.stream().anyMatch(step -> step.policy().hasAsync()));
     ModelRun run = new ModelRun(store, NamespaceTarget.BUCKET, NamespaceTarget.CHUNK_SIZE);
     try {
       for (ModelStep step : steps) {
@@ -42,7 +52,12 @@ record ModelSequence(List<ModelStep> steps, int format) {
           store.reload();
           run.compareAll();
         }
-        Set<ChunkId> live = run.liveChunks();
+        if (step.line().hashCode() % 7 == 0) {
+          store.catchUp();
+        }
+        // Safe versions own more chunks, until the second site has caught up.
+        Set<ChunkId> live =
+            store.lags() ? Sets.union(run.liveChunks(), store.listedChunks()) : run.liveChunks();
         ModelDifferenceException.check("the listed chunks", live, store.listedChunks());
         ModelDifferenceException.check("the stored chunks", live, store.storedChunks());
       }

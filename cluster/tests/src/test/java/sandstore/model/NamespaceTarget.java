@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.model;
 
+import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,12 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sandstore.client.PolicyClient;
 import sandstore.lab.chaos.model.ModelBytes;
 import sandstore.lab.chaos.model.ModelStep;
 import sandstore.lab.chaos.model.ModelTarget;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.NamespaceCodec;
+import sandstore.node.metadata.ReplicaList;
 import sandstore.proto.ChunkId;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
@@ -31,10 +35,13 @@ import sandstore.proto.MakeFolder;
 import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.Operation;
+import sandstore.proto.Places;
 import sandstore.proto.Remove;
 import sandstore.proto.RemoveVersions;
+import sandstore.proto.ReplaceReplicas;
 import sandstore.proto.VersionsRequest;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.PackedChunkList;
@@ -47,19 +54,50 @@ import sandstore.wire.chunk.StoragePolicy;
 final class NamespaceTarget implements ModelTarget {
   static final String BUCKET = "/model";
   static final int CHUNK_SIZE = 64 << 10;
+  private static final SiteGroups THREE_SITES =
+      new SiteGroups(
+          Stream.of(List.of(1, 4), List.of(2, 5), List.of(3))
+              .map(nodes -> Places.newBuilder().addAllNodes(nodes).build())
+              .toList());
 
   private final Map<ChunkId, ModelBytes> disk = new HashMap<>();
   private final int format;
   private Namespace namespace = Namespace.EMPTY;
   private long uploads;
+  private final SiteGroups sites;
 
   /** With format 0, the entries are those of format 3. */
-  NamespaceTarget(int format) {
+  NamespaceTarget(int format, boolean inSites) {
+    sites = inSites ? THREE_SITES : SiteGroups.NONE;
     this.format = format;
     Operation.Builder open = Operation.newBuilder();
     open.getOpenSessionBuilder().setClient("model").setTimeoutMillis(600_000);
     namespace = namespace.apply(open.build(), 1).next();
     apply(Operation.newBuilder().setMakeFolder(MakeFolder.newBuilder().setPath(BUCKET)));
+  }
+
+  @Override
+  public boolean alwaysShares() {
+    return sites.isEmpty();
+  }
+
+  boolean lags() {
+    return namespace.replicaCounts().chunks(list -> list.lags(sites)) > 0;
+  }
+
+  /** Copies each lagging chunk to a second site, as repair does. */
+  void catchUp() {
+    namespace.forEachChunk(
+        chunk -> {
+          if (ReplicaList.of(chunk).lags(sites) && namespace.isReferenced(chunk.name().toProto())) {
+            apply(
+                Operation.newBuilder()
+                    .setReplaceReplicas(
+                        ReplaceReplicas.newBuilder()
+                            .setId(chunk.name().toProto())
+                            .addAdd("node2")));
+          }
+        });
   }
 
   /** Goes on from a snapshot. */
@@ -88,7 +126,9 @@ final class NamespaceTarget implements ModelTarget {
         .setSequence(index)
         .setAcknowledgedBelow(index)
         .setAtMillis(index)
-        .setFormat(format);
+        .setFormat(format)
+        .clearSites()
+        .addAllSites(sites.sites());
     Namespace.Step step = namespace.apply(entry.build(), index);
     namespace = step.next();
     for (Namespace.Effect effect : step.effects()) {
@@ -104,6 +144,18 @@ final class NamespaceTarget implements ModelTarget {
 
   @Override
   public FileInfo run(ModelStep step, ModelBytes bytes, long id) throws InterruptedException {
+    try {
+      return runOnce(step, bytes, id);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.INSUFFICIENT_REPLICAS && e.code() != Failure.Code.VERSION_GONE) {
+        throw e;
+      }
+      catchUp();
+      return runOnce(step, bytes, id);
+    }
+  }
+
+  private FileInfo runOnce(ModelStep step, ModelBytes bytes, long id) throws InterruptedException {
     String path = step.path();
     return switch (step.kind()) {
       case PUT, S3_PUT -> put(path, step.kind().isS3() ? 1 : 0, bytes);
@@ -167,6 +219,17 @@ final class NamespaceTarget implements ModelTarget {
             CommitFile.newBuilder().setPath(path).setConvert(true).setIfEtag(file.getEtag()),
             read(unpacked(namespace.manifest(path))),
             namespace.policy(path));
+      } else if (!file.getSha256().isEmpty()
+          && namespace.equalFiles().count(path, file.getLength(), file.getSha256()) > 1) {
+        propose(
+            CommitFile.newBuilder()
+                .setPath(path)
+                .setConvert(true)
+                .setOnlyShared(true)
+                .setIfEtag(file.getEtag())
+                .setLength(file.getLength())
+                .setSha256(file.getSha256())
+                .setPolicy(file.getPolicy()));
       }
     }
     return FileInfo.getDefaultInstance();
@@ -176,6 +239,10 @@ final class NamespaceTarget implements ModelTarget {
   private FileInfo commit(CommitFile.Builder commit, ModelBytes bytes, StoragePolicy policy) {
     int size = policy.chunkSize() == 0 ? CHUNK_SIZE : policy.chunkSize();
     String upload = HexFormat.of().toHexDigits(++uploads);
+    if (commit.getChunksCount() == 0) {
+      commit.setSha256(
+          ByteString.copyFrom(Hashing.sha256().hashUnencodedChars(bytes.toString()).asBytes()));
+    }
     Map<ChunkId, ModelBytes> written = new HashMap<>();
     for (int i = commit.getChunksCount(); i * size < bytes.length(); i++) {
       ModelBytes part = bytes.slice(i * size, size);
@@ -187,14 +254,30 @@ final class NamespaceTarget implements ModelTarget {
       Redundancy form = policy.redundancy().forLength(chunk.getLength());
       chunk.setData(form.data()).setParity(form.parity());
       IntStream.rangeClosed(1, form.nodes(3)).forEach(node -> chunk.addReplicas("node" + node));
+      if (form.isDefault() && !commit.getConvert() && namespace.isAsync(commit.getPath())) {
+        chunk.clearReplicas().addReplicas("node1").addReplicas("node4");
+      }
       written.put(id, part);
     }
     if (bytes.length() > 0) {
       commit.setLength(bytes.length()).setChunkSize(size).setPolicy(policy.toProto());
     }
-    FileInfo info = apply(Operation.newBuilder().setCommitFile(commit));
     disk.putAll(written);
-    return info;
+    try {
+      return propose(commit);
+    } catch (DefiniteFailure e) {
+      disk.keySet().removeAll(written.keySet());
+      throw e;
+    }
+  }
+
+  /** Names an equal file first, as the leader does. */
+  private FileInfo propose(CommitFile.Builder commit) {
+    namespace
+        .equalFiles()
+        .candidates(commit.build(), 1)
+        .forEach(equal -> commit.setShares(equal.id()));
+    return apply(Operation.newBuilder().setCommitFile(commit));
   }
 
   private ModelBytes read(Manifest version) {

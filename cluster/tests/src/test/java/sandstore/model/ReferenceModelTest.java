@@ -28,7 +28,7 @@ final class ReferenceModelTest {
   private static void compare(int operations) throws InterruptedException {
     Multiset<ModelStep.Kind> accepted = HashMultiset.create();
     for (int seed = 1; seed <= operations / ModelSequence.LENGTH; seed++) {
-      ModelSequence sequence = ModelSequence.of(seed, StoragePolicy.FORMAT);
+      ModelSequence sequence = ModelSequence.of(seed, StoragePolicy.SITES_AND_DEDUP_FORMAT);
       if (sequence.difference(step -> accepted.add(step.kind())).isPresent()) {
         throw new AssertionError("seed " + seed + " shrinks to:\n" + sequence.shrunk().script());
       }

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Address;
+import sandstore.proto.ChunkCrossed;
 import sandstore.proto.Failure;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.ReleaseRequest;
@@ -103,6 +104,33 @@ public final class Channels implements AutoCloseable {
   /** Sets the callback for each connection that becomes ready. It must not block. */
   public void onConnect(Consumer<NodeId> listener) {
     connectListener = listener;
+  }
+
+  /** The name of this process in link rules. */
+  public NodeId self() {
+    return self;
+  }
+
+  /** Where this process and the others are now. Empty in a program outside the lab. */
+  public SiteMap sites() {
+    return gate.rules().sites();
+  }
+
+  public LinkBandwidth bandwidth() {
+    return gate.bandwidth;
+  }
+
+  /** Reports chunk bytes that this process has sent or received, if they went to another site. */
+  public void reportTransfer(NodeId from, NodeId to, long bytes) {
+    SiteMap sites = sites();
+    if (bytes > 0 && sites.areApart(from, to)) {
+      tap.crossed(
+          ChunkCrossed.newBuilder()
+              .setFrom(sites.siteOf(from))
+              .setTo(sites.siteOf(to))
+              .setBytes(bytes)
+              .build());
+    }
   }
 
   public AddressBook book() {

@@ -1,6 +1,7 @@
 package sandstore.wire;
 
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.ChunkCrossed;
 import sandstore.proto.HeldFate;
 import sandstore.proto.RpcDetail;
 
@@ -56,5 +57,11 @@ record CombinedRpcTap(RpcTap first, RpcTap second) implements RpcTap {
   public void failed(Rpc rpc, String reason) {
     first.failed(rpc, reason);
     second.failed(rpc, reason);
+  }
+
+  @Override
+  public void crossed(ChunkCrossed transfer) {
+    first.crossed(transfer);
+    second.crossed(transfer);
   }
 }

@@ -19,6 +19,7 @@ public final class LinkGate {
   private final Map<Link, long[]> lastDue = new ConcurrentHashMap<>();
   private final ScheduledThreadPoolExecutor timer;
   private final MessageHolds holds = new MessageHolds();
+  final LinkBandwidth bandwidth = new LinkBandwidth(() -> rules.sites());
 
   public LinkGate() {
     timer = new ScheduledThreadPoolExecutor(1, new DaemonThreads("link-delay"));

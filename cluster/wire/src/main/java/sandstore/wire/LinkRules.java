@@ -4,18 +4,34 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import sandstore.proto.LinkRule;
+import sandstore.proto.Orders;
 
 /**
  * What each directed link does to its messages. A link without a rule has no faults. Immutable.
  * Built from the fault configuration.
  */
 public final class LinkRules {
-  public static final LinkRules NONE = new LinkRules(Map.of());
+  public static final LinkRules NONE = new LinkRules(Map.of(), SiteMap.NONE);
 
   private final Map<Link, LinkRule> byLink;
 
-  private LinkRules(Map<Link, LinkRule> byLink) {
+  private final SiteMap sites;
+
+  private LinkRules(Map<Link, LinkRule> byLink, SiteMap sites) {
     this.byLink = byLink;
+    this.sites = sites;
+  }
+
+  /**
+   * The rules of a configuration, and the distances of its sites. A rule's delay adds to the
+   * distance.
+   */
+  public static LinkRules of(Orders config) {
+    return new LinkRules(of(config.getRulesList()).byLink, new SiteMap(config.getSites()));
+  }
+
+  public SiteMap sites() {
+    return sites;
   }
 
   /** The last of several rules for one link wins. */
@@ -24,11 +40,11 @@ public final class LinkRules {
     for (LinkRule rule : rules) {
       map.put(new Link(new NodeId(rule.getFrom()), new NodeId(rule.getTo())), rule);
     }
-    return map.isEmpty() ? NONE : new LinkRules(Map.copyOf(map));
+    return map.isEmpty() ? NONE : new LinkRules(Map.copyOf(map), SiteMap.NONE);
   }
 
   public boolean isEmpty() {
-    return byLink.isEmpty();
+    return byLink.isEmpty() && sites.isEmpty();
   }
 
   /**
@@ -39,8 +55,9 @@ public final class LinkRules {
    */
   public Decision decide(Link link, double chance, double chance2) {
     LinkRule rule = byLink.get(link);
+    int distance = sites.delayMillis(link);
     if (rule == null) {
-      return Decision.PASSES;
+      return distance == 0 ? Decision.PASSES : new Decision(false, distance, 1, "");
     }
     if (rule.getCut()) {
       return new Decision(true, 0, 1, "cut " + link);
@@ -49,7 +66,7 @@ public final class LinkRules {
       return new Decision(true, 0, 1, "lose " + link);
     }
     double jitter = (2 * chance2 - 1) * rule.getJitterMillis();
-    long delay = Math.max(0, Math.round(rule.getDelayMillis() + jitter));
+    long delay = distance + Math.max(0, Math.round(rule.getDelayMillis() + jitter));
     return new Decision(false, delay, chance2 < rule.getDuplicate() ? 2 : 1, "");
   }
 

@@ -1,6 +1,7 @@
 package sandstore.wire;
 
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.ChunkCrossed;
 import sandstore.proto.HeldFate;
 import sandstore.proto.RpcDetail;
 import sandstore.wire.rpc.RpcKinds;
@@ -45,6 +46,9 @@ public interface RpcTap {
 
   /** Runs in the sender when a held message is delivered, dropped or cancelled. */
   default void released(HeldRpc held, HeldFate fate, String reason) {}
+
+  /** Runs in the server after chunk bytes have gone from one site to another. */
+  default void crossed(ChunkCrossed transfer) {}
 
   RpcTap SILENT = new RpcTap() {};
 

@@ -138,6 +138,7 @@ public record Completion(
       case MESSAGES -> MessageCompletion.next(view.get(), words);
       case HELD -> MessageCompletion.held(view.get(), words);
       case TOPOLOGY -> plain(TopologyKind.words());
+      case SITE -> view.get().sites().names().stream().map(CompletionOffer::of).toList();
       case PACE -> plain(List.copyOf(ClusterSpec.PACES));
       case REMOTE ->
           PathCompletion.under(

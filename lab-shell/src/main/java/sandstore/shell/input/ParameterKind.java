@@ -14,6 +14,7 @@ enum ParameterKind {
   HELD,
   TOPOLOGY,
   PACE,
+  SITE,
   REMOTE,
   LOCAL,
   OBJECT,

@@ -23,7 +23,7 @@ public record SyntaxColours(Supplier<List<String>> commands) implements Highligh
   private static final Pattern TOKEN =
       Pattern.compile("#.*|'[^']*'?|\"[^\"]*\"?|[;&|]|[^\\s;&|,'\"]+|[\\s\\S]");
   private static final Pattern TARGET =
-      Pattern.compile("node\\d+|zone\\d+|leader|followers?|any|all|client");
+      Pattern.compile("node\\d+|zone\\d+|site\\d+|leader|followers?|any|all|client");
 
   @Override
   public AttributedString highlight(LineReader reader, String line) {

@@ -15,6 +15,7 @@ import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeStatus;
 import sandstore.lab.view.NodeView;
+import sandstore.wire.NodeId;
 
 /** The status line: a symbol for each node, then the most important numbers. Pure. */
 final class StatusText {
@@ -37,6 +38,7 @@ final class StatusText {
     count(wrong, view.badLinks(rule -> true), "bad link");
     count(wrong, disks, "bad disk");
     count(wrong, clocks, "wrong clock");
+    view.nodeFault(NodeId.S3).ifPresent(rule -> wrong.add("S3 faults"));
     int held = view.heldMessages().held().size();
     if (held > 0) {
       wrong.add(held + " held");

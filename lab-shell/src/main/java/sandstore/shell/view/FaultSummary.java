@@ -35,7 +35,12 @@ public final class FaultSummary {
     count(words, view, NodeSymbol.QUARANTINED);
     view.nodeFaults().stream()
         .filter(NodeFault::isFault)
-        .forEach(r -> words.add(r.getNode() + " " + NodeFault.disk(r).replace("ok", "clock")));
+        .forEach(
+            r ->
+                words.add(
+                    r.getNode().equals(NodeId.S3.name())
+                        ? "S3 faults"
+                        : r.getNode() + " " + NodeFault.disk(r).replace("ok", "clock")));
     return words.toString();
   }
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 final class PageDocument {
   private static final String COMMON =
-      "dom frames player timeline overview logs messages chunks metrics ";
+      "dom frames player timeline site-layout overview logs messages chunks metrics ";
   private static final String LIVE_SCRIPT =
       script(COMMON + "stream lab-source lesson actions main");
   private static final String STYLE = resource("page.css");

@@ -55,18 +55,21 @@ class Actions {
   }
 
   /** Offers the lessons of the course. */
-  async chooseLesson() {
+  async choose(kind) {
     let lessons;
     try {
-      const response = await this.#source.fetch('run', {method: 'POST', body: 'lesson list --json'});
-      lessons = JSON.parse(parseLines(await response.text())[0].text).lessons;
+      const response = await this.#source.fetch('run', {method: 'POST', body: `${kind} list --json`});
+      lessons = JSON.parse(parseLines(await response.text())[0].text)[`${kind}s`];
     } catch {
-      return this.#print('The lab did not list its lessons.');
+      return this.#print(`The lab did not list its ${kind}s.`);
     }
-    const button = ({id, title, minutes, done, next}) => h('button', {autofocus: next, onclick: () => this.run(`lesson start ${id}`)},
+    const button = ({id, title, minutes, done, next}) => h('button', {autofocus: next, onclick: () => this.run(`${kind} start ${id}`)},
       `${done ? '✔ ' : ''}${title} (${minutes} min${next ? ', next' : ''})`);
     render($('menu'), h('form', {method: 'dialog'},
-      h('h2', {id: 'menu-title'}, 'Choose a lesson'), h('p', {class: 'course'}, lessons.map(button)), h('button', {}, 'Close')));
+      h('h2', {id: 'menu-title'}, `Choose a ${kind}`),
+      [...new Set(lessons.map(lesson => lesson.path))].flatMap(path =>
+        [path && h('h3', {}, path), h('p', {class: 'course'}, lessons.filter(lesson => lesson.path === path).map(button))]),
+      h('button', {}, 'Close')));
     $('menu').showModal();
   }
 

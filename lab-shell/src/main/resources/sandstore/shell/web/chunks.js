@@ -7,7 +7,8 @@ const COPIES = {
 };
 
 function drawChunks(view) {
-  const nodes = nodesOf(view);
+  const sites = view.cluster.sites?.map(site => ({...site, nodes: nodesOf(view).filter(node => site.processes.includes(node.id))}));
+  const nodes = sites?.flatMap(site => site.nodes) ?? nodesOf(view);
   const {files, chunks, underReplicated, safety} = view.cluster;
   const rows = Object.values(view.chunks ?? {}).sort((a, b) => a.old - b.old || a.margin - b.margin || a.file.localeCompare(b.file) || a.first - b.first);
   return [
@@ -15,6 +16,7 @@ function drawChunks(view) {
       chunks !== undefined && `, ${count(chunks, 'chunk')}`, underReplicated !== undefined && `, ${underReplicated} with too few copies by the leader’s count`]),
     safety && h('ul', {}, safety.map(line => h('li', {}, line))),
     scrolling('Chunks', h('table', {class: 'grid'},
+      sites && h('tr', {}, h('td', {colspan: 2}), sites.map(site => site.nodes.length > 0 && h('th', {class: 'site', scope: 'col', colspan: site.nodes.length}, site.title))),
       h('tr', {}, ['file', 'chunk'].map(name => h('th', {scope: 'col'}, name)),
         nodes.map(node => nodeHeading(node, count(node.chunks, 'chunk'), bytes(node.chunkBytes))), h('th', {scope: 'col'}, 'live copies')),
       rows.map(row => h('tr', {class: row.old && 'dim'},

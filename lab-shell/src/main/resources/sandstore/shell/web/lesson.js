@@ -24,9 +24,15 @@ function drawLesson(lesson, actions) {
  */
 function drawLessonButtons(lesson, actions) {
   const button = (line) => h('button', {onclick: () => actions.run(line)}, line);
-  const choose = h('button', {onclick: () => actions.chooseLesson()}, 'Lessons');
-  if (!lesson?.position) return [choose];
-  if (lesson.position.endsWith(' done')) return [choose, button('lesson quit')];
+  const choose = [
+    h('button', {onclick: () => actions.choose('lesson')}, 'Lessons'),
+    h('button', {onclick: () => actions.choose('puzzle')}, 'Puzzles'),
+  ];
+  if (!lesson?.position) return choose;
+  if (lesson.position.endsWith(' done')) return [...choose, button('lesson quit')];
+  if (lesson.position.endsWith(' goal')) {
+    return [...lesson.suggestion === 'next' ? ['next'] : ['hint', 'solution'], 'puzzle reset', 'puzzle quit'].map(line => button(line));
+  }
   const kinds = lesson.pieces.map(([kind]) => kind);
   const question = lesson.asks ? lesson.pieces[kinds.lastIndexOf('question')]?.[1] ?? [] : [];
   const letters = question.filter(block => block[1]?.[0] === 'strong' && /^[a-e]$/.test(block[1][1])).map(block => block[1][1]);

@@ -13,6 +13,7 @@ const LANE = 11;
 
 /** Places the nodes on an ellipse. Clients are in its middle. */
 function ringLayout(view) {
+  if (view.cluster.sites) return siteLayout(view.cluster.sites, BOX);
   const ids = Object.keys(view.nodes ?? {}).sort(byName);
   const ry = Math.max(140, 26 * ids.length);
   const rx = ry * (innerWidth < 640 ? 1.1 : 2);
@@ -39,17 +40,18 @@ const degrees = (a, b) => (Math.atan2(b.y - a.y, b.x - a.x) * 180 / Math.PI).toF
 const lineOf = (a, b, style) => h('line', {x1: a.x, y1: a.y, x2: b.x, y2: b.y, class: style});
 
 function drawOverview(view, actions) {
-  const {viewBox, at} = ringLayout(view);
+  const {viewBox, at, frames} = ringLayout(view);
   const nodes = nodesOf(view);
-  const {links, held} = view.cluster;
+  const {links, held, siteLinks} = view.cluster;
   return [
     h('div', {class: 'ring'},
       h('svg', {viewBox, role: 'group', 'aria-label': 'Nodes'},
         h('g', {}, nodes.map((a, i) => nodes.slice(0, i).map(b => lineOf(at(a.id), at(b.id), 'faint')))),
-        h('text', {class: 'dim halo', y: 4}, 'clients'),
+        frames ? h('g', {}, frames.map(frame => drawSite(frame, at))) : h('text', {class: 'dim halo', y: 4}, 'clients'),
         h('g', {}, faultyLinks(view).map(link => drawLink(link, at))),
         h('g', {}, nodes.map(node => drawNode(node, at(node.id), actions)))),
       h('svg', {id: 'dots', viewBox, 'aria-hidden': 'true'})),
+    siteLinks && h('ul', {id: 'site-links'}, siteLinks.map(line => h('li', {}, line))),
     drawVotes(view.cluster),
     held.length > 0 && h('p', {class: 'warn'}, `The lab holds ${held.slice(0, HELD_LISTED).join('; ')}`, held.length > HELD_LISTED && '; and more: the command "held" lists all'),
     legend(['term', 'the number of the election'], ['log', 'its last entry'], ['commit', 'entries up to here are final'],
@@ -58,6 +60,14 @@ function drawOverview(view, actions) {
       ['●', 'request'], ['○', 'reply'], ['✖', 'lost'], ['•', 'heartbeat'], ...Object.entries(LETTERS), 'Messages are drawn slower than they are.'),
     actions && caption('Click a node to kill, pause or start it. Drag between two nodes to cut or heal their link.'),
   ];
+}
+
+/** A frame with the site's name above its nodes, and its clients below them. */
+function drawSite({title, clients, ...box}, at) {
+  return h('g', {class: 'site dim'},
+    h('rect', {...box, rx: 14, fill: 'none', stroke: 'currentColor'}),
+    h('text', {class: 'halo', x: box.x + box.width / 2, y: box.y + 17}, title),
+    clients.length > 0 && h('text', {class: 'halo accent', dy: 4, ...at(clients[0])}, clients.join(', ')));
 }
 
 function drawNode(node, place, actions) {

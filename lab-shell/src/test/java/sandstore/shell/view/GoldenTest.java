@@ -69,6 +69,8 @@ class GoldenTest {
       all.add(Arguments.of("seven", view, "80x24", "unicode"));
       all.add(Arguments.of("fifteen", view, "80x24", "unicode"));
     }
+    all.add(Arguments.of("sites", "overview", "80x24", "unicode"));
+    all.add(Arguments.of("sites", "chunks", "80x24", "unicode"));
     return all.stream();
   }
 
@@ -108,6 +110,7 @@ class GoldenTest {
 
   private static Scene scene(String story) {
     return switch (story) {
+      case "sites" -> Scene.five().inSites();
       case "seven" -> Stories.crowd(7);
       case "fifteen" -> Stories.crowd(15);
       case "client" -> Stories.clientCall();

@@ -4,12 +4,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import sandstore.lab.cluster.SiteLayout;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
 import sandstore.lab.view.SafetySetting;
 import sandstore.proto.ChunkCounts;
+import sandstore.proto.ChunkCrossed;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkStarted;
 import sandstore.proto.ChunkStored;
@@ -22,6 +24,7 @@ import sandstore.proto.FaultSet;
 import sandstore.proto.FileCommitted;
 import sandstore.proto.HeldFate;
 import sandstore.proto.HoldRule;
+import sandstore.proto.Lag;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeExited;
 import sandstore.proto.NodeRule;
@@ -31,6 +34,7 @@ import sandstore.proto.OperationInvoked;
 import sandstore.proto.OperationOk;
 import sandstore.proto.PeerSuspected;
 import sandstore.proto.ReplicaRepaired;
+import sandstore.proto.ReplicationCounted;
 import sandstore.proto.ReplicatorMoved;
 import sandstore.proto.Role;
 import sandstore.proto.RoleChanged;
@@ -41,6 +45,7 @@ import sandstore.proto.RpcHeld;
 import sandstore.proto.RpcReceived;
 import sandstore.proto.RpcReleased;
 import sandstore.proto.RpcSent;
+import sandstore.proto.Sites;
 import sandstore.proto.TermAdvanced;
 import sandstore.proto.TermRun;
 import sandstore.proto.VoteCast;
@@ -382,5 +387,26 @@ public final class Scene {
   Scene succeeded(String kind, String path, long index) {
     OperationOk.Builder ok = OperationOk.newBuilder().setKind(kind).setPath(path).setIndex(index);
     return node("client", Event.newBuilder().setOperationOk(ok));
+  }
+
+  /** The five nodes are in three sites, and one chunk of three has crossed. */
+  Scene inSites() {
+    SiteLayout layout = SiteLayout.of("2+2+1", "site3");
+    Sites.Builder sites = layout.settings().toBuilder().setBytesPerSecond(1 << 20);
+    IntStream.range(0, 5)
+        .forEach(i -> sites.putSiteOf("node" + (i + 1), layout.firstSites().get(i)));
+    return lab(Event.newBuilder().setSitesSet(sites))
+        .node(
+            "node1",
+            Event.newBuilder()
+                .setChunkCrossed(
+                    ChunkCrossed.newBuilder().setFrom("site1").setTo("site2").setBytes(8 << 20)))
+        .node(
+            "node1",
+            Event.newBuilder()
+                .setReplicationCounted(
+                    ReplicationCounted.newBuilder()
+                        .setLag(Lag.newBuilder().setChunks(2).setBytes(16 << 20).setSeconds(9))))
+        .heartbeat(1, "node1", "node2");
   }
 }

@@ -42,6 +42,13 @@ final class LessonPageTest {
       type(browser, "kill follower; put --text mine /alone; start all");
       pressOffer(browser, web);
       browser.awaitText("#lesson", "done: First steps");
+
+      press(browser, "Puzzles");
+      press(browser, "Find the damage");
+      browser.awaitText("#lesson", "known now: 0", "never: a file was read");
+      type(browser, "scrub now");
+      pressOffer(browser, web);
+      browser.awaitText("#lesson", "done: Find the damage");
     }
   }
 
@@ -70,6 +77,21 @@ final class LessonPageTest {
                         new CommandSource(folder, CommandSource.Access.PAGE, reply -> {}), line)
                     .message())
             .contains("only play the lab's own lessons");
+      }
+    }
+  }
+
+  @Test
+  void thePageUsesTheSampleOfALesson() {
+    try (WebLab web = new WebLab(folder)) {
+      web.ok("lesson start homeworks; answer c");
+      for (var access : List.of(CommandSource.Access.PAGE, CommandSource.Access.REMOTE)) {
+        assertThat(
+                web.lab
+                    .runFrom(
+                        new CommandSource(folder, access, reply -> {}), "put homework.bin /hw/mine")
+                    .status())
+            .isEqualTo(access == CommandSource.Access.PAGE ? 0 : 2);
       }
     }
   }

@@ -36,22 +36,33 @@ import sandstore.lessons.script.Linter;
 record AuthorActions(CommandContext context, LessonCatalog catalog) {
   private static final int MOST_AT_ONCE = 8;
   private static final int MOST_TIMES = 1_000;
-  private static final String SKELETON = "/sandstore/lessons/skeleton.md";
 
   /** Writes a small complete lesson, for the author to change. */
-  static void skeleton(CommandContext context, String id) throws IOException {
+  static void skeleton(CommandContext context, String kind, String id) throws IOException {
     if (!id.matches("[a-z0-9][a-z0-9-]{0,39}")) {
       throw new UsageException(
-          "a lesson's id has only small letters, digits and -", "lesson new my-lesson");
+          "a " + kind + "'s id has only small letters, digits and -", kind + " new my-" + kind);
     }
-    String text = Resources.toString(Resources.getResource(AuthorActions.class, SKELETON), UTF_8);
+    String text =
+        Resources.toString(
+            Resources.getResource(
+                AuthorActions.class,
+                "/sandstore/lessons/" + (kind.equals("puzzle") ? "puzzle.md" : "skeleton.md")),
+            UTF_8);
     Path file = context.local(id + ".md");
-    Files.writeString(file, text.replace("my-lesson", id), StandardOpenOption.CREATE_NEW);
+    Files.writeString(file, text.replace("my-" + kind, id), StandardOpenOption.CREATE_NEW);
     context.result(
         "lesson",
         Map.of("file", file.toString()),
-        "wrote " + id + ".md, a small complete lesson: change it",
-        "  lesson start " + id + ".md   plays it; lesson lint and lesson test check it");
+        "wrote " + id + ".md, a small complete " + kind + ": change it",
+        "  %1$s start %2$s.md   plays it; %1$s lint and %1$s test check it".formatted(kind, id));
+  }
+
+  /** Names the first error of a file. */
+  static UsageException refusal(LessonException e, String command) {
+    int count = e.mistakes().size();
+    String more = count == 1 ? "" : "; " + command + " lint lists all " + count;
+    return new UsageException(e.mistakes().get(0).toString(), "nothing was run" + more);
   }
 
   private Lesson find(String word) throws IOException, LessonException {
@@ -173,8 +184,8 @@ record AuthorActions(CommandContext context, LessonCatalog catalog) {
     context.result(
         "trials",
         Map.of("lessons", lessons, "paths", results.size(), "passed", passed, "seconds", seconds),
-        "%s of %s paths of %s lessons passed, in %s"
-            .formatted(passed, results.size(), lessons, time));
+        "%s of %s paths of %s %ss passed, in %s"
+            .formatted(passed, results.size(), lessons, catalog.kind(), time));
   }
 
   private static Map<String, Object> fields(LessonTrial.Result r) {

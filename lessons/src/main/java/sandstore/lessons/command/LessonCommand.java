@@ -154,9 +154,7 @@ public final class LessonCommand implements LabCommand {
     try {
       runAction(context);
     } catch (LessonException e) {
-      int count = e.mistakes().size();
-      String more = count == 1 ? "" : "; lesson lint lists all " + count;
-      throw new UsageException(e.mistakes().get(0).toString(), "nothing was run" + more);
+      throw AuthorActions.refusal(e, "lesson");
     }
   }
 
@@ -174,11 +172,15 @@ public final class LessonCommand implements LabCommand {
       case "export" -> export(context);
       case "submit" -> SubmissionActions.submit(context, lessons);
       case "grade" ->
-          SubmissionActions.grade(context, new Grading(catalog(context).all()), lessons, report);
+          SubmissionActions.grade(
+              context,
+              new Grading(source == null ? LessonCatalog.graded() : catalog(context).all()),
+              lessons,
+              report);
       case "handout" ->
           TeacherActions.handout(context, catalog(context), one("lesson handout class.md"));
       case "pack" -> TeacherActions.pack(context, catalog(context), one("lesson pack class.zip"));
-      case "new" -> AuthorActions.skeleton(context, one("lesson new my-lesson"));
+      case "new" -> AuthorActions.skeleton(context, "lesson", one("lesson new my-lesson"));
       case "lint" -> author(context).lint(words(context));
       case "preview" -> author(context).preview(one("lesson preview my-lesson.md"));
       case "test" -> {

@@ -39,17 +39,17 @@ final class TeacherActions {
 
   /** Writes all lessons without solutions, for a class. */
   static void pack(CommandContext context, LessonCatalog catalog, String named) throws IOException {
-    Path file = newFile(context, named, ".zip", "lesson pack class.zip");
+    Path file = newFile(context, named, ".zip", catalog.kind() + " pack class.zip");
     ClassPack.write(catalog.all(), file);
     context.result(
         "pack",
         Map.of("file", file.toString(), "lessons", catalog.all().size()),
         "wrote " + file + ": " + count(catalog) + ", without solutions",
-        "  lesson list --lessons " + named);
+        "  %1$s list --%1$ss %2$s".formatted(catalog.kind(), named));
   }
 
   private static String count(LessonCatalog catalog) {
-    return EventSentence.count(catalog.all().size(), "lesson");
+    return EventSentence.count(catalog.all().size(), catalog.kind());
   }
 
   /**

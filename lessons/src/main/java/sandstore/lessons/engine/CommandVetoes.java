@@ -11,7 +11,8 @@ final class CommandVetoes {
   /** What a learner does after an idle shutdown. */
   static final String RESET = "lesson reset starts this screen again";
 
-  private static final Set<String> WITHOUT_CLUSTER = Set.of("lesson", "help", "back", "doctor");
+  private static final Set<String> WITHOUT_CLUSTER =
+      Set.of("lesson", "puzzle", "help", "back", "doctor");
 
   private CommandVetoes() {}
 
@@ -28,6 +29,15 @@ final class CommandVetoes {
     String hint = "answer " + letters + "; task shows the question again";
     return FaultCommands.changes(command)
         ? Optional.of(new UsageException(why, hint))
+        : Optional.empty();
+  }
+
+  /** A new cluster would remove the puzzle's faults without an event. */
+  static Optional<UsageException> inPuzzle(CommandSpec command) {
+    return command.name().equals("down")
+        ? Optional.of(
+            new UsageException(
+                "the puzzle needs this cluster", "puzzle reset starts again; puzzle quit ends it"))
         : Optional.empty();
   }
 }

@@ -18,11 +18,7 @@ public final class Course {
    * done.
    */
   public static Optional<Lesson> next(List<Lesson> all, LearnerProgress progress) {
-    List<Lesson> left = all.stream().filter(l -> !progress.done(l.id())).toList();
-    return left.stream()
-        .filter(l -> missing(l, progress).isEmpty())
-        .findFirst()
-        .or(() -> left.stream().findFirst());
+    return Recommendation.of(all, progress).map(Recommendation::lesson);
   }
 
   /** Lessons that only wait for this one. */
@@ -42,12 +38,19 @@ public final class Course {
     String next = next(all, progress).map(Lesson::id).orElse("");
     int widest = all.stream().mapToInt(l -> l.id().length()).max().orElse(0);
     List<String> lines = new ArrayList<>();
-    for (Lesson lesson : all) {
-      lines.add(line(lesson, widest, next, progress));
-      List<String> opens = unlocks(lesson, all, progress);
-      if (!opens.isEmpty() && lesson.id().equals(next)) {
-        String indent = "  ";
-        lines.add(Style.DIM.of(indent + "└ opens " + String.join(", ", opens)));
+    for (CoursePath path : CoursePath.of(all)) {
+      if (!path.title().isEmpty()) {
+        lines.add(
+            Style.GOOD.of("── ")
+                + Style.STRONG.of(path.title())
+                + Style.DIM.of("   " + path.minutes() + " min"));
+      }
+      for (Lesson lesson : path.lessons()) {
+        lines.add(line(lesson, widest, next, progress));
+        List<String> opens = unlocks(lesson, all, progress);
+        if (!opens.isEmpty() && lesson.id().equals(next)) {
+          lines.add(Style.DIM.of("  └ opens " + String.join(", ", opens)));
+        }
       }
     }
     PredictionScores scores = PredictionScores.of(all, progress);
@@ -57,6 +60,12 @@ public final class Course {
     }
     if (!next.isEmpty()) {
       lines.add("");
+      lines.add(Style.DIM.of("to work alone: puzzle list, exercise list"));
+      Recommendation.of(all, progress)
+          .map(Recommendation::missed)
+          .filter(concept -> !concept.isEmpty())
+          .ifPresent(
+              concept -> lines.add("this follows up your missed prediction on " + concept + ":"));
       lines.add(
           "next: "
               + Style.NODE.of("lesson start " + next)
@@ -65,7 +74,7 @@ public final class Course {
     return lines;
   }
 
-  private static String line(Lesson lesson, int widest, String next, LearnerProgress progress) {
+  static String line(Lesson lesson, int widest, String next, LearnerProgress progress) {
     String id = lesson.id();
     boolean done = progress.done(id);
     List<String> missing = missing(lesson, progress);
@@ -106,14 +115,32 @@ public final class Course {
         .<Map<String, Object>>map(
             l ->
                 Map.of(
-                    "id", l.id(),
-                    "title", l.title(),
-                    "minutes", l.minutes(),
-                    "done", progress.done(l.id()),
-                    "begun", progress.hasBegun(l.id()),
-                    "next", l.id().equals(next),
-                    "opens", unlocks(l, all, progress),
-                    "prerequisites", l.prerequisites()))
+                    "id",
+                    l.id(),
+                    "title",
+                    l.title(),
+                    "minutes",
+                    l.minutes(),
+                    "done",
+                    progress.done(l.id()),
+                    "begun",
+                    progress.hasBegun(l.id()),
+                    "next",
+                    l.id().equals(next),
+                    "opens",
+                    unlocks(l, all, progress),
+                    "prerequisites",
+                    l.prerequisites(),
+                    "path",
+                    pathOf(l, all)))
         .toList();
+  }
+
+  private static String pathOf(Lesson lesson, List<Lesson> all) {
+    return CoursePath.of(all).stream()
+        .filter(path -> path.lessons().contains(lesson))
+        .map(CoursePath::title)
+        .findFirst()
+        .orElse("");
   }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.SpellingSuggestion;
 import sandstore.lab.syntax.UsageException;
@@ -31,6 +32,25 @@ public record LessonCatalog(List<Lesson> all) {
   /** The lessons of the lab. */
   public static LessonCatalog own() {
     return OWN.get();
+  }
+
+  /** The lab's own puzzles. */
+  public static LessonCatalog puzzles() {
+    try {
+      return of(LessonFiles.ownPuzzles());
+    } catch (IOException | LessonException e) {
+      throw new IllegalStateException("the puzzles that come with the lab", e);
+    }
+  }
+
+  /** The lab's own lessons and puzzles. One submission can hold both. */
+  public static List<Lesson> graded() {
+    return Stream.concat(lessons().stream(), puzzles().all().stream()).toList();
+  }
+
+  /** {@code puzzle} if all are puzzles, otherwise {@code lesson}. */
+  public String kind() {
+    return all.stream().allMatch(Lesson::isPuzzle) ? "puzzle" : "lesson";
   }
 
   private static LessonCatalog readOwn() {
@@ -102,10 +122,10 @@ public record LessonCatalog(List<Lesson> all) {
     List<String> near = SpellingSuggestion.to(word, ids);
     String known =
         near.isEmpty()
-            ? "lessons are " + String.join(", ", ids)
+            ? kind() + "s are " + String.join(", ", ids)
             : "did you mean " + String.join(", ", near) + "?";
     return found.orElseThrow(
-        () -> new UsageException("there is no lesson " + Style.sanitize(word), known));
+        () -> new UsageException("there is no " + kind() + " " + Style.sanitize(word), known));
   }
 
   private static Lesson read(String word, Path file) throws IOException, LessonException {

@@ -51,6 +51,19 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
     if (screen > 0) {
       catchUp(context, folder, screen);
     }
+    if (lesson.isPuzzle()) {
+      prepare(context, folder);
+    }
+  }
+
+  private void prepare(CommandContext context, LessonFolder folder) throws InterruptedException {
+    int lines = lesson.puzzle().orElseThrow().setup().size();
+    try {
+      new SolutionRun(lab, lesson, folder)
+          .prepare(done -> context.progress("prepare", done, lines, "steps", ""));
+    } catch (TrialException e) {
+      throw new UsageException("could not prepare the puzzle: " + e.getMessage(), "try again");
+    }
   }
 
   private void catchUp(CommandContext context, LessonFolder folder, int screen)

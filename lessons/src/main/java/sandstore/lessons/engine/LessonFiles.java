@@ -40,22 +40,34 @@ final class LessonFiles {
 
   /** The lessons of the lab. */
   static Map<String, String> own() throws IOException {
+    return inFolderOf(mark());
+  }
+
+  static Map<String, String> ownPuzzles() throws IOException {
+    return beside(mark(), "puzzles");
+  }
+
+  private static URL mark() throws IOException {
     URL mark = LessonFiles.class.getResource(MARK);
     if (mark == null) {
       throw new IOException("no lessons on the class path");
     }
-    return inFolderOf(mark);
+    return mark;
   }
 
   /** The lessons in the folder of this file, which may be in a jar. */
   static Map<String, String> inFolderOf(URL mark) throws IOException {
+    return beside(mark, ".");
+  }
+
+  private static Map<String, String> beside(URL mark, String folder) throws IOException {
     try {
       if (!(mark.openConnection() instanceof JarURLConnection inJar)) {
-        return folder(Path.of(mark.toURI()).resolveSibling("."));
+        return folder(Path.of(mark.toURI()).resolveSibling(folder));
       }
       // Opened by its path, a jar can be read by several threads at once. By its URI it cannot.
       try (FileSystem jar = FileSystems.newFileSystem(Path.of(inJar.getJarFileURL().toURI()))) {
-        return folder(jar.getPath(MARK).resolveSibling("."));
+        return folder(jar.getPath(MARK).resolveSibling(folder));
       }
     } catch (URISyntaxException e) {
       throw new IOException(e);

@@ -7,10 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import sandstore.lab.Lab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
 
 /**
  * A lesson's own folder in the lab's home. It holds the files that the lesson brings. The lines
@@ -36,7 +39,19 @@ record LessonFolder(Lab lab, Lesson lesson, Path path) {
   /** One of the lesson's files. */
   Optional<Path> file(String name) {
     boolean exhibited = lesson.exhibits().stream().anyMatch(e -> e.name().equals(name));
-    return exhibited ? Optional.of(path.resolve(name)) : Optional.empty();
+    return exhibited || isSample(name) ? Optional.of(path.resolve(name)) : Optional.empty();
+  }
+
+  /** From format 3 on, the learner can use a file that the lesson has made with {@code sample}. */
+  private boolean isSample(String name) {
+    return lesson.format() >= 3
+        && Files.isRegularFile(path.resolve(name))
+        && Stream.concat(
+                lesson.puzzle().stream().flatMap(puzzle -> puzzle.setup().stream()),
+                lesson.screens().stream()
+                    .flatMap(screen -> screen.parts(ScreenPart.Typing.class))
+                    .flatMap(typing -> typing.lines().stream()))
+            .anyMatch(line -> line.text().matches("sample \\S+ " + Pattern.quote(name) + "( .*)?"));
   }
 
   void clear() throws IOException {

@@ -69,6 +69,9 @@ record LessonPlayer(
     CheckEvaluator evaluator = checks.evaluator();
     checks.report(context, evaluator.reach(task, lab.view()));
     if (task.byLearner()) {
+      if (position.lesson().isPuzzle()) {
+        texts.print(context, texts.statuses(evaluator.statuses(task.id()), help(task)));
+      }
       return false;
     }
     Duration timeout = position.lesson().setup().atPace(task.within()).multipliedBy(2);

@@ -45,11 +45,12 @@ public final class LessonSession implements SessionExtension {
     this.progress = cluster.progress();
     this.cluster = cluster;
     this.audience = audience;
-    this.texts = new LessonText(lab::columns, audience);
+    this.texts = new LessonText(lab::columns, audience, lesson.kind());
     this.folder = LessonFolder.create(lab, lesson);
     this.position = new LessonPosition(lesson, screen);
     this.values = new RunValues(lesson, progress);
-    this.checks = new ScreenChecks(lab, lesson, progress, texts, values, !audience.isPresent());
+    this.checks =
+        new ScreenChecks(lab, lesson, progress, texts, values, !audience.isPresent(), hints);
     this.player = new LessonPlayer(lab, position, progress, texts, values, checks, folder, hints);
   }
 
@@ -113,7 +114,11 @@ public final class LessonSession implements SessionExtension {
     List<String> missing = Course.missing(lesson, progress);
     if (!missing.isEmpty()) {
       context.note(
-          "this lesson builds on " + String.join(", ", missing) + "; you can go on without it");
+          "this "
+              + lesson.kind()
+              + " builds on "
+              + String.join(", ", missing)
+              + "; you can go on without it");
     }
     lab.extension().install(session);
     try {
@@ -131,7 +136,9 @@ public final class LessonSession implements SessionExtension {
     texts.print(context, texts.started(lesson.setup()));
     boolean unaided = lesson.screens().get(screen).unaided();
     cluster.start(context, folder, unaided ? 0 : screen);
-    progress.at(lesson.id(), screen);
+    if (!lesson.isPuzzle()) {
+      progress.at(lesson.id(), screen);
+    }
     player.begin(context, screen);
   }
 
@@ -172,7 +179,9 @@ public final class LessonSession implements SessionExtension {
       throw new UsageException(
           "this task is not done yet; these checks are open: " + missing(task.get()),
           inTheWay(task.get())
-              + "task shows it again; hint helps; lesson reset starts the screen again");
+              + "task shows it again; hint helps; "
+              + lesson.kind()
+              + " reset starts the screen again");
     } else {
       player.playToNextInput(context); // checks again
     }
@@ -183,7 +192,10 @@ public final class LessonSession implements SessionExtension {
     return help.obstacle()
         .map(o -> o.text() + " ")
         .or(() -> help.needs().map(text -> "It needs " + text + ". "))
-        .orElse("");
+        .orElse(
+            help.nextLine().isEmpty() && !task.guidance().steps().isEmpty()
+                ? "Wait a moment. "
+                : "");
   }
 
   private void forward(CommandContext context) {
@@ -293,13 +305,21 @@ public final class LessonSession implements SessionExtension {
       player.hint(context, task);
       return;
     }
+
+    List<String> text =
+        texts.aside(
+            "one solution",
+            lesson.isPuzzle() ? PuzzleText.solution(lesson, task) : player.help(task).solution());
     hints.solutionShown(task.id());
-    List<String> text = texts.aside("one solution", player.help(task).solution());
     context.result("solution", Map.of("text", LessonText.plain(text)), text);
   }
 
   /** Goes on without an answer, or without doing the task. */
   public synchronized void skip(CommandContext context) throws InterruptedException {
+    if (lesson.isPuzzle()) {
+      throw new UsageException(
+          "a puzzle has nothing to skip", "solution shows one way; puzzle quit ends it");
+    }
     if (position.over() || position.atTheEndOfTheScreen()) {
       throw new UsageException(
           "there is nothing to skip", position.over() ? "lesson list" : "next goes on");
@@ -374,7 +394,7 @@ public final class LessonSession implements SessionExtension {
     folder.clear();
     String id = lesson.id();
     String resume =
-        position.over() || (progress.done(id) && !progress.hasBegun(id))
+        lesson.isPuzzle() || position.over() || (progress.done(id) && !progress.hasBegun(id))
             ? ""
             : ", your place is kept: lesson start " + id + " goes on there";
     String removed = lesson.setup().up().isPresent() ? "; its cluster is gone" : "";
@@ -479,6 +499,9 @@ public final class LessonSession implements SessionExtension {
 
   @Override
   public Optional<UsageException> veto(CommandSpec command) {
+    if (lesson.isPuzzle() && !position.over() && !position.stopped()) {
+      return CommandVetoes.inPuzzle(command);
+    }
 
     return position.stopped()
         ? CommandVetoes.afterIdleShutdown(command)

@@ -18,7 +18,11 @@ import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
 
 /** The texts of a lesson as lines with styles, for the terminal. */
-record LessonText(IntSupplier columns, Audience audience) {
+record LessonText(IntSupplier columns, Audience audience, String kind) {
+  LessonText(IntSupplier columns, Audience audience) {
+    this(columns, audience, "lesson");
+  }
+
   static final String DONE = "  done";
   static final String NO_NODE_RUNS =
       "no node is running. lesson reset starts this screen again, on a new cluster";
@@ -36,7 +40,12 @@ record LessonText(IntSupplier columns, Audience audience) {
 
   /** The lesson's title and duration. */
   static List<String> title(Lesson lesson) {
-    String minutes = Style.DIM.of("   about " + lesson.minutes() + " minutes");
+    String minutes =
+        Style.DIM.of(
+            "   about "
+                + lesson.minutes()
+                + (lesson.minutes() == 1 ? " minute" : " minutes")
+                + (lesson.isPuzzle() ? ", seed " + lesson.seed() : ""));
     return List.of("", Style.STRONG.of(lesson.title()) + minutes);
   }
 
@@ -80,6 +89,9 @@ record LessonText(IntSupplier columns, Audience audience) {
 
   /** Results, sources, and the next lesson; each is a Markdown paragraph. */
   static List<String> summary(Lesson lesson, LearnerProgress progress) {
+    if (lesson.isPuzzle()) {
+      return PuzzleText.summary(lesson, progress);
+    }
     List<String> text = new ArrayList<>();
     score(lesson, progress).ifPresent(text::add);
     text.add("concepts: " + String.join(", ", lesson.concepts()));
@@ -143,7 +155,10 @@ record LessonText(IntSupplier columns, Audience audience) {
     lines.add(
         Style.DIM.of(
             (task.guidance().unaided()
-                    ? "  hint helps; solution shows one way; skip ends the lesson"
+                    ? "  hint helps; solution shows one way; "
+                        + (kind.equals("puzzle")
+                            ? "task shows goal and state"
+                            : "skip ends the lesson")
                     : "  hint helps, step by step")
                 + show));
     return lines;
@@ -158,7 +173,7 @@ record LessonText(IntSupplier columns, Audience audience) {
   }
 
   List<String> typed(TypedLine line) {
-    return List.of(Style.DIM.of("  the lesson types  ") + Style.NODE.of(line.text()));
+    return List.of(Style.DIM.of("  the " + kind + " types  ") + Style.NODE.of(line.text()));
   }
 
   /** The line that starts the lesson's cluster. */
@@ -193,8 +208,9 @@ record LessonText(IntSupplier columns, Audience audience) {
       return List.of(Style.GOOD.of("  ✓ " + words(ticked.check())));
     }
     if (event instanceof CheckEvent.Broken broken) {
-      String why = ": that must not happen (event e%s); lesson reset starts this screen again";
-      return List.of(Style.BAD.of("  ✗ " + words(broken.check())) + why.formatted(broken.order()));
+      String why = ": that must not happen (event e%s); %s reset starts this screen again";
+      return List.of(
+          Style.BAD.of("  ✗ " + words(broken.check())) + why.formatted(broken.order(), kind));
     }
     if (event instanceof CheckEvent.Stuck stuck) {
       return stuck(stuck.mistake());
@@ -216,7 +232,10 @@ record LessonText(IntSupplier columns, Audience audience) {
   }
 
   List<String> obstacle(Obstacle obstacle) {
-    return barred(Style.WARN, "not as planned", page(obstacle.advice(), 2));
+    return barred(
+        Style.WARN,
+        "not as planned",
+        page(obstacle.advice().replace(Obstacle.RESET, kind + " reset"), 2));
   }
 
   /** Tells the learner about a dead end. */

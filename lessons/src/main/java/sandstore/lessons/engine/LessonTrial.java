@@ -19,6 +19,7 @@ import sandstore.lab.LocalLab;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
 
 /**
  * Tests a lesson without a learner. The solutions run one after the other on one cluster, and each
@@ -39,6 +40,7 @@ public final class LessonTrial {
   }
 
   private static final int USUAL_NODES = 3;
+  private static final String UNDO_ALL = "heal; start all";
 
   private final LabSettings like;
   private final int mostNodes;
@@ -89,6 +91,13 @@ public final class LessonTrial {
         walks.add(walk(lesson, "wrong " + way.of() + ":" + way.line(), steps));
       }
     }
+    if (wrongPaths && lesson.isPuzzle()) {
+      walks.add(
+          walk(
+              lesson,
+              UNDO_ALL,
+              (home, lab, onIdle) -> start(lab, lesson).requireUnsolvedBy(UNDO_ALL, onIdle)));
+    }
     return walks;
   }
 
@@ -131,13 +140,27 @@ public final class LessonTrial {
     }
   }
 
+  /**
+   * The users of {@code users start} give up after one second, so other clusters would overload
+   * them for real.
+   */
+  static boolean needsIdleProcessors(Lesson lesson) {
+    return lesson.screens().stream()
+        .flatMap(screen -> screen.parts(ScreenPart.Typing.class))
+        .flatMap(typing -> typing.lines().stream())
+        .anyMatch(line -> line.text().contains("users start"));
+  }
+
   private Walk walk(Lesson lesson, String name, Steps steps) {
     return new Walk(name, () -> playWhenNodesAreFree(lesson, name, steps));
   }
 
   private Result playWhenNodesAreFree(Lesson lesson, String name, Steps steps)
       throws InterruptedException, IOException {
-    int nodes = Math.min(Math.max(USUAL_NODES, lesson.setup().nodes()), mostNodes);
+    int nodes =
+        needsIdleProcessors(lesson)
+            ? mostNodes
+            : Math.min(Math.max(USUAL_NODES, lesson.setup().nodes()), mostNodes);
     freeNodes.acquire(nodes);
     AtomicBoolean active = new AtomicBoolean(true);
     Runnable release =
@@ -149,7 +172,11 @@ public final class LessonTrial {
     long started = System.nanoTime();
     try {
       String problem = play(steps, release);
-      return new Result(lesson.id(), name, (System.nanoTime() - started) / 1e9, problem);
+      return new Result(
+          lesson.id(),
+          name + (lesson.isPuzzle() ? ", seed " + lesson.seed() : ""),
+          (System.nanoTime() - started) / 1e9,
+          problem);
     } finally {
       release.run();
     }
@@ -173,12 +200,15 @@ public final class LessonTrial {
   }
 
   /** Starts the lesson's cluster. */
-  private static SolutionRun start(Lab lab, Lesson lesson) throws TrialException, IOException {
+  private static SolutionRun start(Lab lab, Lesson lesson)
+      throws TrialException, IOException, InterruptedException {
     Optional<String> up = lesson.setup().up();
     CommandResult outcome = up.isEmpty() ? CommandResult.OK : lab.run(up.get(), reply -> {});
     if (outcome.status() != 0) {
       throw new TrialException("its cluster did not start: " + outcome.message());
     }
-    return new SolutionRun(lab, lesson, LessonFolder.create(lab, lesson));
+    SolutionRun run = new SolutionRun(lab, lesson, LessonFolder.create(lab, lesson));
+    run.prepare(line -> {});
+    return run;
   }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import sandstore.lab.LabSettings;
 import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.Puzzle;
 
 /**
  * Tests many lessons, several at a time, because a lesson spends much of its time waiting.
@@ -70,7 +71,8 @@ public record LessonTrials(
     if (detourSeed.isPresent()) {
       return List.of(trial.detours(lesson, detourSeed.getAsLong() + run - 1));
     }
-    List<LessonTrial.Walk> walks = trial.walks(lesson, wrongPaths);
+    List<LessonTrial.Walk> walks =
+        trial.walks(lesson.withSeed(run % (Puzzle.MAX_SEED + 1)), wrongPaths);
     transcripts.ifPresent(folder -> walks.set(0, trial.recorded(lesson, run, folder)));
     return walks;
   }

@@ -12,6 +12,7 @@ import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.Statement;
 import sandstore.lab.syntax.Word;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.LinkRule;
 import sandstore.wire.NodeId;
 
@@ -41,6 +42,10 @@ final class PlannedFaults {
         anyStopped += words.matches("follower|any") ? 1 : 0;
       }
       case "start", "resume" -> started.addAll(nodes(words));
+      case "recover" -> { // it restarts the survivors
+        stopped.addAll(start.nodeIds(NodeView::alive));
+        started.addAll(start.nodeIds(NodeView::alive));
+      }
       case "isolate" -> addLinks(List.of(words, "all"));
       case "partition", "cut", "slow", "lose", "duplicate" ->
           addLinks(Splitter.onPattern("\\||<?->").splitToList(words));

@@ -37,7 +37,7 @@ record PredictionScores(Map<String, Score> byConcept) {
   }
 
   /** The concept that a question is about; the lesson's title if the question names none. */
-  private static String concept(Lesson lesson, String question) {
+  static String concept(Lesson lesson, String question) {
     String about = lesson.question(question).map(ScreenPart.Question::about).orElse("");
     return lesson.concepts().stream()
         .filter(c -> Lesson.slug(c).equals(about))

@@ -1,5 +1,7 @@
 package sandstore.lessons.engine;
 
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,7 @@ final class ScreenChecks {
 
   private final StoredPasses passes;
   private final boolean savesWork;
+  private final GivenHints hints;
 
   private volatile @Nullable CheckListener listener;
   private volatile @Nullable PassRecorder recorder;
@@ -57,7 +60,9 @@ final class ScreenChecks {
       LearnerProgress progress,
       LessonText texts,
       RunValues values,
-      boolean savesWork) {
+      boolean savesWork,
+      GivenHints hints) {
+    this.hints = hints;
     this.lab = lab;
     this.lesson = lesson;
     this.progress = progress;
@@ -190,10 +195,22 @@ final class ScreenChecks {
     boolean noNodeRuns =
         view.nodes().size() > 1 // a lesson with one node kills it on purpose
             && view.nodes().values().stream().allMatch(n -> n.process() == NodeView.Process.EXITED);
-    if (noNodeRuns && !reportedNoNode && lab.cluster().isPresent()) {
+    if (noNodeRuns
+        && !reportedNoNode
+        && !wipesANode(number)
+        && lab.cluster().filter(c -> !c.recovery().isUnconfirmed()).isPresent()) {
       lab.broadcast(new Reply.Note(LessonText.NO_NODE_RUNS));
     }
     reportedNoNode = noNodeRuns;
+  }
+
+  private boolean wipesANode(int number) {
+    return lesson
+        .screens()
+        .get(number)
+        .parts(ScreenPart.Typing.class)
+        .flatMap(typing -> typing.lines().stream())
+        .anyMatch(line -> line.text().startsWith("wipe "));
   }
 
   /** The present value of an expression in the screen's prose; empty if it has none. */
@@ -212,6 +229,9 @@ final class ScreenChecks {
   }
 
   private void keep(int number, CheckEvent event) {
+    if (event instanceof CheckEvent.Done && lesson.isPuzzle()) {
+      progress.finished(lesson.id(), hints.hints(), LocalDate.now(ZoneId.systemDefault()));
+    }
     if (event instanceof CheckEvent.Graded g) {
       if (number == screen) {
         graded.add(g);

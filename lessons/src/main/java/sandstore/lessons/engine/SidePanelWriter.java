@@ -148,7 +148,7 @@ final class SidePanelWriter {
     }
     obstacle = help.obstacle();
     if (obstacle.isPresent()) {
-      suggests = obstacle.get().remedy();
+      suggests = obstacle.get().remedy().replace(Obstacle.RESET, lesson.kind() + " reset");
       view = ""; // a remedy need not be watched
     }
   }
@@ -187,7 +187,7 @@ final class SidePanelWriter {
       suggests = "next";
       add(Kind.ONWARD, "done; `next` goes on");
     } else if (obstacle.isPresent()) {
-      add(Kind.QUESTION, obstacle.get().advice());
+      add(Kind.QUESTION, obstacle.get().advice().replace(Obstacle.RESET, lesson.kind() + " reset"));
     } else if (task.filter(t -> t.guidance().unaided()).isPresent()) {
       add(Kind.ONWARD, "`hint` helps; `solution` shows one way");
     } else if (task.filter(ScreenPart.Task::byLearner).isPresent()) {

@@ -7,14 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import sandstore.lab.Lab;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
 import sandstore.lessons.engine.TaskWatch.CheckStatus;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.NamedCondition;
+import sandstore.lessons.script.Puzzle;
 import sandstore.lessons.script.ScreenPart;
 import sandstore.lessons.script.TypedLine;
 import sandstore.lessons.work.PassWriter;
@@ -45,10 +48,41 @@ final class SolutionRun {
     return answers;
   }
 
+  /** Runs the hidden lines of a puzzle. Their events do not count for its checks. */
+  void prepare(IntConsumer onLine) throws TrialException, InterruptedException {
+    List<TypedLine> lines = lesson.puzzle().map(Puzzle::setup).orElse(List.of());
+    for (int i = 0; i < lines.size(); i++) {
+      type(List.of(lines.get(i)));
+      onLine.accept(i + 1);
+    }
+    if (!lines.isEmpty()) {
+      lab.cluster().ifPresent(Cluster::settle);
+    }
+  }
+
+  /** Fails if this line alone solves the puzzle. */
+  void requireUnsolvedBy(String line, Runnable onIdle) throws TrialException, InterruptedException {
+    ScreenPart.Task goal = lesson.tasks().findFirst().orElseThrow();
+    try (CheckListener listener = listen(lesson.screens().get(0))) {
+      CheckEvaluator evaluator = listener.evaluator();
+      evaluator.reach(goal, lab.view());
+      var unused = folder.run(line, reply -> {});
+      onIdle.run();
+      BooleanSupplier decided =
+          () ->
+              evaluator.done(goal.id())
+                  || evaluator.statuses(goal.id()).stream().anyMatch(CheckStatus::broken);
+      if (evaluator.await(decided, lesson.setup().atPace(goal.within()))
+          && evaluator.done(goal.id())) {
+        throw new TrialException("`" + line + "` solves it");
+      }
+    }
+  }
+
   /** Plays the first screens. */
   void screens(int count) throws TrialException, InterruptedException {
     for (Lesson.Screen screen : lesson.screens().subList(0, count)) {
-      if (screen.unaided()) {
+      if (screen.unaided() && !lesson.isPuzzle()) {
         replaceCluster();
       }
       try (CheckListener listener = listen(screen)) {

@@ -38,6 +38,7 @@ final class TaskGuide {
 
   private final Guidance guidance;
   private final Map<Guidance.Step, ConditionWatch> conditions = new HashMap<>();
+  private final MissingFiles files = new MissingFiles();
   private ObstacleWatch obstacles;
   private Optional<Obstacle> obstacle = Optional.empty();
 
@@ -55,10 +56,12 @@ final class TaskGuide {
 
   void reach(ClusterView now) {
     obstacles = new ObstacleWatch(now);
+    files.clear();
     conditions.values().forEach(watch -> watch.setStart(now));
   }
 
   void onEvent(Event event) {
+    files.observe(event);
     conditions.values().forEach(watch -> watch.observe(event));
   }
 
@@ -77,20 +80,23 @@ final class TaskGuide {
     }
     obstacles.plan(soFar);
     Optional<Boolean> before = obstacle.map(Obstacle::isDeadEnd);
-    obstacle = obstacles.observe(view);
+    obstacle =
+        obstacles
+            .observe(view)
+            .or(
+                () ->
+                    files.isEmpty()
+                        ? Optional.empty()
+                        : files.obstacle(
+                            line(openCheck(statuses), view),
+                            guidance.steps().stream().map(step -> step.line().text()).toList()));
     return obstacle.filter(now -> !before.equals(Optional.of(now.isDeadEnd())));
   }
 
   /** The leader must be that of the start if the lesson chose it, or if a step names it. */
   Advice advice(ClusterView view, List<TaskWatch.CheckStatus> statuses, boolean chosenLeader) {
-    String check =
-        statuses.stream().filter(s -> !s.met()).map(s -> s.check().name()).findFirst().orElse("");
-    String line =
-        guidance.steps().stream()
-            .filter(step -> step.check().equals(check) && applies(step, view))
-            .map(step -> step.line().text())
-            .findFirst()
-            .orElse("");
+    String check = openCheck(statuses);
+    String line = line(check, view);
     boolean needsLeader =
         !line.isEmpty() && (chosenLeader || line.matches("(kill|isolate) leader"));
     if (needsLeader && isElecting(view)) {
@@ -100,6 +106,22 @@ final class TaskGuide {
         obstacle.or(() -> obstacles.otherLeader(view).filter(o -> needsLeader)),
         check,
         withoutDeadNodes(line, view));
+  }
+
+  private static String openCheck(List<TaskWatch.CheckStatus> statuses) {
+    return statuses.stream()
+        .filter(s -> !s.met())
+        .map(s -> s.check().name())
+        .findFirst()
+        .orElse("");
+  }
+
+  private String line(String check, ClusterView view) {
+    return guidance.steps().stream()
+        .filter(step -> step.check().equals(check) && applies(step, view))
+        .map(step -> step.line().text())
+        .findFirst()
+        .orElse("");
   }
 
   /** Whether the nodes will elect a leader soon, without help. */
@@ -118,7 +140,7 @@ final class TaskGuide {
 
   /** {@code kill} refuses a node that is dead already. */
   private static String withoutDeadNodes(String line, ClusterView view) {
-    if (!line.matches("kill( (node|zone)[0-9]+)+")) {
+    if (!line.matches("kill( (node|zone|site)[0-9]+)+")) {
       return line;
     }
     PlannedFaults plan = new PlannedFaults(List.of(line), view);

@@ -4,6 +4,7 @@ package sandstore.lessons.engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import sandstore.lab.Lab;
@@ -26,11 +27,13 @@ final class TaskHelp {
   private final ScreenPart.Task task;
   private final CheckEvaluator evaluator;
   private final List<String> written;
+  private final boolean isPuzzle;
   private final List<TaskWatch.CheckStatus> statuses;
   private final TaskGuide.Advice advice;
 
   TaskHelp(Lab lab, LessonPosition position, ScreenPart.Task task, CheckEvaluator evaluator) {
     this.lab = lab;
+    this.isPuzzle = position.lesson().isPuzzle();
     this.task = task;
     this.evaluator = evaluator;
     this.written = position.lesson().hintSteps(task.id());
@@ -64,11 +67,17 @@ final class TaskHelp {
   String label(TaskWatch.CheckStatus status) {
     String name = status.check().name();
     return LessonText.label(status)
-        + (name.equals(advice.check()) ? needs().map(text -> ": needs " + text).orElse("") : "");
+        + (name.equals(advice.check()) || (isPuzzle && !status.met())
+            ? needs(name).map(text -> ": needs " + text).orElse("")
+            : "");
   }
 
   Optional<String> needs() {
-    return Optional.ofNullable(task.guidance().needs().get(advice.check()))
+    return needs(advice.check());
+  }
+
+  private Optional<String> needs(String check) {
+    return Optional.ofNullable(task.guidance().needs().get(check))
         .map(
             text ->
                 Placeholders.fill(text, brace -> evaluator.value(brace.expression(), lab.view())));
@@ -135,6 +144,7 @@ final class TaskHelp {
         List<String> lines = task.guidance().lines(status.check().name());
         boolean present =
             !again && status.check().name().equals(advice.check()) && !advice.line().isEmpty();
+        lines = oneVariant(lines, present ? advice.line() : "");
         if (present) {
           lines =
               lines.size() == 1
@@ -150,5 +160,21 @@ final class TaskHelp {
     return IntStream.range(0, steps.size())
         .mapToObj(n -> (n + 1) + ". " + steps.get(n))
         .collect(Collectors.joining("\n"));
+  }
+
+  /**
+   * A step that has more or fewer commands than the last one is a variant of it. A solution names
+   * only one of them.
+   */
+  static List<String> oneVariant(List<String> lines, String present) {
+    String usual = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
+    Predicate<String> isVariant =
+        line ->
+            !line.equals(usual)
+                && (List.of(line.split("; ")).contains(usual)
+                    || List.of(usual.split("; ")).contains(line));
+    return !present.isEmpty() && isVariant.test(present)
+        ? List.of(present)
+        : lines.stream().filter(isVariant.negate()).toList();
   }
 }

@@ -88,6 +88,7 @@ public record Grading(List<Lesson> lessons) {
       throw new UngradableException(
           "is of another edition of " + id + "; name the learner's edition with --lessons");
     }
-    return EventReplay.evaluate(lesson.get(), pass);
+    return EventReplay.evaluate(
+        lesson.get().withSeed(lesson.get().seedOf(pass.edition()).orElseThrow()), pass);
   }
 }

@@ -51,10 +51,12 @@ final class BlockReader {
   final List<Lesson.Exhibit> exhibits = new ArrayList<>();
   private final String file;
   private final int format;
+  private final boolean isPuzzle;
   private final List<LintError> mistakes;
   private final Set<String> ids = new HashSet<>();
 
-  BlockReader(String file, int format, List<LintError> mistakes) {
+  BlockReader(String file, int format, boolean isPuzzle, List<LintError> mistakes) {
+    this.isPuzzle = isPuzzle;
     this.format = format;
     this.file = file;
     this.mistakes = mistakes;
@@ -221,7 +223,7 @@ final class BlockReader {
     if (unaided
         && (!"none".equals(keys.get("aid"))
             || !body.of(Kind.TYPE).isEmpty()
-            || body.of(Kind.STEP).isEmpty())) {
+            || (!isPuzzle && body.of(Kind.STEP).isEmpty()))) {
       wrong(line, "an unaided task has aid=none, and step in place of type");
     }
     return format < 3 ? Guidance.NONE : Guidance.of(unaided, body);
@@ -284,13 +286,7 @@ final class BlockReader {
         screens.stream()
             .flatMap(screen -> screen.parts(ScreenPart.Task.class))
             .collect(Collectors.toMap(ScreenPart.Task::id, t -> t, (a, b) -> a));
-    for (int i = 0; i < screens.size(); i++) {
-      if (screens.get(i).unaided() && (i == 0 || i + 1 < screens.size())) {
-        wrong(
-            screens.get(i).line(),
-            "a task with aid=none stands on the last screen, after the guided ones");
-      }
-    }
+
     Set<String> hinted = new HashSet<>();
     for (Lesson.Hints hint : hints) {
       known(hint.of(), tasks, hint.line());

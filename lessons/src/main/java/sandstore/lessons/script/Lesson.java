@@ -3,8 +3,11 @@ package sandstore.lessons.script;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import sandstore.lab.syntax.UsageException;
 
 /**
  * A lesson.
@@ -24,6 +27,7 @@ import java.util.stream.Stream;
  *     have the same edition, with or without solutions.
  * @param replaces earlier editions with the same screens, tasks and answers
  * @param source the text of the file
+ * @param puzzle present if it is a puzzle
  */
 public record Lesson(
     String file,
@@ -41,7 +45,8 @@ public record Lesson(
     List<Exhibit> exhibits,
     String edition,
     List<String> replaces,
-    String source) {
+    String source,
+    Optional<Puzzle> puzzle) {
   /**
    * One idea, on one screen.
    *
@@ -83,7 +88,51 @@ public record Lesson(
 
   /** Whether work on that edition counts for this lesson. */
   public boolean accepts(String otherEdition) {
-    return edition.equals(otherEdition) || replaces.contains(otherEdition);
+    return seedOf(otherEdition).isPresent();
+  }
+
+  /** The seed of work that was saved under this edition; empty if the edition is unknown. */
+  public OptionalInt seedOf(String saved) {
+    return IntStream.rangeClosed(0, isPuzzle() ? Puzzle.MAX_SEED : 0)
+        .filter(
+            seed ->
+                Stream.concat(Stream.of(edition), replaces.stream())
+                    .anyMatch(known -> Puzzle.edition(known, seed).equals(saved)))
+        .findFirst();
+  }
+
+  /** The edition under which work is saved. It includes a puzzle's seed. */
+  public String playedEdition() {
+    return Puzzle.edition(edition, seed());
+  }
+
+  public boolean isPuzzle() {
+    return puzzle.isPresent();
+  }
+
+  /** The command that plays it: {@code lesson} or {@code puzzle}. */
+  public String kind() {
+    return isPuzzle() ? "puzzle" : "lesson";
+  }
+
+  /** 0 unless it is a variant of a puzzle. */
+  public int seed() {
+    return puzzle.map(Puzzle::seed).orElse(0);
+  }
+
+  /**
+   * Returns a puzzle's variant, or this lesson.
+   *
+   * @throws UsageException if the shuffled words make the text wrong
+   */
+  public Lesson withSeed(int seed) {
+    try {
+      return isPuzzle() ? LessonReader.read(file, source, seed) : this;
+    } catch (LessonException e) {
+      throw new UsageException(
+          "with seed " + seed + ": " + e.mistakes().get(0),
+          "shuffle only words that can stand for each other");
+    }
   }
 
   /** The number of screens before that of the unaided task. */
@@ -93,7 +142,9 @@ public record Lesson(
 
   /** {@code 2/4} for screen 1, and {@code final} for that of the unaided task. */
   public String number(int screen) {
-    return screen < guidedScreens() ? (screen + 1) + "/" + guidedScreens() : "final";
+    return screen < guidedScreens()
+        ? (screen + 1) + "/" + guidedScreens()
+        : isPuzzle() ? "goal" : "final";
   }
 
   /** Whether braces in the prose hold values of the run. */
@@ -127,7 +178,8 @@ public record Lesson(
         exhibits,
         edition,
         replaces,
-        source);
+        source,
+        puzzle);
   }
 
   /** The name of a concept in code blocks: {@code split-vote}. */

@@ -1,5 +1,6 @@
 package sandstore.lessons.script;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,10 +40,15 @@ public final class LessonReader {
   private int proseLine;
   private boolean forAuthors;
 
-  private LessonReader(String file, String text) {
+  private final int seed;
+  private boolean isPuzzle;
+  private final List<TypedLine> puzzleSetup = new ArrayList<>();
+
+  private LessonReader(String file, String text, int seed) {
+    this.seed = seed;
     this.file = file;
     this.text = text;
-    this.lines = LessonMarkup.lines(text);
+    this.lines = new ArrayList<>(LessonMarkup.lines(text));
   }
 
   /**
@@ -52,6 +58,10 @@ public final class LessonReader {
    * @throws LessonException with all errors
    */
   public static Lesson read(String file, String text) throws LessonException {
+    return read(file, text, 0);
+  }
+
+  static Lesson read(String file, String text, int seed) throws LessonException {
     if (text.length() > MOST_CHARACTERS) {
       String message = "a lesson has at most " + MOST_CHARACTERS + " characters";
       throw new LessonException(List.of(new LintError(file, 1, 1, message)));
@@ -59,7 +69,7 @@ public final class LessonReader {
     if (text.isBlank()) {
       throw new LessonException(List.of(new LintError(file, 1, 1, "the file is empty")));
     }
-    LessonReader reader = new LessonReader(file, text);
+    LessonReader reader = new LessonReader(file, text, seed);
     reader.checkCharacters();
     LessonException.requireNone(reader.mistakes);
     Lesson lesson = reader.read();
@@ -93,17 +103,68 @@ public final class LessonReader {
           "this lesson has a newer format than this lab, which knows 1 to "
               + FrontMatter.FORMAT
               + "; use a newer lab");
-      return head(matter, new BlockReader(file, format, mistakes));
+      return head(matter, new BlockReader(file, format, false, mistakes));
     }
     if (!matter.has("format")) {
       matter.wrong("format", "format is missing; write format: " + FrontMatter.FORMAT);
     }
     offset = matter.length;
-    BlockReader blocks = new BlockReader(file, format, mistakes);
+    isPuzzle = matter.word("kind", "lesson", "lesson", "puzzle").equals("puzzle");
+    shuffle(matter);
+    BlockReader blocks = new BlockReader(file, format, isPuzzle, mistakes);
     if (matter.length > 0) {
       body(blocks);
     }
     return head(matter, blocks);
+  }
+
+  /**
+   * A key as an option of {@code up}; empty if it is absent. The pattern keeps other commands out
+   * of that line.
+   */
+  private static String option(FrontMatter matter, String key, String pattern, String example) {
+    String value = matter.text(key, "");
+    if (!value.isEmpty() && !value.matches(pattern)) {
+      matter.wrong(key, key + " has a value like " + example);
+    }
+    return value.matches(pattern) ? " --" + key + " " + value : "";
+  }
+
+  private void shuffle(FrontMatter matter) {
+    List<String> groups = matter.list("shuffle");
+    if ((isPuzzle || groups.isEmpty()) && Puzzle.canShuffle(groups)) {
+      lines.subList(offset, lines.size()).replaceAll(Puzzle.shuffle(groups, seed));
+    } else {
+      matter.wrong(
+          "shuffle",
+          "shuffle needs kind: puzzle, and groups of different words: [node1 node2, red blue]");
+    }
+  }
+
+  /** A puzzle's only task is unaided. In a lesson, such a task comes last. */
+  private void checkUnaided() {
+    if (isPuzzle) {
+      long inputs =
+          screens.stream()
+              .flatMap(s -> s.parts().stream())
+              .filter(p -> p instanceof ScreenPart.Task || p instanceof ScreenPart.Question)
+              .count();
+      if (screens.size() != 1 || inputs != 1 || !screens.get(0).unaided()) {
+        wrong(
+            offset + 1,
+            1,
+            "a puzzle has one screen with one task, try id=goal aid=none, and no question");
+      }
+      return;
+    }
+    for (int i = 0; i < screens.size(); i++) {
+      if (screens.get(i).unaided() && (i == 0 || i + 1 < screens.size())) {
+        wrong(
+            screens.get(i).line(),
+            1,
+            "a task with aid=none stands on the last screen, after the guided ones");
+      }
+    }
   }
 
   private Lesson head(FrontMatter matter, BlockReader blocks) {
@@ -124,7 +185,10 @@ public final class LessonReader {
             matter.text("placement", "").isEmpty()
                 ? ""
                 : matter.word("placement", "", "spread", "random", "copyset"),
-            matter.word("pace", "real", "fast", "real", "slow", "manual"));
+            matter.word("pace", "real", "fast", "real", "slow", "manual"),
+            option(matter, "sites", "[1-9][0-9]?(\\+[1-9][0-9]?){1,4}", "2+2+1")
+                + option(matter, "witness", "site[1-5]", "site3")
+                + option(matter, "rtt", "[0-9]{1,3}(,[0-9]{1,3})*ms", "30ms"));
     return new Lesson(
         file,
         format,
@@ -139,9 +203,10 @@ public final class LessonReader {
         List.copyOf(blocks.hints),
         List.copyOf(blocks.ways),
         List.copyOf(blocks.exhibits),
-        LearnersText.edition(String.join("\n", lines)),
+        LearnersText.edition(String.join("\n", LessonMarkup.lines(text))),
         matter.list("replaces"),
-        text);
+        text,
+        isPuzzle ? Optional.of(new Puzzle(List.copyOf(puzzleSetup), seed)) : Optional.empty());
   }
 
   private static Lesson.Screen withValues(Lesson.Screen screen, List<Lesson.Hints> hints) {
@@ -177,6 +242,7 @@ public final class LessonReader {
         || screens.stream().mapToInt(s -> s.parts().size()).sum() > MOST_PARTS) {
       wrong(1, 1, "a lesson has at most " + MOST_SCREENS + " screens, " + MOST_PARTS + " parts");
     }
+    checkUnaided();
     blocks.checkReferences(screens);
   }
 
@@ -228,6 +294,11 @@ public final class LessonReader {
     endProse();
     if (screenLine > 0) {
       screens.add(new Lesson.Screen(screenTitle, screenLine, List.copyOf(parts), Set.of()));
+    } else if (isPuzzle
+        && parts.stream()
+            .allMatch(p -> p instanceof ScreenPart.Prose || p instanceof ScreenPart.Typing)) {
+      Iterables.filter(parts, ScreenPart.Typing.class)
+          .forEach(typing -> puzzleSetup.addAll(typing.lines()));
     } else if (parts.stream().anyMatch(p -> !(p instanceof ScreenPart.Prose))) {
       wrong(parts.get(0).line(), 1, "a block stands before the first screen (## Title)");
     }

@@ -13,16 +13,23 @@ import sandstore.wire.settings.TopologyKind;
  * @param replicas copies of each chunk; 0 = default
  * @param placement of copies; empty = default
  * @param pace fast, real, slow or manual
+ * @param sites the options of {@code up} for sites; empty without sites
  */
 public record LessonSetup(
-    String topology, int nodes, int zones, int replicas, String placement, String pace) {
+    String topology,
+    int nodes,
+    int zones,
+    int replicas,
+    String placement,
+    String pace,
+    String sites) {
   static final String NONE = "none";
 
   /** The command that starts it; empty for a lesson without a cluster. */
   public Optional<String> up() {
     String size = option("nodes", nodes, 0) + option("zones", zones, 0);
     String copies = option("replicas", replicas, 0) + option("placement", placement, "");
-    String line = "up " + topology + size + copies + option("pace", pace, "real");
+    String line = "up " + topology + size + sites + copies + option("pace", pace, "real");
     return topology.equals(NONE) ? Optional.empty() : Optional.of(line);
   }
 

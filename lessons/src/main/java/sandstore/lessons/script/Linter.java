@@ -22,7 +22,17 @@ public final class Linter {
 
   /** Commands that control a lesson. A lesson cannot type them. */
   private static final Set<String> PLAYING =
-      Set.of("lesson", "next", "back", "hint", "task", "skip", "answer", "solution");
+      Set.of(
+          "lesson",
+          "puzzle",
+          "exercise",
+          "next",
+          "back",
+          "hint",
+          "task",
+          "skip",
+          "answer",
+          "solution");
 
   private static final int MOST_LINES_OF_PROSE = 40;
 
@@ -69,7 +79,7 @@ public final class Linter {
   }
 
   private void head(Set<String> others) {
-    if (lesson.sources().isEmpty()) {
+    if (lesson.sources().isEmpty() && !lesson.isPuzzle()) {
       wrong(1, "it names no sources: sources: [GFS 4.2, ..]");
     }
     if (lesson.concepts().isEmpty()) {
@@ -131,6 +141,7 @@ public final class Linter {
   }
 
   private void commands() {
+    lesson.puzzle().ifPresent(puzzle -> puzzle.setup().forEach(this::command));
     lesson.parts(ScreenPart.Typing.class).forEach(typing -> typing.lines().forEach(this::command));
     lesson.ways().forEach(way -> way.lines().forEach(this::command));
     for (NamedCondition offer : lesson.tasks().flatMap(t -> t.offers().stream()).toList()) {

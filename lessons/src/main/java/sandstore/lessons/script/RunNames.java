@@ -42,7 +42,11 @@ final class RunNames {
   private void screen(Lesson.Screen screen) {
     String fixing =
         Stream.concat(screen.parts().stream().flatMap(RunNames::fixing), screen.values().stream())
-            .collect(Collectors.joining("\n"));
+                .collect(Collectors.joining("\n"))
+            + lesson.puzzle().stream()
+                .flatMap(p -> p.setup().stream())
+                .map(line -> "\n" + line.text())
+                .collect(Collectors.joining());
     for (Passage passage : passages(screen)) {
       List<Placeholder> braces = Placeholders.in(passage.text());
       braces.forEach(brace -> brace(brace, passage));

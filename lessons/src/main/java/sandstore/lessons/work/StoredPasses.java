@@ -48,7 +48,7 @@ public record StoredPasses(Path folder) {
     } catch (IOException e) {
       return Optional.empty();
     }
-    List<String> head = ScreenPass.head(lesson.id(), lesson.edition(), screen + 1);
+    List<String> head = ScreenPass.head(lesson.id(), lesson.playedEdition(), screen + 1);
     return Optional.of(new PassRecorder(open, head, begin, firstAnswer));
   }
 

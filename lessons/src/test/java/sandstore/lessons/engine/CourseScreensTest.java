@@ -22,7 +22,7 @@ class CourseScreensTest {
   /** The prompt pages a long screen. Its last page must hold the whole question or task. */
   @Test
   void eachLineFitsAndEachQuestionAndTaskFitsOnePage() {
-    for (Lesson lesson : LessonCatalog.lessons()) {
+    for (Lesson lesson : LessonCatalog.graded()) {
       for (Lesson.Screen screen : LessonTexts.withoutRun(lesson).screens()) {
         for (ScreenPart part : screen.parts()) {
           List<String> lines = LessonText.plain(texts.part(part, true));
@@ -41,7 +41,7 @@ class CourseScreensTest {
 
   @Test
   void eachLessonEndsWithATaskWhoseLinesAreNotGiven() {
-    assertThat(LessonCatalog.lessons())
+    assertThat(LessonCatalog.graded())
         .allSatisfy(
             lesson -> {
               ScreenPart.Task last = Iterables.getLast(lesson.tasks().toList());

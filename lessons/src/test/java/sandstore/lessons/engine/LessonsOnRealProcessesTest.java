@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
@@ -41,6 +43,33 @@ class LessonsOnRealProcessesTest {
     return played(walks -> walks);
   }
 
+  /** These lessons depend most on timers. Each run of a puzzle has another seed. */
+  @TestFactory
+  @Tag("prove")
+  Stream<DynamicContainer> solutionsPassTenTimes() {
+    Set<String> timed =
+        Set.of(
+            "cap",
+            "read-your-writes",
+            "leases",
+            "fencing",
+            "partial-partitions",
+            "amnesia",
+            "forced-recovery",
+            "repair-storms");
+    LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
+    return LessonCatalog.graded().stream()
+        .filter(lesson -> lesson.isPuzzle() || timed.contains(lesson.id()))
+        .map(
+            lesson ->
+                DynamicContainer.dynamicContainer(
+                    lesson.id(),
+                    tests(
+                        IntStream.rangeClosed(1, 10)
+                            .mapToObj(seed -> trial.walks(lesson.withSeed(seed), false).get(0))
+                            .toList())));
+  }
+
   /** One short lesson. Its resets also start the S3 server again. */
   @Test
   void hintsHelpAfterWrongMoves() throws Exception {
@@ -72,11 +101,12 @@ class LessonsOnRealProcessesTest {
 
   private static Stream<DynamicContainer> played(UnaryOperator<List<LessonTrial.Walk>> chosen) {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
-    return LessonCatalog.lessons().stream()
+    return LessonCatalog.graded().stream()
+        .filter(lesson -> !LessonTrial.needsIdleProcessors(lesson))
         .map(
             lesson ->
                 DynamicContainer.dynamicContainer(
-                    lesson.id(), tests(chosen.apply(trial.walks(lesson, true)))));
+                    lesson.id(), tests(chosen.apply(trial.walks(lesson.withSeed(1), true)))));
   }
 
   private static Stream<DynamicTest> tests(List<LessonTrial.Walk> walks) {

@@ -4,6 +4,7 @@ package sandstore.lessons.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import sandstore.lessons.script.Lesson;
 import sandstore.lessons.script.LessonReader;
@@ -63,5 +64,12 @@ class TaskGuideTest {
     assertThat(task(3, "aid=none", READ.strip()).exits(2).said).isEmpty();
     assertThat(task(2, "", TWO_DEAD).exits(2).said).isEmpty();
     assertThatThrownBy(() -> task(2, "", READ.strip())).hasMessageContaining("need format: 3");
+  }
+
+  @Test
+  void aSolutionNamesOneVariantOfAStep() {
+    List<String> steps = List.of("heal", "corrupt node2 /a; scrub now", "scrub now");
+    assertThat(TaskHelp.oneVariant(steps, "")).containsExactly("heal", "scrub now");
+    assertThat(TaskHelp.oneVariant(steps, steps.get(1))).containsExactly(steps.get(1));
   }
 }

@@ -53,7 +53,7 @@ class LinterTest {
 
   @Test
   void lessonsThatComeWithTheLabHaveNoMistakes() throws IOException, LessonException {
-    for (Lesson lesson : LessonCatalog.lessons()) {
+    for (Lesson lesson : LessonCatalog.graded()) {
       assertThat(Linter.lint(lesson, lab::findError, LessonCatalog.ids()))
           .as(lesson.file())
           .isEmpty();

@@ -75,7 +75,7 @@ final class ChaosUsageErrorsTest {
       nemesis --seed 1 -- start kills: no cluster is up / start one: up raft --nodes 3
       invariants: no cluster is up / start one: up raft --nodes 3
       soak --topology basic: there is nothing to break in basic / raft or replicated
-      soak --nemesis dances: there is no nemesis dances / there are broken-disks, damages, delays, duplicates, full-disks, kills, losses, members, partitions, pauses, powerlosses, rot, slow-disks
+      soak --nemesis dances: there is no nemesis dances / there are broken-disks, damages, delays, duplicates, full-disks, kills, losses, members, partitions, pauses, powerlosses, rot, sites, slow-disks
       soak --seconds 1: things break for 5 s to an hour / --seconds 15
       soak --seeds 0: --seeds: '0' is not a number from 1 to 999999 / usage: soak [--scripted] [--folder=DIR] [--hours=H] [--nodes=N] [--rate=R] [--seconds=S] [--seed=S] [--seeds=N] [--slack=X] [--times=N] [--topology=T] [--nemesis=NAME[,NAME...]]... (more: help soak)
       soak --seeds 1 --hours 1: either --seeds or --hours / soak --hours 8

@@ -67,6 +67,7 @@ public final class Exchange {
   private boolean bodyEnded;
   private boolean broken;
   private boolean trusted;
+  private volatile TransferFaults faults = TransferFaults.NONE;
 
   Exchange(Connection connection, SilenceGuard guard) {
     this.connection = connection;
@@ -166,6 +167,14 @@ public final class Exchange {
     return status;
   }
 
+  public void setFaults(TransferFaults injected) {
+    faults = injected;
+  }
+
+  public TransferFaults faults() {
+    return faults;
+  }
+
   public boolean hasBegun() {
     return response != null;
   }
@@ -177,6 +186,7 @@ public final class Exchange {
    */
   public synchronized OutputStream begin(int status, long length) throws IOException {
     this.status = status;
+    faults.beforeAnswer(length);
     boolean head = method().equals("HEAD");
     if (head && length >= 0 && status != 304) {
       set("content-length", Long.toString(length));
@@ -260,6 +270,12 @@ public final class Exchange {
   private final class GuardedInput extends BulkInput {
     @Override
     public int read(byte[] to, int offset, int length) throws IOException {
+      int n = readGuarded(to, offset, faults.beforeBytes(length));
+      faults.moved(Math.max(0, n));
+      return n;
+    }
+
+    private int readGuarded(byte[] to, int offset, int length) throws IOException {
       SilenceGuard.Wait wait = guard.forRead(onSilence);
       try {
         int n = bodyEnded ? -1 : connection.body().read(to, offset, length);
@@ -281,10 +297,17 @@ public final class Exchange {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      for (int done = 0; done < length; done += SLICE_BYTES) {
+      for (int done = 0; done < length; ) {
+        int wanted = Math.min(SLICE_BYTES, length - done);
+        int allowed = faults.beforeBytes(wanted);
         try (var wait = guard.forWrite()) {
-          out.write(bytes, offset + done, Math.min(SLICE_BYTES, length - done));
+          out.write(bytes, offset + done, allowed);
+          if (allowed < wanted) {
+            out.flush();
+          }
         }
+        faults.moved(allowed);
+        done += allowed;
       }
     }
 

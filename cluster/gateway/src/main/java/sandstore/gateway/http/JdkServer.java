@@ -36,6 +36,8 @@ public final class JdkServer implements HttpListener.Server {
     System.setProperty("sun.net.httpserver.nodelay", "true");
     // Up to this size, a header that is too large gets an answer instead of a closed connection.
     System.setProperty("sun.net.httpserver.maxReqHeaderSize", Integer.toString(2 << 20));
+    // The default of 200 is too few for 2 KiB of short metadata entries.
+    System.setProperty("sun.net.httpserver.maxReqHeaders", "2000");
     // In seconds; longer than clients keep an idle connection.
     System.setProperty("sun.net.httpserver.idleInterval", "120");
     HttpServer server = tls.isPresent() ? HttpsServer.create() : HttpServer.create();

@@ -45,7 +45,7 @@ final class Buckets {
     String after = target.parameter("continuation-token");
     ListResponse page;
     do {
-      page = request.store.list("/", after, 0, S3Request.CALL);
+      page = request.store.list("/", after, 0, request.call);
       for (FileInfo entry : page.getEntriesList()) {
         String name = entry.getPath().substring(1);
         if (entry.getFolder()
@@ -103,7 +103,7 @@ final class Buckets {
         !RESERVED.matcher(request.target.bucket()).matches(),
         "S3 reserves names that begin or end like this one.");
     try {
-      request.store.makeFolder(request.target.folder(), true, S3Request.CALL);
+      request.store.makeFolder(request.target.folder(), true, request.call);
     } catch (DefiniteFailure e) {
       S3Error.BUCKET_ALREADY_EXISTS.unless(
           e.code() != Failure.Code.NOT_A_FOLDER, "A file of the store has this name.");
@@ -120,7 +120,7 @@ final class Buckets {
     // Only these go: after an unknown outcome, a new bucket may have this name.
     List<FileInfo> uploads =
         UploadFolders.children(
-            request.store, UploadFolders.of(request.target.bucket()), S3Request.CALL);
+            request.store, UploadFolders.of(request.target.bucket()), request.call);
     ObjectChange change = ObjectChange.removeBucket(request.target.folder());
     return request.commit(
         r -> {

@@ -1,11 +1,13 @@
 package sandstore.gateway.s3;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.S3Error;
 import sandstore.gateway.protocol.S3Exception;
+import sandstore.gateway.protocol.XmlElement;
 import sandstore.gateway.protocol.XmlWriter;
 
 /** Answers requests for features that the store does not have. */
@@ -76,7 +78,8 @@ final class MissingFeatures {
         List.of("", ObjectVersions.NULL).contains(request.target.parameter("versionId"))
             || (!request.target.key().isEmpty()
                 && (!List.of("PUT", "POST").contains(request.exchange.method())
-                    || request.target.query().containsKey("tagging"))),
+                    || request.target.query().containsKey("tagging")
+                    || request.target.query().containsKey("acl"))),
         "This request takes no version id.");
   }
 
@@ -116,5 +119,26 @@ final class MissingFeatures {
         "Grantee",
         " xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:type=\"CanonicalUser\"");
     return S3Response.of(xml.account().end().add("Permission", "FULL_CONTROL"));
+  }
+
+  /**
+   * Accepts the ACL that each bucket and object already has. {@link #refuseOptions} has checked the
+   * headers.
+   */
+  static S3Response putAcl(S3Request request) throws IOException, InterruptedException {
+    if (request.exchange.length() != 0 || request.header("x-amz-acl").isEmpty()) {
+      List<XmlElement> grants =
+          request.document("AccessControlPolicy").all("AccessControlList").stream()
+              .flatMap(list -> list.all("Grant").stream())
+              .toList();
+      if (grants.size() != 1
+          || !grants.get(0).textOf("Permission").equals("FULL_CONTROL")
+          || grants.get(0).all("Grantee").stream()
+              .noneMatch(to -> to.textOf("ID").equals("sandstore"))) {
+        throw missing("an ACL other than private");
+      }
+    }
+    var unused = acl(request); // fails if the target is missing
+    return S3Response.OK;
   }
 }

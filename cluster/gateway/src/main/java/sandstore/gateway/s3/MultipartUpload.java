@@ -43,7 +43,7 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
     attributes.putAll(checksum);
     attributes.put(KEY, target.key());
     request.objects.beforePut(target.object(), 0);
-    request.store.makeFolder(UploadFolders.of(target.bucket()), true, S3Request.CALL);
+    request.store.makeFolder(UploadFolders.of(target.bucket()), true, request.call);
     String id = UploadFolders.newId();
     ObjectName name = new ObjectName(UploadFolders.of(target.bucket()), id + "/" + DESCRIPTION);
     CommitFile empty = request.objects.upload(name, InputStream.nullInputStream(), 0);

@@ -34,7 +34,7 @@ final class ResponseSender {
   }
 
   private synchronized void tick() {
-    if (ended) {
+    if (ended || exchange.faults().mayDisturbAnswer()) {
       return;
     }
     try {

@@ -1,6 +1,7 @@
 package sandstore.gateway.s3;
 
 import sandstore.client.StoreClient;
+import sandstore.gateway.http.Exchange;
 import sandstore.proto.RequestServed;
 
 /** Connects the S3 server to a cluster. Thread-safe. */
@@ -17,6 +18,11 @@ public interface S3Backend {
 
   /** Makes the cluster accept policies and older versions. */
   void allowVersions() throws InterruptedException;
+
+  /** Called when a request arrives. */
+  default RequestFaults begin(String id, Exchange exchange) {
+    return new RequestFaults() {};
+  }
 
   /** Called once for each request. */
   void served(RequestServed request, long nanos);

@@ -2,6 +2,7 @@ package sandstore.gateway.s3;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -26,6 +27,11 @@ import sandstore.wire.transport.ShortText;
 /** Answers the requests of S3 clients, and reports each one. Thread-safe. */
 public final class S3Handler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(S3Handler.class);
+
+  /**
+   * How long the store may make no progress, by default. Clients wait 30 s or more for an answer.
+   */
+  public static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** Further requests wait, so that the buffers of transfers are limited. */
   private static final int MAX_RUNNING = 64;
@@ -54,6 +60,11 @@ public final class S3Handler implements AutoCloseable {
         timer.scheduleWithFixedDelay(this::removeOldUploads, 0, SWEEP_MINUTES, TimeUnit.MINUTES);
   }
 
+  /** The names of all operations, sorted. */
+  public static List<String> operations() {
+    return new S3Routes(new RetryCache()).names();
+  }
+
   /** Whether a request carries a signature of S3, right or wrong. */
   public static boolean isSigned(Exchange exchange) {
     return exchange.header("authorization").startsWith("AWS")
@@ -73,7 +84,13 @@ public final class S3Handler implements AutoCloseable {
   public void handle(Exchange exchange, String subdomain) throws IOException {
     long began = System.nanoTime();
     String id = RequestIds.next();
-    var event = RequestServed.newBuilder().setId(id).setOperation("Request");
+    var event =
+        RequestServed.newBuilder()
+            .setId(id)
+            .setOperation("Request")
+            .setWrites(!exchange.onlyReads());
+    RequestFaults faults = backend.begin(id, exchange);
+    exchange.setFaults(faults);
     exchange.set("x-amz-request-id", id);
     exchange.onSilence(
         400,
@@ -82,15 +99,21 @@ public final class S3Handler implements AutoCloseable {
     ResponseSender sender = new ResponseSender(exchange, timer);
     S3Response response;
     try {
-      response = answer(exchange, subdomain, sender, event);
+      response = answer(exchange, subdomain, sender, faults, event);
     } catch (IOException | InterruptedException | RuntimeException e) {
       S3Exception error = translate(e, event);
       event.setError(error.code()).setUnknown(!error.isDefinite());
+      event.setReason(ShortText.within(MAX_KEY_IN_EVENT, error.sentence(), ShortText::utf8));
       response = S3Response.of(error, id);
     } finally {
       sender.stop();
     }
-    backend.served(event.setStatus(response.status()).build(), System.nanoTime() - began);
+    try {
+      faults.beforeAnswer(response.xml().length());
+    } finally {
+      faults.describe(event.setStatus(response.status()));
+      backend.served(event.build(), System.nanoTime() - began);
+    }
     sender.send(response);
   }
 
@@ -117,7 +140,11 @@ public final class S3Handler implements AutoCloseable {
   }
 
   private S3Response answer(
-      Exchange exchange, String subdomain, ResponseSender sender, RequestServed.Builder event)
+      Exchange exchange,
+      String subdomain,
+      ResponseSender sender,
+      RequestFaults faults,
+      RequestServed.Builder event)
       throws IOException, InterruptedException {
     S3Target target = S3Target.parse(subdomain, exchange.rawPath(), exchange.rawQuery());
     event.setKey(
@@ -129,9 +156,12 @@ public final class S3Handler implements AutoCloseable {
     event.setOperation(route.name());
     SignedRequest signed = new SignedRequest(exchange, target.query(), keys, Instant.now());
     exchange.trustSender();
+    faults.beforeRequest(
+        route.name(), target.bucket() + (target.key().isEmpty() ? "" : "/" + target.key()));
     S3Error.ACCESS_DENIED.unless(
         exchange.onlyReads() || !signed.key().readOnly(), "This key may only read.");
-    S3Request request = new S3Request(exchange, target, signed, backend.client(), sender, copies);
+    S3Request request =
+        new S3Request(exchange, target, signed, backend.client(), sender, copies, faults.timeout());
     MissingFeatures.refuseOptions(request);
     if (!exchange.onlyReads()) {
       backend.beforeWrite(target.bucket());
@@ -147,6 +177,7 @@ public final class S3Handler implements AutoCloseable {
       String invocation = exchange.header("amz-sdk-invocation-id");
       // The list of parts identifies a completion, also without an invocation id.
       if (invocation.isEmpty()
+          || !faults.usesRetryCache()
           || exchange.onlyReads()
           || route.name().equals("CompleteMultipartUpload")) {
         return route.action().run(request);

@@ -23,10 +23,6 @@ import sandstore.proto.ListObjectsRequest;
 
 /** An authenticated request, and what its operation needs. */
 final class S3Request {
-  /** How long the store may make no progress. Clients wait 30 s or more for an answer. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-  static final Call CALL = new Call(Optional.empty(), TIMEOUT, false);
 
   /** An operation, or its last step. */
   interface Action {
@@ -38,6 +34,7 @@ final class S3Request {
   final SignedRequest signed;
   final StoreClient store;
   final ObjectClient objects;
+  final Call call;
   final ResponseSender sender;
   private final CopyLimit copies;
 
@@ -59,12 +56,14 @@ final class S3Request {
       SignedRequest signed,
       StoreClient store,
       ResponseSender sender,
-      CopyLimit copies) {
+      CopyLimit copies,
+      Duration timeout) {
     this.exchange = exchange;
     this.target = target;
     this.signed = signed;
     this.store = store;
-    this.objects = store.objects(TIMEOUT);
+    this.objects = store.objects(timeout);
+    this.call = new Call(Optional.empty(), timeout, false);
     this.sender = sender;
     this.copies = copies;
     target

@@ -1,6 +1,7 @@
 package sandstore.gateway.s3;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,6 +42,7 @@ final class S3Routes {
         "GetBucketAccelerateConfiguration",
         r -> Buckets.empty(r, "AccelerateConfiguration"));
     add("GET bucket?acl", "GetBucketAcl", MissingFeatures::acl);
+    add("PUT bucket?acl", "PutBucketAcl", MissingFeatures::putAcl);
     add("GET bucket", "ListObjects", KeyListings::objects);
     add("GET bucket?versions", "ListObjectVersions", VersionListings::list);
     add("GET bucket?uploads", "ListMultipartUploads", UploadListings::uploads);
@@ -52,6 +54,7 @@ final class S3Routes {
     add("DELETE key", "DeleteObject", WriteConditions::delete);
     add("GET key?attributes", "GetObjectAttributes", ObjectReads::attributes);
     add("GET key?acl", "GetObjectAcl", MissingFeatures::acl);
+    add("PUT key?acl", "PutObjectAcl", MissingFeatures::putAcl);
     add("GET key?tagging", "GetObjectTagging", ObjectTags::get);
     add("PUT key?tagging", "PutObjectTagging", ObjectTags::put);
     add("DELETE key?tagging", "DeleteObjectTagging", ObjectTags::delete);
@@ -69,6 +72,10 @@ final class S3Routes {
             retries.alone(
                 r.target.parameter("uploadId"), r, same -> MultipartUpload.of(same).abort()));
     add("POST key?uploadId", "CompleteMultipartUpload", r -> UploadCompletion.run(r, retries));
+  }
+
+  List<String> names() {
+    return routes.values().stream().map(Route::name).sorted().toList();
   }
 
   private void add(String request, String name, S3Request.Action action) {

@@ -180,6 +180,9 @@ final class UploadCompletion {
     MessageDigest digest = algorithm.begin();
     InputStream joined = new JoinedParts(upload);
     if (composite) {
+      S3Error.INVALID_PART_ORDER.unless(
+          listed.lastKey() == listed.size(),
+          "With a composite checksum, the parts have the numbers 1, 2, 3 without a gap.");
       byte[] checksums = checksumsOfParts(algorithm);
       digest.update(checksums);
       PartChecksums.keep(checksums, attributes);

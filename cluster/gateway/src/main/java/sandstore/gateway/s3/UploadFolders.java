@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,8 @@ import sandstore.wire.object.ObjectKeys;
 public final class UploadFolders {
   private static final Logger LOG = LoggerFactory.getLogger(UploadFolders.class);
   private static final Duration LIFETIME = Duration.ofDays(1);
+
+  private static final Call CLEAN_UP = new Call(Optional.empty(), S3Handler.TIMEOUT, false);
 
   private UploadFolders() {}
 
@@ -60,7 +63,7 @@ public final class UploadFolders {
    * the clocks of nodes can be skewed.
    */
   public static void removeOld(StoreClient store, Instant now) throws InterruptedException {
-    for (FileInfo upload : all(store, S3Request.CALL)) {
+    for (FileInfo upload : all(store, CLEAN_UP)) {
       if (HexFormat.fromHexDigitsToLong(id(upload), 0, 16) < now.minus(LIFETIME).toEpochMilli()) {
         tidy(store, upload.getPath());
       }
@@ -96,7 +99,7 @@ public final class UploadFolders {
    */
   static void tidy(StoreClient store, String folder) throws InterruptedException {
     try {
-      store.remove(folder, true, S3Request.CALL);
+      store.remove(folder, true, CLEAN_UP);
     } catch (StoreException e) {
       LOG.debug("{} was not removed: {}", folder, e.getMessage());
     }

@@ -97,7 +97,7 @@ final class UploadListings {
     TreeSet<Row> rows = new TreeSet<>(ORDER);
     for (FileInfo folder :
         UploadFolders.children(
-            request.store, UploadFolders.of(request.target.bucket()), S3Request.CALL)) {
+            request.store, UploadFolders.of(request.target.bucket()), request.call)) {
       Map<String, String> attributes =
           MultipartUpload.describe(request, folder.getPath())
               .map(ObjectMetadata::of)

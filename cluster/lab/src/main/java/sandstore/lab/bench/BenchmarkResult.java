@@ -125,12 +125,12 @@ public record BenchmarkResult(
   public List<String> describe() {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "            count     ops/s       MB/s      p50 ms       p90       p99     p99.9       max");
+        "            count     ops/s      MiB/s      p50 ms       p90       p99     p99.9       max");
     latencies.forEach(
         (kind, latency) ->
             lines.add(
                 "%-7s %9s ".formatted(kind.word(), latency.count())
-                    + rates("%9.1f %10.1f   ", latency, 1e6)
+                    + rates("%9.1f %10.1f   ", latency, 1 << 20)
                     + latency.columns("%9.2f %9.2f %9.2f %9.2f %9.2f")));
     lines.add("promised: " + guarantee);
     lines.add(costs());

@@ -18,7 +18,7 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) 
      * Reports that {@code seconds} of {@code of} seconds have passed.
      *
      * @param task e.g. {@code bench puts, warming up}
-     * @param rates e.g. {@code 12.1 ops/s, 96.8 MB/s, p99 120 ms}
+     * @param rates e.g. {@code 12.1 ops/s, 96.8 MiB/s, p99 120 ms}
      */
     void progress(String task, long seconds, long of, String rates);
 
@@ -100,7 +100,7 @@ public record Measurement(Cluster cluster, BenchmarkLoad load, Watcher watcher) 
     long bytes = latencies.values().stream().mapToLong(LatencyHistogram::bytes).sum();
     String rates = String.format(Locale.ROOT, "%.1f ops/s", count / seconds);
     if (bytes > 0) {
-      rates += String.format(Locale.ROOT, ", %.1f MB/s", bytes / seconds / 1e6);
+      rates += String.format(Locale.ROOT, ", %.1f MiB/s", bytes / seconds / (1 << 20));
     }
     for (var entry : latencies.entrySet()) {
       double p99 = entry.getValue().millis(99);

@@ -29,16 +29,20 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.process.Watchdog;
+import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
 import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SafetySetting;
 import sandstore.proto.Event;
 import sandstore.proto.HoldRule;
 import sandstore.proto.InvariantJudged;
+import sandstore.proto.LoadMeasured;
 import sandstore.proto.NoteAdded;
 import sandstore.proto.Orders;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
@@ -71,13 +75,15 @@ public final class Cluster implements AutoCloseable {
    *
    * @param fresh whether the home has no data yet
    * @param nodeCommand the program and arguments that start a node
+   * @param onlySurvivors start the nodes that can start, and wait for no leader
    */
   public record Config(
       LabHome home,
       StoredCluster stored,
       boolean fresh,
       NodeEndpoints endpoints,
-      List<String> nodeCommand) {}
+      List<String> nodeCommand,
+      boolean onlySurvivors) {}
 
   private final ClusterStateFile stateFile;
   private final ScheduledExecutorService timer;
@@ -94,6 +100,7 @@ public final class Cluster implements AutoCloseable {
   private final DiskCommands disks;
   private final MembershipChanges membershipChanges;
   private final HiddenFaults hiddenFaults;
+  private final RecoveryState recovery;
   private final HistoryRecorder recorder = new HistoryRecorder();
   private final ClusterResources resources = new ClusterResources();
   private final AddressPublisher addresses;
@@ -123,7 +130,9 @@ public final class Cluster implements AutoCloseable {
             clientEvents,
             this::nodes,
             stateFile.spec().manual());
-    faults = new FaultPublisher(stateFile.format(), feed, labEvents, this::applyFaults, timer);
+    faults =
+        new FaultPublisher(
+            stateFile.format(), stateFile::sites, feed, labEvents, this::applyFaults, timer);
     s3Factory = () -> new S3Access(token, endpoints.tls(), feed, stateFile, faults, recorder);
     watchdog = Watchdog.start();
     NodeSpawner spawner = new NodeSpawner(home, config.nodeCommand(), watchdog, reaper);
@@ -136,6 +145,7 @@ public final class Cluster implements AutoCloseable {
         new MembershipChanges(
             control, home, stateFile, faults, feed, new NodeCalls(channels), labEvents);
     hiddenFaults = new HiddenFaults(faults, processes, disks, feed, labEvents);
+    recovery = new RecoveryState(home, stateFile, faults, labEvents);
   }
 
   private ClusterView fold(ClusterView view, Event event) {
@@ -152,11 +162,31 @@ public final class Cluster implements AutoCloseable {
       throws IOException, InterruptedException {
     Cluster cluster = new Cluster(config, listeners, unknownOutcomes);
     try {
-      cluster.startNodes(progress);
+      cluster.recovery.publish();
+      if (config.onlySurvivors()) {
+        cluster.startSurvivors(progress);
+      } else {
+        cluster.startNodes(progress);
+      }
       return cluster;
     } catch (Throwable e) {
       cluster.close();
       throw e;
+    }
+  }
+
+  private void startSurvivors(StartupListener progress) throws InterruptedException {
+    List<NodeId> survivors = recovery.withData(nodes());
+    if (survivors.isEmpty()) {
+      throw new UsageException("no node in this home has a Raft log", "up starts a cluster");
+    }
+    for (NodeId node : survivors) {
+      progress.onProgress(survivors.indexOf(node), survivors.size(), "waiting for " + node);
+      try {
+        control.launch(node);
+      } catch (UsageException | DefiniteFailure e) {
+        LOG.info("{} is no survivor; the view shows the cause", node, e);
+      }
     }
   }
 
@@ -205,6 +235,12 @@ public final class Cluster implements AutoCloseable {
     return stateFile.spec();
   }
 
+  /** Stores other settings of the sites in the home, and applies them. */
+  public void setSites(SiteLayout layout) throws InterruptedException {
+    stateFile.setSites(layout);
+    faults.publishSites();
+  }
+
   /** Decides which operations the home allows. */
   public HomeFormat format() {
     return new HomeFormat(stateFile, faults);
@@ -220,6 +256,11 @@ public final class Cluster implements AutoCloseable {
     return stateFile.nodeList().nodes();
   }
 
+  /** Whether the node must rejoin as a new generation. */
+  public boolean isWiped(NodeId node) {
+    return stateFile.nodeList().member(node).wiped();
+  }
+
   public String zoneOf(NodeId node) {
     return stateFile.nodeList().zoneOf(node);
   }
@@ -227,6 +268,11 @@ public final class Cluster implements AutoCloseable {
   /** Adds and removes nodes, and transfers leadership. */
   public MembershipChanges membershipChanges() {
     return membershipChanges;
+  }
+
+  /** What the home holds for a forced recovery. */
+  public RecoveryState recovery() {
+    return recovery;
   }
 
   /** Injects faults that the view does not show. */
@@ -259,7 +305,13 @@ public final class Cluster implements AutoCloseable {
    * a new generation, which needs a majority.
    */
   public void start(NodeId node) throws InterruptedException {
-    if (stateFile.nodeList().member(node).wiped()) {
+    NodeList.Member member = stateFile.nodeList().member(node);
+    if (member.wiped()
+        && !member.evicted()
+        && SafetySetting.off(view()).contains(SafetySetting.IDENTITY)) {
+      stateFile.change(list -> list.changed(node, NodeList.Member::withAmnesia));
+      control.launch(node);
+    } else if (member.wiped()) {
       membershipChanges.rejoin(node);
     } else {
       control.launch(node);
@@ -329,6 +381,11 @@ public final class Cluster implements AutoCloseable {
     labEvents.report(Event.newBuilder().setInvariantJudged(judged));
   }
 
+  /** Reports one second of a load as an event. */
+  public void reportLoad(LoadMeasured second) {
+    labEvents.report(Event.newBuilder().setLoadMeasured(second));
+  }
+
   /** Adds a note of the user to the events. */
   public void reportNote(NoteAdded note) {
     labEvents.report(Event.newBuilder().setNoteAdded(note));
@@ -348,7 +405,8 @@ public final class Cluster implements AutoCloseable {
   }
 
   /**
-   * Prepares {@link #client} for its first write, unless there is a fault or a node is down.
+   * Prepares {@link #client} for its first write, unless there is a fault or a node is down. Across
+   * sites, its many calls would take too long.
    *
    * @param wanted false ends the dry run early
    */
@@ -356,7 +414,7 @@ public final class Cluster implements AutoCloseable {
     Orders config = faults.config();
     try {
       int rules = config.getRulesCount() + config.getHoldsCount() + config.getNodeRulesCount();
-      if (rules == 0 && view().running().size() == nodes().size()) {
+      if (rules == 0 && spec().sites().isEmpty() && view().running().size() == nodes().size()) {
         clients.own().prepare(new Call(Optional.empty(), QUIET_TIMEOUT, false), wanted);
       }
     } catch (StoreException e) {

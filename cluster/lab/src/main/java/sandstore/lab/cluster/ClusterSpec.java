@@ -27,7 +27,8 @@ public record ClusterSpec(
     int replicas,
     String placement,
     int chunkSize,
-    String pace) {
+    String pace,
+    SiteLayout sites) {
   public static final int DEFAULT_CHUNK_SIZE = 8 << 20;
 
   public static final List<String> PACES = List.of("fast", "real", "slow", "manual");
@@ -63,6 +64,32 @@ public record ClusterSpec(
       throw new UsageException(
           "only raft has a pace manual", topology + " goes at the paces fast, real and slow");
     }
+    long most = electionTimeout(pace).toMillis() / 4;
+    if (sites.settings().getRttMillisList().stream().anyMatch(rtt -> rtt > most)) {
+      throw new UsageException(
+          "at pace "
+              + pace
+              + " a round trip has at most "
+              + most
+              + " ms, a quarter of the election timeout",
+          "use --rtt " + most + "ms; the pace slow allows 750 ms");
+    }
+  }
+
+  /** A cluster without sites. */
+  public ClusterSpec(
+      TopologyKind topology,
+      int nodes,
+      int zones,
+      int replicas,
+      String placement,
+      int chunkSize,
+      String pace) {
+    this(topology, nodes, zones, replicas, placement, chunkSize, pace, SiteLayout.NONE);
+  }
+
+  ClusterSpec with(SiteLayout other) {
+    return new ClusterSpec(topology, nodes, zones, replicas, placement, chunkSize, pace, other);
   }
 
   /** A cluster with default values. {@code nodes} is 0 for the default number. */
@@ -82,7 +109,14 @@ public record ClusterSpec(
   /** Changes the number of nodes and zones, and limits the replicas to the nodes. */
   ClusterSpec resized(int newNodes, int newZones) {
     return new ClusterSpec(
-        topology, newNodes, newZones, Math.min(replicas, newNodes), placement, chunkSize, pace);
+        topology,
+        newNodes,
+        newZones,
+        Math.min(replicas, newNodes),
+        placement,
+        chunkSize,
+        pace,
+        sites);
   }
 
   /** The largest number of Raft voters. More would slow every commit and add little safety. */
@@ -125,7 +159,9 @@ public record ClusterSpec(
 
   /** {@code zone1}, {@code zone2}, .., assigned round-robin. */
   public String zoneOf(NodeId node) {
-    return "zone" + ((node.number() - 1) % zones + 1);
+    return !sites.isEmpty()
+        ? sites.firstSites().get(node.number() - 1)
+        : "zone" + ((node.number() - 1) % zones + 1);
   }
 
   /** The initial Raft voters. The other nodes are learners. */
@@ -156,6 +192,10 @@ public record ClusterSpec(
    * from it.
    */
   public Duration electionTimeout() {
+    return electionTimeout(pace);
+  }
+
+  private static Duration electionTimeout(String pace) {
     return Duration.ofMillis(
         switch (pace) {
           case "fast" -> 500;
@@ -175,7 +215,8 @@ public record ClusterSpec(
         && nodes == stored.nodes
         && zones == stored.zones
         && replicas == stored.replicas
-        && placement.equals(stored.placement);
+        && placement.equals(stored.placement)
+        && sites.options().equals(stored.sites.options());
   }
 
   /** The command that restarts this cluster. {@code up} takes all other values from the home. */

@@ -83,7 +83,8 @@ final class ClusterStartup {
   void run(FirstElection election) throws IOException, InterruptedException {
     if (spec.isRaft() && intactVoters < quorum) {
       throw new UsageException(
-          "so many nodes were wiped that no majority has its data", "reset removes the rest");
+          "so many nodes were wiped that no majority has its data",
+          "up --survivors, then recover, saves what is left; reset removes it");
     }
     processes.reservePorts();
     spawn(spec.isRaft() ? Math.min(nodes.size(), Math.max(quorum, PARALLEL_STARTS)) : nodes.size());
@@ -232,7 +233,11 @@ final class ClusterStartup {
     if (cause.startsWith(refused)) {
       return new UsageException(
           node + " refuses to start: " + cause.substring(refused.length()),
-          FileErrors.mentionsNoSpace(cause) ? FileErrors.NO_SPACE_HINT : "");
+          FileErrors.mentionsNoSpace(cause)
+              ? FileErrors.NO_SPACE_HINT
+              : cause.contains("has lost its folder")
+                  ? "up --survivors starts the others; then wipe " + node + " and start it"
+                  : "");
     }
     return new DefiniteFailure(Failure.Code.UNREACHABLE, node + " did not start: " + cause);
   }

@@ -1,10 +1,12 @@
 package sandstore.lab.cluster;
 
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import sandstore.proto.Failure;
+import sandstore.proto.Sites;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.error.FileErrors;
 
@@ -34,6 +36,18 @@ final class ClusterStateFile {
   /** Writes the file before it returns. */
   synchronized void change(UnaryOperator<NodeList> change) {
     write(stored.with(change.apply(stored.nodeList())));
+  }
+
+  /** Where the present members and the clients are. */
+  Sites sites() {
+    StoredCluster now = stored;
+    return now.spec()
+        .sites()
+        .published(Maps.transformValues(now.nodeList().members(), NodeList.Member::zone));
+  }
+
+  synchronized void setSites(SiteLayout layout) {
+    write(stored.withSpec(stored.spec().with(layout)));
   }
 
   int format() {

@@ -13,6 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
@@ -31,6 +32,7 @@ import sandstore.proto.ObeyResponse;
 import sandstore.proto.Orders;
 import sandstore.proto.OrdersObeyed;
 import sandstore.proto.RepairSettings;
+import sandstore.proto.Sites;
 import sandstore.wire.Link;
 import sandstore.wire.NodeId;
 
@@ -61,15 +63,19 @@ public final class FaultPublisher {
   private final Map<NodeId, Sender> senders = new TreeMap<>();
   private RepairSettings repair = RepairSettings.getDefaultInstance();
   private int format;
+  private final Supplier<Sites> sites;
+  private long chosenTerm;
   private Orders config = Orders.getDefaultInstance();
 
   FaultPublisher(
       int format,
+      Supplier<Sites> sites,
       EventFeed feed,
       LocalEvents labEvents,
       Consumer<Orders> applyLocally,
       ScheduledExecutorService timer) {
     this.format = format;
+    this.sites = sites;
     this.feed = feed;
     this.labEvents = labEvents;
     this.applyLocally = applyLocally;
@@ -156,6 +162,20 @@ public final class FaultPublisher {
   /** Lets the nodes accept the operations of this format of the home. */
   void setFormat(int newFormat) throws InterruptedException {
     awaitApplied(publish(() -> format = Math.max(format, newFormat)));
+  }
+
+  /** Sends the sites again, after a change of their settings or members. */
+  void publishSites() throws InterruptedException {
+    if (!sites.get().equals(config().getSites())) {
+      awaitApplied(publish(() -> {}));
+    }
+  }
+
+  /** Keeps the leader of this term where it is, also outside the home site. 0 ends that. */
+  public void keepLeader(long term) throws InterruptedException {
+    if (sites.get().getNamesCount() > 0) {
+      awaitApplied(publish(() -> chosenTerm = term));
+    }
   }
 
   /** How soon and how fast the leader re-replicates chunks. */
@@ -266,6 +286,10 @@ public final class FaultPublisher {
     Map<Link, LinkRule> ofLinks = new LinkedHashMap<>(rules);
     Map<NodeId, NodeRule> ofNodes = new TreeMap<>(nodeRules);
     mergeHidden(ofLinks, ofNodes);
+    Sites now = sites.get();
+    if (!now.equals(config.getSites())) {
+      labEvents.report(Event.newBuilder().setSitesSet(now));
+    }
     config =
         Orders.newBuilder()
             .setVersion(config.getVersion() + 1)
@@ -275,6 +299,8 @@ public final class FaultPublisher {
             .addAllAddresses(addresses.values())
             .setRepair(repair)
             .setFormat(format)
+            .setSites(now)
+            .setChosenTerm(chosenTerm)
             .build();
     applyLocally.accept(config);
     var applied = OrdersObeyed.newBuilder().setVersion(config.getVersion());

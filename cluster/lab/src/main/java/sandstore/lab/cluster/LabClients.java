@@ -31,11 +31,12 @@ final class LabClients implements AutoCloseable {
 
   private final Token token;
   private final Tls tls;
-  private final ClientEvents events;
+  final ClientEvents events;
   private final Supplier<List<NodeId>> nodes;
-  private final LinkGate gate = new LinkGate();
+  final LinkGate gate = new LinkGate();
   private final Channels channels;
   private final StoreClient own;
+  volatile List<NodeRule> nodeRules = List.of();
   private final Set<UnrecordedClient> unrecorded = ConcurrentHashMap.newKeySet();
 
   LabClients(
@@ -58,17 +59,19 @@ final class LabClients implements AutoCloseable {
   }
 
   void apply(Orders config) {
+    nodeRules = config.getNodeRulesList();
     AddressBook addresses = AddressBook.of(config.getAddressesList());
     channels.follow(addresses);
     unrecorded.forEach(other -> other.follow(addresses));
-    own.verify(verifies(config));
-    unrecorded.forEach(other -> other.client().verify(verifies(config)));
-    gate.obey(LinkRules.of(config.getRulesList()));
+    setSwitches(own, config);
+    unrecorded.forEach(other -> setSwitches(other.client(), config));
+    gate.obey(LinkRules.of(config));
     gate.holds().setRules(HoldRules.of(config.getHoldsList()));
   }
 
-  private static boolean verifies(Orders config) {
-    return config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeChecksum);
+  private static void setSwitches(StoreClient client, Orders config) {
+    client.verify(config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeChecksum));
+    client.backOff(config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeBackoff));
   }
 
   StoreClient own() {
@@ -88,7 +91,7 @@ final class LabClients implements AutoCloseable {
     var other = new UnrecordedClient(name, connections, nodes.get(), unrecorded::remove);
     unrecorded.add(other);
     other.follow(channels.book()); // after it is added, so that it misses no update
-    other.client().verify(verifies(config));
+    setSwitches(other.client(), config);
     return other;
   }
 

@@ -15,6 +15,7 @@ import sandstore.wire.NodeId;
  */
 public final class MembershipChanges {
   private final SnapshotCall snapshots;
+  private final FaultPublisher faults;
   private final MembershipSteps steps;
   private final NodeJoin nodeJoin;
   private final NodeRemoval nodeRemoval;
@@ -28,6 +29,7 @@ public final class MembershipChanges {
       NodeCalls calls,
       LocalEvents labEvents) {
     snapshots = new SnapshotCall(calls);
+    this.faults = faults;
     steps = new MembershipSteps(stateFile, home, feed, new LeaderCall(feed, calls));
     nodeJoin = new NodeJoin(control, stateFile, faults, feed, steps);
     nodeRemoval = new NodeRemoval(control, stateFile, feed, labEvents, steps);
@@ -68,6 +70,7 @@ public final class MembershipChanges {
   public void remove(NodeId node, boolean force, Consumer<String> report)
       throws InterruptedException {
     nodeRemoval.remove(node, force, report);
+    faults.publishSites();
   }
 
   /** Transfers leadership to a voter. Returns when the view shows it as leader. */

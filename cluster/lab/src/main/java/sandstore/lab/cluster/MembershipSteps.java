@@ -44,6 +44,17 @@ record MembershipSteps(
 
   TableResponse table() throws InterruptedException {
     requireRaft();
+    try {
+      return readTable();
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.TIMEOUT) {
+        throw e;
+      }
+      return readTable(); // a new leader answers reads only after its first commit
+    }
+  }
+
+  private TableResponse readTable() throws InterruptedException {
     return leader.send(
         "the table of members", stub -> stub.table(TableRequest.getDefaultInstance()));
   }

@@ -3,6 +3,7 @@ package sandstore.lab.cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.TableResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 
 /**
  * Adds a node: it enters the table of members, gets the log as a learner, and then gets a vote. An
@@ -49,12 +51,28 @@ record NodeJoin(
       resume(node, zone, learner, report);
       return node;
     }
-    String chosenZone = zone == null ? stateFile.nodeList().zoneForNew(node) : zone;
+    String chosenZone = zoneFor(node, zone);
     stateFile.spec().resized(stateFile.nodeList().nodes().size() + 1, 1); // refuses too many
     control.requireCertificate(node);
     report.accept("now " + steps.quorumText());
     join(node, chosenZone, generation(table, node, 0), !learner, report);
     return node;
+  }
+
+  /** With sites, the default is the smallest site that stores chunks. */
+  private String zoneFor(NodeId node, @Nullable String named) {
+    SiteMap sites = new SiteMap(stateFile.sites());
+    if (sites.isEmpty()) {
+      return named == null ? stateFile.nodeList().zoneForNew(node) : named;
+    }
+    if (named != null) {
+      SiteLayout.requireSite(sites.proto(), named);
+      return named;
+    }
+    return sites.names().stream()
+        .filter(site -> !site.equals(sites.proto().getWitness()))
+        .min(Comparator.comparingInt(site -> sites.nodesIn(site).size()))
+        .orElseThrow();
   }
 
   private void resume(NodeId node, @Nullable String zone, boolean learner, Consumer<String> report)
@@ -93,19 +111,41 @@ record NodeJoin(
         return entry.getGeneration() + (begun ? 1 : 0);
       }
     }
-    return last + 1;
+    return Math.min(last, 1) + 1; // a forced recovery may have lost later admissions
   }
 
   /** Removes the old generation of a wiped node, and adds the next one. */
   void rejoin(NodeId node, Consumer<String> report) throws InterruptedException {
     NodeList.Member member = stateFile.nodeList().member(node);
+    requireMajorityFor(node);
     TableResponse table = steps.table();
+    if (member.evicted()) {
+      steps.retireFolder(node, member.generation()); // it may be an unmarked copy from a backup
+    }
     steps.configure(Step.REMOVE, node, member.generation());
     steps.awaitView(node + " still votes", view -> !view.voters().contains(node));
     report.accept(
         "%s, generation %s, has no vote any more: %s"
             .formatted(node, member.generation(), steps.quorumText()));
-    join(node, member.zone(), generation(table, node, member.generation()), member.voter(), report);
+    join(
+        node,
+        member.zone(),
+        generation(table, node, member.generation()),
+        member.voter() || member.evicted(),
+        report);
+  }
+
+  /** Fails at once, if no leader can come. */
+  private void requireMajorityFor(NodeId wiped) {
+    NodeList members = stateFile.nodeList();
+    long running = members.voters().stream().filter(control::hasProcess).count();
+    if (feed.view().leader().isEmpty() && running <= members.voters().size() / 2) {
+      throw new DefiniteFailure(
+          Failure.Code.NO_LEADER,
+          "nothing was changed, no majority decides: "
+              + wiped
+              + " has lost its data, and only a majority can admit it again; why no leader explains it");
+    }
   }
 
   private void join(
@@ -115,6 +155,7 @@ record NodeJoin(
     steps.propose("admitting " + node, Operation.newBuilder().setAdmitNode(admit));
     steps.archiveFolder(node);
     stateFile.change(r -> r.with(node, new NodeList.Member(zone, generation, false, false, false)));
+    faults.publishSites();
     report.accept(node + " is admitted, generation " + generation + ", in " + zone);
     List<SafetySetting> off = SafetySetting.off(feed.view());
     if (!off.isEmpty()) {

@@ -25,20 +25,44 @@ record NodeList(SortedMap<NodeId, Member> members) {
    * @param voter whether it had a vote after the last change
    * @param founder whether this generation was in the initial configuration
    * @param wiped whether its data was deleted, so that it must rejoin
+   * @param evicted whether a forced recovery ended this generation; it then counts as wiped, but
+   *     its folder stays
    */
-  record Member(String zone, long generation, boolean voter, boolean founder, boolean wiped) {
+  record Member(
+      String zone,
+      long generation,
+      boolean voter,
+      boolean founder,
+      boolean wiped,
+      boolean evicted) {
+    Member(String zone, long generation, boolean voter, boolean founder, boolean wiped) {
+      this(zone, generation, voter, founder, wiped, false);
+    }
+
+    Member asEvicted() {
+      return new Member(zone, generation, false, founder, true, true);
+    }
+
+    /** The same generation, although its data is gone. */
+    Member withAmnesia() {
+      return new Member(zone, generation, voter, founder, false);
+    }
+
     Member withVote(boolean now) {
-      return new Member(zone, generation, now, founder, wiped);
+      return new Member(zone, generation, now, founder, wiped, evicted);
     }
 
     Member asWiped() {
-      return new Member(zone, generation, voter, founder, true);
+      return new Member(zone, generation, voter, founder, true, evicted);
     }
 
     /** {@code zone1 1 voter founder}. */
     private String text() {
       String flags =
-          (voter ? " voter" : "") + (founder ? " founder" : "") + (wiped ? " wiped" : "");
+          (voter ? " voter" : "")
+              + (founder ? " founder" : "")
+              + (wiped ? " wiped" : "")
+              + (evicted ? " evicted" : "");
       return zone + " " + generation + flags;
     }
 
@@ -49,7 +73,8 @@ record NodeList(SortedMap<NodeId, Member> members) {
           Long.parseLong(words.get(1)),
           words.contains("voter"),
           words.contains("founder"),
-          words.contains("wiped"));
+          words.contains("wiped"),
+          words.contains("evicted"));
     }
   }
 

@@ -1,5 +1,6 @@
 package sandstore.lab.cluster;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -25,6 +26,8 @@ record NodeRemoval(
     EventFeed feed,
     LocalEvents labEvents,
     MembershipSteps steps) {
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(5);
+
   void remove(NodeId node, boolean force, Consumer<String> report) throws InterruptedException {
     NodeList.Member member = stateFile.nodeList().member(node);
     String loss = checkReplicaLoss(node, force, "");
@@ -33,6 +36,8 @@ record NodeRemoval(
     if (MembershipSteps.leads(feed.view(), node)) {
       NodeId successor = successor(node);
       steps.transfer(successor);
+      // The new leader refuses the removal until it has heard from a majority.
+      var unused = feed.await(view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT);
       report.accept(successor + " leads now");
     }
     steps.configure(Step.REMOVE, node, member.generation());

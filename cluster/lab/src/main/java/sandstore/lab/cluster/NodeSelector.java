@@ -1,5 +1,6 @@
 package sandstore.lab.cluster;
 
+import com.google.common.base.Splitter;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +22,14 @@ public record NodeSelector(NodeList nodeList, ClusterView view) {
     return resolve(targets, true);
   }
 
+  /** The sites that these words name. */
+  public List<String> sites(List<String> targets) {
+    return Splitter.onPattern("[,|\\s]+")
+        .splitToStream(String.join(" ", targets))
+        .filter(view.sites().names()::contains)
+        .toList();
+  }
+
   private List<NodeId> resolve(List<String> targets, boolean clientToo) {
     Set<NodeId> found = new LinkedHashSet<>();
     for (String target : targets) {
@@ -29,6 +38,10 @@ public record NodeSelector(NodeList nodeList, ClusterView view) {
           NodeId end = new NodeId(word);
           boolean client = end.equals(NodeId.CLIENT) || end.equals(NodeId.S3);
           found.addAll(clientToo && client ? List.of(end) : one(word));
+          if (clientToo) {
+            found.addAll(
+                view.sites().processesIn(word)); // a link of a site carries its clients, too
+          }
         }
       }
     }
@@ -74,12 +87,14 @@ public record NodeSelector(NodeList nodeList, ClusterView view) {
   }
 
   private List<NodeId> named(String word) {
-    if (word.matches("zone[0-9]+")) {
+    if (word.matches("(zone|site)[0-9]+")) {
       List<NodeId> zone =
           nodeList.nodes().stream().filter(node -> nodeList.zoneOf(node).equals(word)).toList();
       if (zone.isEmpty()) {
         throw new UsageException(
-            "there is no " + word, "zones are " + String.join(", ", nodeList.zones()));
+            "there is no " + word,
+            (view.sites().isEmpty() ? "zones are " : "sites are ")
+                + String.join(", ", nodeList.zones()));
       }
       return zone;
     }

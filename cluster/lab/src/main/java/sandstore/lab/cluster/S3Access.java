@@ -7,7 +7,10 @@ import sandstore.lab.event.ClientEvents;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.history.HistoryRecorder;
+import sandstore.proto.NodeRule;
+import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
+import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
 import sandstore.wire.chunk.StoragePolicy;
@@ -83,5 +86,23 @@ public final class S3Access {
     if (!closed) {
       format.require(StoragePolicy.FORMAT);
     }
+  }
+
+  /** The link rules and the held messages of the server. */
+  public LinkGate gate() {
+    return clients.gate;
+  }
+
+  /** Reports the messages that the server holds. */
+  public RpcTap tap() {
+    return clients.events;
+  }
+
+  /** The injected faults of the server itself. */
+  public NodeRule rule() {
+    return clients.nodeRules.stream()
+        .filter(rule -> rule.getNode().equals(NodeId.S3.name()))
+        .findFirst()
+        .orElse(NodeRule.getDefaultInstance());
   }
 }

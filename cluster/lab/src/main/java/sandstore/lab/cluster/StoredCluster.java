@@ -15,6 +15,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
 import sandstore.wire.chunk.PlacementName;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * The content of {@code cluster.properties}: the cluster that the folders of a home belong to. It
@@ -29,12 +30,16 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
   private static final int MAX_BYTES = 1 << 20;
 
   /** The newest format that this version can open. */
-  private static final int NEWEST_FORMAT = 4;
+  private static final int NEWEST_FORMAT = 5;
 
   public static StoredCluster fresh(ClusterSpec spec) {
     byte[] id = new byte[8];
     new SecureRandom().nextBytes(id);
-    return new StoredCluster("c" + HexFormat.of().formatHex(id), spec, NodeList.of(spec), 1);
+    return new StoredCluster(
+        "c" + HexFormat.of().formatHex(id),
+        spec,
+        NodeList.of(spec),
+        spec.sites().isEmpty() ? 1 : StoragePolicy.SITES_AND_DEDUP_FORMAT);
   }
 
   /**
@@ -61,7 +66,8 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
               number(p, "replicas"),
               p.getProperty("placement", PlacementName.DEFAULT),
               number(p, "chunkSizeBytes"),
-              p.getProperty("pace", ""));
+              p.getProperty("pace", ""),
+              SiteLayout.read(p));
       return Optional.of(
           new StoredCluster(p.getProperty("cluster", ""), spec, NodeList.read(p, spec), format));
     } catch (IllegalArgumentException | BadTextException | UsageException e) {
@@ -78,6 +84,15 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
   public void requireCompatible(ClusterSpec asked, Path home) {
     if (asked.fits(spec)) {
       return;
+    }
+    if (!spec.sites().isEmpty()) {
+      throw new UsageException(
+          home
+              + " holds the data of another cluster: "
+              + spec.describe()
+              + ", begun with "
+              + spec.sites().options(),
+          spec.restartLine() + " goes on with it; reset removes it");
     }
     boolean usual = spec.placement().equals(PlacementName.DEFAULT);
     throw new UsageException(
@@ -107,6 +122,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
     p.setProperty("chunkSizeBytes", Integer.toString(spec.chunkSize()));
     p.setProperty("pace", spec.pace());
     nodeList.write(p);
+    spec.sites().write(p);
     StringWriter text = new StringWriter();
     p.store(text, "the cluster whose data is in the folders beside");
     LabHome.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));

@@ -50,6 +50,7 @@ import sandstore.wire.settings.NodeSettings;
  * lab.log             the lab's own log
  * attached/lab.log    the log of the terminal that attached last
  * trials/             clusters on which lessons are being tried, each with a home of its own
+ * before-recovery/    copies of the metadata that recover has replaced
  * nodeN.born          this node has served in this cluster
  * nodeN.generationG/  the folder of a removed generation of this node
  * nodeN/              one node: node.properties, orders, logs/, and what the node keeps
@@ -167,6 +168,11 @@ public final class LabHome implements AutoCloseable {
   public Path clusterFile() {
     requireInPlace();
     return root.resolve("cluster.properties");
+  }
+
+  /** Holds the metadata that forced recoveries have replaced. */
+  public Path recoveryFolder() {
+    return root.resolve("before-recovery");
   }
 
   public Path tokenFile() {
@@ -330,6 +336,10 @@ public final class LabHome implements AutoCloseable {
   /** Marks the folder of a removed node, so that no process starts on it again. */
   public void retire(NodeId node, long generation) throws IOException {
     requireInPlace();
+    if (!Files.isDirectory(folder(node))) {
+      Files.deleteIfExists(startedFile(node));
+      return;
+    }
     replace(
         folder(node).resolve(NodeSettings.RETIRED_FILE),
         ("generation " + generation + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -343,7 +353,11 @@ public final class LabHome implements AutoCloseable {
     Path retired = folder(node).resolve(NodeSettings.RETIRED_FILE);
     if (Files.exists(retired)) {
       String generation = Files.readString(retired).strip().replaceAll("[^0-9]", "");
-      Files.move(folder(node), root.resolve(node + ARCHIVE_SUFFIX + generation));
+      Path archive = root.resolve(node + ARCHIVE_SUFFIX + generation);
+      for (int copy = 2; Files.exists(archive); copy++) {
+        archive = root.resolve(node + ARCHIVE_SUFFIX + generation + "-" + copy);
+      }
+      Files.move(folder(node), archive);
       Files.deleteIfExists(startedFile(node));
       DurableFiles.forceName(folder(node));
     }
@@ -359,6 +373,7 @@ public final class LabHome implements AutoCloseable {
   /** Removes every node's folder and the record of the cluster; token and logs stay. */
   public void removeCluster() throws IOException {
     Files.deleteIfExists(clusterFile());
+    removeTree(recoveryFolder());
     try (Stream<Path> entries = Files.list(root)) {
       for (Path entry : entries.toList()) {
         String name = entry.getFileName().toString();

@@ -53,8 +53,8 @@ final class BenchmarkResultTest {
   void aPersonReadsRatesLatenciesPromiseAndCosts() {
     assertThat(result().describe())
         .containsExactly(
-            "            count     ops/s       MB/s      p50 ms       p90       p99     p99.9       max",
-            "put           100      10.0      100.0       50.00     90.05     99.02    100.01    100.01",
+            "            count     ops/s      MiB/s      p50 ms       p90       p99     p99.9       max",
+            "put           100      10.0       95.4       50.00     90.05     99.02    100.01    100.01",
             "promised: each chunk fsynced with its CRC32C on 3 nodes (acknowledged with 2 or more),"
                 + " metadata fsynced on 2 of 3 voters",
             "processor: node1 4.00 s, client and lab 2.00 s; 60.000 s per 1000 operations,"

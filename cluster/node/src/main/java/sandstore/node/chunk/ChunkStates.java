@@ -9,7 +9,7 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.ChunkKey;
 
-/** Answers questions about the chunks on one node's disk. Reads only headers. Thread-safe. */
+/** Answers questions about the chunks on one node's disk. Thread-safe. */
 public final class ChunkStates {
   private final ChunkStore store;
   private final ChunkInventory inventory;
@@ -45,6 +45,19 @@ public final class ChunkStates {
           .build();
     }
     return state.setCondition(conditionWithoutFile(key)).build();
+  }
+
+  /** Like {@link #stat}, but reads all bytes first. A damaged chunk goes to quarantine. */
+  public ChunkState verify(ChunkKey key) {
+    try (ChunkReader reader = store.open(key)) {
+      reader.verify();
+    } catch (DefiniteFailure e) {
+      return ChunkState.newBuilder()
+          .setId(key.toProto())
+          .setCondition(conditionWithoutFile(key))
+          .build();
+    }
+    return stat(key);
   }
 
   private ChunkState.Condition conditionWithoutFile(ChunkKey key) {

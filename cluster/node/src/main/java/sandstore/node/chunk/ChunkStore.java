@@ -41,6 +41,7 @@ public final class ChunkStore {
   final AbandonedFiles abandoned;
   final DiskSpace diskSpace;
   final DiskFailureReporter failures;
+  final WriteQueue writeQueue = new WriteQueue();
   final DirectBuffers directBuffers = new DirectBuffers(BUFFERS);
   private final EventReporter reporter;
   private final ChunkInventory inventory;
@@ -398,5 +399,10 @@ public final class ChunkStore {
     } catch (IOException e) {
       throw failures.failed(files.folder, "measure", e);
     }
+  }
+
+  /** Stores at most so many chunks a second from now on; 0 means no limit. */
+  public void limitWrites(int perSecond) {
+    writeQueue.setLimit(perSecond);
   }
 }

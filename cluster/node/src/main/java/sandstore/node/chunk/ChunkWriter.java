@@ -173,6 +173,7 @@ public final class ChunkWriter implements Closeable {
       if (target == null) {
         store.compare(key, length, checksums.chunkChecksum());
       } else {
+        store.writeQueue.awaitTurn();
         place(target);
       }
     } catch (DefiniteFailure e) {

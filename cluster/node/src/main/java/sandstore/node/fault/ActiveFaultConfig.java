@@ -29,6 +29,7 @@ public final class ActiveFaultConfig {
   private final List<Consumer<NodeRule>> listeners = new ArrayList<>();
   private long version = -1;
   private volatile int format;
+  private volatile long chosenTerm;
   private NodeRule ownRule = NodeRule.getDefaultInstance();
   private volatile RepairSettings repair = RepairSettings.getDefaultInstance();
 
@@ -57,10 +58,11 @@ public final class ActiveFaultConfig {
   public synchronized long apply(Orders config) {
     if (config.getVersion() > version) {
       version = config.getVersion();
-      linkGate.obey(LinkRules.of(config.getRulesList()));
+      linkGate.obey(LinkRules.of(config));
       linkGate.holds().setRules(HoldRules.of(config.getHoldsList()));
       repair = config.getRepair();
       format = config.getFormat();
+      chosenTerm = config.getChosenTerm();
       channels.follow(AddressBook.of(config.getAddressesList()));
       ownRule = ruleFor(config, self);
       faultyDisk.setFault(diskFault(ownRule));
@@ -103,6 +105,11 @@ public final class ActiveFaultConfig {
   /** The format of the home; 0 means 1. */
   public int format() {
     return format;
+  }
+
+  /** The term whose leader the user has chosen; 0 if there is none. */
+  public long chosenTerm() {
+    return chosenTerm;
   }
 
   public synchronized long version() {

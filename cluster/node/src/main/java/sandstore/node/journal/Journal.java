@@ -102,6 +102,9 @@ public interface Journal extends AutoCloseable {
    */
   default void disableFencing(boolean disabled) {}
 
+  /** Makes a Raft node raise its term at each election timeout ({@code unsafe prevote off}). */
+  default void disablePreVote(boolean disabled) {}
+
   /** Empty if the topology has no voters. */
   default Optional<VotingGroup> group() {
     return Optional.empty();

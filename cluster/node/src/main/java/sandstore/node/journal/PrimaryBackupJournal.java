@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.membership.Membership;
+import sandstore.node.rule.FencingRule;
 import sandstore.proto.Failure;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.LogItem;
@@ -206,7 +207,7 @@ public final class PrimaryBackupJournal implements Journal {
   synchronized ReplicateResponse replicate(ReplicateRequest request) throws IOException {
     BackupRole backupRole = new BackupRole(replica());
     long itsView = request.getView();
-    if (closed || (itsView < replica().view() && !acceptsDeposedPrimary())) {
+    if (closed || !obeys(itsView)) {
       return backupRole.answer(false);
     }
     NodeId from = new NodeId(request.getPrimary());
@@ -219,9 +220,11 @@ public final class PrimaryBackupJournal implements Journal {
     return backupRole.replicate(request);
   }
 
-  /** Never on a primary: it would append to one log in two views. */
-  private boolean acceptsDeposedPrimary() {
-    return unfenced && leading == null;
+  /** A primary never obeys an earlier one: it would append to one log in two views. */
+  private boolean obeys(long sendersView) {
+    return leading != null
+        ? sendersView >= replica().view()
+        : unfenced || FencingRule.obeys(sendersView, replica().view());
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import sandstore.node.journal.Journal.Outcome;
+import sandstore.node.rule.AckRule;
 import sandstore.proto.Failure;
 import sandstore.proto.HeartbeatRequest;
 import sandstore.proto.NodeState;
@@ -134,12 +135,12 @@ final class PrimaryRole {
 
   /** Applies and acknowledges the entries that all in-sync replicas have. */
   void advance() throws IOException {
-    long upTo = replica.log().lastIndex();
-    for (NodeId peer : replica.inSyncReplicas().inSync()) {
-      if (!peer.equals(replica.self())) {
-        upTo = Math.min(upTo, progress.match(peer));
-      }
-    }
+    long[] onBackups =
+        replica.inSyncReplicas().inSync().stream()
+            .filter(peer -> !peer.equals(replica.self()))
+            .mapToLong(progress::match)
+            .toArray();
+    long upTo = AckRule.acknowledgedUpTo(replica.log().lastIndex(), onBackups);
     commitIndex = Math.max(commitIndex, upTo);
     replica.log().applyUpTo(upTo, this::acknowledge);
   }

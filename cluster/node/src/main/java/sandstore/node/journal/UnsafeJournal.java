@@ -23,6 +23,7 @@ public final class UnsafeJournal implements Journal {
   private final Journal journal;
   private volatile boolean readsLocally;
   private volatile boolean skipsDedup;
+  private volatile @Nullable ReadLease lease;
 
   public UnsafeJournal(Journal journal) {
     this.journal = journal;
@@ -39,6 +40,11 @@ public final class UnsafeJournal implements Journal {
     skipsDedup = unsafeDedup;
   }
 
+  /** Answers later reads from this lease. Null ends that. */
+  public void useLease(@Nullable ReadLease newLease) {
+    lease = newLease;
+  }
+
   @Override
   public CompletableFuture<Outcome> propose(Operation operation) {
     return journal.propose(
@@ -51,7 +57,8 @@ public final class UnsafeJournal implements Journal {
   @Override
   public CompletableFuture<Reading> readLinearizable() {
     if (!readsLocally) {
-      return journal.readLinearizable();
+      ReadLease held = lease;
+      return held == null ? journal.readLinearizable() : held.read(journal);
     }
     Reading local = journal.readLocal();
     return CompletableFuture.completedFuture(
@@ -111,6 +118,11 @@ public final class UnsafeJournal implements Journal {
   @Override
   public void disableFencing(boolean disabled) {
     journal.disableFencing(disabled);
+  }
+
+  @Override
+  public void disablePreVote(boolean disabled) {
+    journal.disablePreVote(disabled);
   }
 
   @Override

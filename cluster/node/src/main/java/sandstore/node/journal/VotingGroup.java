@@ -3,6 +3,7 @@ package sandstore.node.journal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import sandstore.node.metadata.Namespace;
 import sandstore.proto.Claim;
 import sandstore.proto.ConfigureRequest;
 import sandstore.wire.NodeId;
@@ -46,4 +47,10 @@ public interface VotingGroup {
 
   /** Reports that the peers have found this node's state out of date, and halts the node. */
   void halt(String reason);
+
+  /** A node's term, the end of its log, and the namespace after all entries, committed or not. */
+  record WholeLog(long term, long lastIndex, long lastTerm, Namespace namespace) {}
+
+  /** What a forced recovery from this node would keep. It changes nothing, and needs no leader. */
+  WholeLog wholeLog();
 }

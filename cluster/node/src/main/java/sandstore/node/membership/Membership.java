@@ -65,6 +65,7 @@ public final class Membership implements AutoCloseable {
   private final Set<NodeId> contacted = new HashSet<>(); // used only by the timer
   private long rounds; // used only by the timer
   private volatile KnownNodes knownNodes;
+  private volatile boolean acceptsLostState;
   private volatile Supplier<MemberTable> table = () -> MemberTable.EMPTY;
   private volatile Consumer<String> refused = reason -> {};
   private final ScheduledExecutorService beat =
@@ -102,6 +103,15 @@ public final class Membership implements AutoCloseable {
   /** Sets the callback that gets the reason when a peer rejects this process. */
   public void whenRefused(Consumer<String> then) {
     refused = then;
+  }
+
+  /** Sets whether a peer may take part although it has lost data ({@code unsafe identity off}). */
+  public void acceptLostState(boolean accept) {
+    acceptsLostState = accept;
+  }
+
+  public boolean acceptsLostState() {
+    return acceptsLostState;
   }
 
   public void start() {
@@ -254,7 +264,9 @@ public final class Membership implements AutoCloseable {
 
   private String rejectionReason(NodeId peer, HeartbeatRequest request) {
     String objection =
-        request.hasClaim() ? table.get().rejectionReason(peer, request.getClaim()) : null;
+        request.hasClaim() && !acceptsLostState
+            ? table.get().rejectionReason(peer, request.getClaim())
+            : null;
     return objection == null ? "" : objection;
   }
 

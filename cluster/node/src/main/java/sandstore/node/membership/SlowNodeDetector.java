@@ -66,6 +66,16 @@ final class SlowNodeDetector {
 
   private final SortedMap<NodeId, Node> nodes = new TreeMap<>();
 
+  private long distanceMicros;
+
+  /**
+   * Adds the longest round trip between sites to each limit. A near node needs that, too: it waits
+   * for the far one in its chain.
+   */
+  void allowDistance(long micros) {
+    distanceMicros = micros;
+  }
+
   /** Records the latency of a request that ended at {@code atMillis}. */
   void waited(NodeId node, For what, long micros, long atMillis) {
     Node state = nodes.computeIfAbsent(node, n -> new Node());
@@ -125,7 +135,8 @@ final class SlowNodeDetector {
             .toArray();
     return others.length == 0
         ? OptionalLong.empty()
-        : OptionalLong.of(Math.max(FLOOR_MICROS, TIMES_USUAL * others[(others.length - 1) / 2]));
+        : OptionalLong.of(
+            distanceMicros + Math.max(FLOOR_MICROS, TIMES_USUAL * others[(others.length - 1) / 2]));
   }
 
   /** Whether several samples, more than 1 %, exceed the limit, and not just in one short burst. */

@@ -2,6 +2,7 @@ package sandstore.node.membership;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.LatencyReport;
@@ -9,6 +10,7 @@ import sandstore.proto.LatencyVerdict;
 import sandstore.proto.NodeJudged;
 import sandstore.proto.Waited;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 
 /**
  * Tracks the nodes that are too slow for new chunks. Clients report latencies to the node that they
@@ -19,10 +21,12 @@ public final class SlowNodeTracker {
   private static final long OLDEST_MILLIS = 10_000;
 
   private final EventReporter events;
+  private final Supplier<SiteMap> sites;
   private final SlowNodeDetector detector = new SlowNodeDetector();
   private volatile List<NodeId> known = List.of();
 
-  public SlowNodeTracker(EventReporter events) {
+  public SlowNodeTracker(EventReporter events, Supplier<SiteMap> sites) {
+    this.sites = sites;
     this.events = events;
   }
 
@@ -44,6 +48,7 @@ public final class SlowNodeTracker {
 
   /** Evaluates the samples, and returns the slow nodes, sorted. */
   public synchronized List<NodeId> slow() {
+    detector.allowDistance(1000L * sites.get().longestRttMillis());
     List<SlowNodeDetector.Change> changes = detector.judge(now());
     known = detector.slow();
     changes.forEach(this::reportChange);

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
@@ -14,6 +15,7 @@ import sandstore.proto.Attribute;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
 import sandstore.proto.MemberEntry;
 import sandstore.proto.OperationResult;
 import sandstore.proto.Origin;
@@ -51,12 +53,19 @@ final class ApplyCommitFile {
             request.getChunkSize(),
             before != null && request.getKeepModified() ? before.modifiedMillis() : draft.nowMillis,
             sha256(request),
-            withoutLostReplicas(draft, request, chunks(request)),
+            request.getOnlyShared()
+                ? List.of()
+                : withoutLostReplicas(draft, request, chunks(request)),
             attributes(request),
             StoragePolicy.of(request.getPolicy()).withoutVersions());
     if (request.getConvert()) {
       after = converted(request, before, after);
     }
+    Optional<FileInfo> shared = new SharedCommit(draft, path, request).apply(before, after);
+    if (shared.isPresent()) {
+      return OperationResult.newBuilder().setFile(shared.get()).build();
+    }
+    new SiteRules(draft).check(path, after, request.getConvert());
     if (request.getKeepModified()
         && before != null
         && hasVersionId(draft, path)

@@ -24,6 +24,7 @@ final class ApplyCopyFile {
     if (request.hasIfEtag()) {
       ApplyCommitFile.checkEtag(request.getIfEtag(), before, to);
     }
+    new SiteRules(draft).check(to, source, false);
     FileVersion copy = new FileReplacement(draft).share(to, before, source);
     return OperationResult.newBuilder()
         .setFile(draft.reportCommitted(to, copy, Origin.COPIED))

@@ -63,7 +63,12 @@ final class ApplyRemoveVersions {
 
   private static void removeFromTree(NamespaceDraft draft, CheckedPath path, Inode inode) {
     draft.tree = draft.tree.without(path);
-    FolderTree.forEachFile(inode, draft::release);
+    FolderTree.forEachFile(
+        inode,
+        file -> {
+          draft.release(file);
+          new SiteRules(draft).forget(file);
+        });
     draft.effects.add(new Namespace.Effect.Removed(path.toString(), inode.files(), draft.index));
   }
 

@@ -49,9 +49,13 @@ final class ApplyRename {
     if (moving instanceof Folder) {
       draft.refuseReservedName(to);
     }
+    new SiteRules(draft).checkMove(from, to, moving);
     long filesBefore = draft.tree.files();
     if (target != null) {
       checkReplaceable(to, moving, target);
+      if (moving instanceof Inode.FileVersion file) {
+        new SiteRules(draft).replace((Inode.FileVersion) target, file);
+      }
       var unused = SubtreeRemoval.remove(draft, to, true);
     }
     draft.tree = draft.tree.moved(from, to);

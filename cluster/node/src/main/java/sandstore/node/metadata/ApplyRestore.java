@@ -32,6 +32,9 @@ final class ApplyRestore {
 
   static OperationResult apply(NamespaceDraft draft, Restore request) {
     CheckedPath path = CheckedPath.parse(request.getPath());
+    if (request.getSafe()) {
+      return OperationResult.newBuilder().setFile(restoreSafe(draft, path)).build();
+    }
     List<OlderVersion> older = draft.versions.of(VersionTable.key(path));
     var removed = draft.versions.folders().get(path.toString());
     Inode there = draft.tree.find(path);
@@ -53,6 +56,24 @@ final class ApplyRestore {
     return OperationResult.newBuilder().setFile(info).build();
   }
 
+  /** The lagging version becomes an older one, because its site may return. */
+  private static FileInfo restoreSafe(NamespaceDraft draft, CheckedPath path) {
+    FileVersion current = draft.tree.requireFile(path);
+    FileVersion safe = draft.lagging.safe(current.id());
+    if (safe == null) {
+      throw notFound(
+          path
+              + (draft.lagging.byId().containsKey(current.id())
+                  ? " has no safe version: none has reached a second site"
+                  : " does not lag, so it has no other safe version"));
+    }
+    FileReplacement replacement = new FileReplacement(draft);
+    FileVersion after =
+        safe.as(current.id(), replacement.nextVersion(path, current), draft.index, draft.nowMillis);
+    replacement.putShared(path, current, after, StoragePolicy.MAX_VERSIONS); // no quota refuses it
+    return draft.reportCommitted(path, after, Origin.RESTORED);
+  }
+
   /** The two removals are one entry if the folder held the object of its own name. */
   private static boolean wasFolderLast(NamespaceDraft draft, long folderIndex, long fileIndex) {
     return folderIndex > fileIndex || (folderIndex == fileIndex && !draft.legacy);
@@ -71,6 +92,9 @@ final class ApplyRestore {
                     notFound(path + " has no older version" + (version == 0 ? "" : " " + version)));
     makeFolders(draft, path.parent());
     FileVersion before = ApplyCommitFile.current(draft, path);
+    if (before != null) {
+      new SiteRules(draft).check(path, wanted, false);
+    }
     FileReplacement replacement = new FileReplacement(draft);
     FileVersion after =
         before == null && wanted.version() == older.get(0).file().version()

@@ -3,6 +3,7 @@ package sandstore.node.metadata;
 import static sandstore.node.metadata.Results.badRequest;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -186,7 +187,11 @@ record ChunkRecords(
 
   /** Rebuilds the chunk table from the files of a snapshot. */
   static ChunkRecords of(
-      FolderTree tree, VersionTable versions, GarbageMarks garbage, TreePSet<NodeId> draining) {
+      FolderTree tree,
+      VersionTable versions,
+      LaggingFiles lagging,
+      GarbageMarks garbage,
+      TreePSet<NodeId> draining) {
     ChunkRecords[] records = {
       new ChunkRecords(ChunkTable.EMPTY, OwnerCounts.NONE, garbage, draining, 0)
     };
@@ -194,6 +199,7 @@ record ChunkRecords(
         file -> file.chunks().forEach(chunk -> records[0] = records[0].own(chunk));
     FolderTree.forEachFile(tree.root(), add);
     versions.files().values().forEach(older -> older.versions().forEach(v -> add.accept(v.file())));
+    lagging.byId().keySet().forEach(id -> Optional.ofNullable(lagging.safe(id)).ifPresent(add));
     return records[0];
   }
 

@@ -31,6 +31,7 @@ record FileReplacement(NamespaceDraft draft) {
   /** Puts an uploaded version at a path. It may name chunks of the version before it. */
   void commit(CheckedPath path, @Nullable FileVersion before, FileVersion after, boolean mayKeep) {
     draft.chunks = draft.chunks.claim(after, before);
+    new SiteRules(draft).replace(before, after);
     int limit = before != null && mayKeep ? limit(path, draft.tree.policy(path.parent())) : 0;
     for (PlacedChunk chunk : before == null ? List.<PlacedChunk>of() : before.chunks()) {
       if (limit > 0 && after.has(chunk.name())) {
@@ -64,7 +65,15 @@ record FileReplacement(NamespaceDraft draft) {
       CheckedPath path, @Nullable FileVersion before, FileVersion content, int limit) {
     long id = before == null ? draft.newInode() : before.id();
     FileVersion after = content.as(id, nextVersion(path, before), draft.index, draft.nowMillis);
+    putShared(path, before, after, limit);
+    draft.checkQuotas(path);
+    return after;
+  }
+
+  /** Puts a version at a path. Each of its chunks has an owner already. */
+  void putShared(CheckedPath path, @Nullable FileVersion before, FileVersion after, int limit) {
     draft.share(after);
+    new SiteRules(draft).replace(before, after);
     draft.put(path, after);
     if (before == null) {
       recount(path);
@@ -72,8 +81,6 @@ record FileReplacement(NamespaceDraft draft) {
       retire(path, before, limit, false);
     }
     draft.reportReleased();
-    draft.checkQuotas(path);
-    return after;
   }
 
   /**
@@ -150,6 +157,7 @@ record FileReplacement(NamespaceDraft draft) {
     FileVersion revived =
         file.as(draft.newInode(), file.version(), file.etag(), file.modifiedMillis());
     draft.put(path, revived);
+    new SiteRules(draft).replace(null, revived);
     draft.versions = draft.versions.with(key, older.subList(1, older.size()), draft.tree);
     return revived;
   }

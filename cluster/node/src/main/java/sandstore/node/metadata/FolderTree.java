@@ -10,6 +10,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * All folders and files. A change copies the path to the root and shares the rest.
@@ -17,7 +18,7 @@ import sandstore.wire.chunk.StoragePolicy;
  * @param folders how many, the root included
  * @param hash the sum over the records of all folders, files and their names
  */
-record FolderTree(Folder root, long folders, long hash) {
+record FolderTree(Folder root, long folders, long hash, ContentIndex contents) {
   static final int MAX_ENTRIES = 1_000_000;
   static final long ROOT_ID = 1;
   static final FolderTree EMPTY = of(Folder.empty(ROOT_ID, 0));
@@ -26,7 +27,8 @@ record FolderTree(Folder root, long folders, long hash) {
   static FolderTree of(Folder root) {
     Tally tally = new Tally();
     tally.add(root);
-    return new FolderTree(root, tally.folders, tally.hash);
+    return new FolderTree(
+        root, tally.folders, tally.hash, ContentIndex.EMPTY.plus(root, ContentIndex.NO_SCOPE));
   }
 
   /** How many files. */
@@ -126,6 +128,23 @@ record FolderTree(Folder root, long folders, long hash) {
         : Objects.requireNonNull(requireFolder(folder).policy());
   }
 
+  /** The scope of {@link ContentIndex} at a path, which need not exist. */
+  long scope(CheckedPath path) {
+    CheckedPath folder = policyFolder(path);
+    return folder == null
+        ? ContentIndex.NO_SCOPE
+        : ContentIndex.scope(requireFolder(folder), ContentIndex.NO_SCOPE);
+  }
+
+  /**
+   * Whether a write to this path is answered before a second site has it. The part of an upload
+   * follows its bucket.
+   */
+  boolean isAsync(CheckedPath path) {
+    boolean part = path.depth() > 2 && path.prefix(1).toString().equals(ObjectKeys.UPLOADS);
+    return policy(part ? CheckedPath.ROOT.resolve(path.names().get(1)) : path).async();
+  }
+
   /** Describes a file or folder at this path. For a file, it says whether its versions are kept. */
   FileInfo described(CheckedPath path, Inode inode) {
     FileInfo info = inode.info(path.toString());
@@ -165,24 +184,33 @@ record FolderTree(Folder root, long folders, long hash) {
     if (before != null) {
       tally.remove(before);
     }
-    return next.counted(tally);
+    long scope = scope(path.parent());
+    return next.counted(tally, contents.minus(before, scope).plus(inode, scope));
   }
 
-  private FolderTree counted(Tally tally) {
-    return new FolderTree(root, folders + tally.folders, hash + tally.hash);
+  private FolderTree counted(Tally tally, ContentIndex index) {
+    return new FolderTree(root, folders + tally.folders, hash + tally.hash, index);
   }
 
   /** Removes the subtree at a path. */
   FolderTree without(CheckedPath path) {
     Tally tally = new Tally();
-    tally.remove(require(path));
-    return unlinked(path).counted(tally);
+    Inode gone = require(path);
+    tally.remove(gone);
+    return unlinked(path).counted(tally, contents.minus(gone, scope(path.parent())));
   }
 
   /** Moves a file or folder to a path that must be free. Nothing below it is copied. */
   FolderTree moved(CheckedPath from, CheckedPath to) {
     FolderTree without = unlinked(from);
-    return without.linked(to, without.requireFolder(to.parent()), without.find(to), require(from));
+    Inode inode = require(from);
+    FolderTree next =
+        without.linked(to, without.requireFolder(to.parent()), without.find(to), inode);
+    long left = scope(from.parent());
+    long entered = scope(to.parent());
+    return left == entered
+        ? next
+        : next.counted(new Tally(), contents.minus(inode, left).plus(inode, entered));
   }
 
   /**
@@ -200,20 +228,29 @@ record FolderTree(Folder root, long folders, long hash) {
     return new FolderTree(
         copy(root, path, 0, parent.replacing(path.name(), before, inode)),
         folders,
-        hash - old + StateHash.entry(parent.id(), path.name(), inode.id()));
+        hash - old + StateHash.entry(parent.id(), path.name(), inode.id()),
+        contents);
   }
 
   private FolderTree unlinked(CheckedPath path) {
     Folder parent = requireFolder(path.parent());
     long old = StateHash.entry(parent.id(), path.name(), require(path).id());
-    return new FolderTree(copy(root, path, 0, parent.without(path.name())), folders, hash - old);
+    return new FolderTree(
+        copy(root, path, 0, parent.without(path.name())), folders, hash - old, contents);
   }
 
   /** Replaces a folder by one that differs only in its quota or policy. */
   FolderTree limited(CheckedPath path, Folder limited) {
     long change = StateHash.folder(limited) - StateHash.folder(requireFolder(path));
     Folder next = path.isRoot() ? limited : copy(root, path.inside(), 0, limited);
-    return new FolderTree(next, folders, hash + change);
+    long inherited = path.isRoot() ? ContentIndex.NO_SCOPE : scope(path.parent());
+    return new FolderTree(
+        next,
+        folders,
+        hash + change,
+        scope(path) == ContentIndex.scope(limited, inherited)
+            ? contents
+            : contents.minus(require(path), inherited).plus(limited, inherited));
   }
 
   /** Copies the folders on the way to the parent of {@code path}, which becomes {@code parent}. */

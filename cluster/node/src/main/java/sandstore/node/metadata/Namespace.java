@@ -34,6 +34,7 @@ public final class Namespace {
       new Namespace(
           FolderTree.EMPTY,
           VersionTable.EMPTY,
+          LaggingFiles.NONE,
           ChunkRecords.EMPTY,
           SessionTable.NONE,
           MemberTable.EMPTY,
@@ -45,6 +46,7 @@ public final class Namespace {
 
   final FolderTree tree;
   final VersionTable versions;
+  final LaggingFiles lagging;
   final ChunkRecords chunks;
   final SessionTable sessions;
   private final MemberTable members;
@@ -55,6 +57,7 @@ public final class Namespace {
   Namespace(
       FolderTree tree,
       VersionTable versions,
+      LaggingFiles lagging,
       ChunkRecords chunks,
       SessionTable sessions,
       MemberTable members,
@@ -63,6 +66,7 @@ public final class Namespace {
       long lastAtMillis) {
     this.tree = tree;
     this.versions = versions;
+    this.lagging = lagging;
     this.chunks = chunks;
     this.sessions = sessions;
     this.members = members;
@@ -153,11 +157,21 @@ public final class Namespace {
 
   /** Answers questions about older versions and shared chunks. */
   public VersionQueries versionQueries() {
-    return new VersionQueries(tree, versions, chunks);
+    return new VersionQueries(tree, versions, lagging, chunks);
+  }
+
+  /** Finds files for deduplication. */
+  public EqualFiles equalFiles() {
+    return new EqualFiles(tree, chunks);
+  }
+
+  /** Whether a write to this path is answered before a second site has its chunks. */
+  public boolean isAsync(String path) {
+    return tree.isAsync(CheckedPath.parse(path));
   }
 
   /** The root without the unfinished uploads. */
-  private Folder visibleRoot() {
+  Folder visibleRoot() {
     return tree.root().without(ObjectKeys.UPLOADS.substring(1));
   }
 
@@ -317,6 +331,7 @@ public final class Namespace {
   public long stateHash() {
     return tree.hash()
         + versions.hash()
+        + lagging.hash()
         + chunks.hash()
         + sessions.hash()
         + members.hash()
@@ -328,6 +343,7 @@ public final class Namespace {
     long sum =
         FolderTree.of(tree.root()).hash()
             + versions.recomputedHash()
+            + lagging.recomputedHash()
             + chunks.recomputedHash()
             + scalars(chunks.garbage().recomputed());
     sum += members.recomputed().hash();

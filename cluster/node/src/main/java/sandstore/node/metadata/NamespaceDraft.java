@@ -14,6 +14,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Origin;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.PackedChunkList;
 import sandstore.wire.object.ObjectKeys;
 
@@ -40,6 +41,11 @@ final class NamespaceDraft {
   FolderTree tree;
   ChunkRecords chunks;
   MemberTable members;
+  LaggingFiles lagging = LaggingFiles.NONE;
+
+  /** As the entry names them. */
+  SiteGroups sites = SiteGroups.NONE;
+
   private long nextInode;
 
   NamespaceDraft(
@@ -61,6 +67,11 @@ final class NamespaceDraft {
     this.nextInode = nextInode;
     this.index = index;
     this.nowMillis = nowMillis;
+  }
+
+  /** A draft for a dry run. Its changes do not reach this one. */
+  NamespaceDraft scratch() {
+    return new NamespaceDraft(tree, versions, chunks, members, nextInode, index, nowMillis, legacy);
   }
 
   long newInode() {

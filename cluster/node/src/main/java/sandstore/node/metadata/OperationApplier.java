@@ -8,6 +8,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.SiteGroups;
 
 /**
  * Applies one operation in four steps: advance the time, check the session, run the operation, and
@@ -20,6 +21,7 @@ final class OperationApplier {
   private final List<Namespace.Effect> effects = new ArrayList<>();
   private FolderTree tree;
   private VersionTable versions;
+  private LaggingFiles lagging;
   private ChunkRecords chunks;
   private SessionTable sessions;
   private MemberTable members;
@@ -31,6 +33,7 @@ final class OperationApplier {
     this.nowMillis = Math.max(before.lastAtMillis(), operation.getAtMillis());
     this.tree = before.tree;
     this.versions = before.versions;
+    this.lagging = before.lagging;
     this.chunks = before.chunks.at(nowMillis);
     this.sessions = before.sessions;
     this.members = before.members();
@@ -43,7 +46,8 @@ final class OperationApplier {
     expiry.expired().forEach(this::reportExpired);
     OperationResult result = operation.getSession() == 0 ? withoutSession() : inSession();
     return new Namespace.Step(
-        new Namespace(tree, versions, chunks, sessions, members, nextInode, index, nowMillis),
+        new Namespace(
+            tree, versions, lagging, chunks, sessions, members, nextInode, index, nowMillis),
         result,
         List.copyOf(effects));
   }
@@ -119,6 +123,8 @@ final class OperationApplier {
             index,
             nowMillis,
             operation.getFormat() == 0);
+    draft.lagging = lagging;
+    draft.sites = new SiteGroups(operation.getSitesList());
     OperationResult result;
     try {
       result = dispatch(draft);
@@ -127,6 +133,7 @@ final class OperationApplier {
     }
     tree = draft.tree;
     versions = draft.versions;
+    lagging = draft.lagging;
     chunks = draft.chunks;
     members = draft.members;
     nextInode = draft.nextInode();

@@ -92,6 +92,14 @@ public final class ReplicaCounts {
     return sum;
   }
 
+  /** The bytes of the chunks whose list satisfies the condition. Each chunk counts once. */
+  public long chunkBytes(Predicate<ReplicaList> of) {
+    return groups.values().stream()
+        .filter(group -> of.test(group.list()))
+        .mapToLong(group -> group.bytes() * group.list().redundancy().needed())
+        .sum();
+  }
+
   /** Passes each list to the action, with the number of its chunks. */
   public void forEach(ObjLongConsumer<ReplicaList> action) {
     groups.values().forEach(group -> action.accept(group.list(), group.chunks()));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.Redundancy;
 
 /**
@@ -24,6 +25,11 @@ public record ReplicaList(Redundancy redundancy, List<NodeId> nodes) {
       count += !nodes.get(i).equals(NodeId.NONE) && condition.test(nodes.get(i)) ? 1 : 0;
     }
     return count;
+  }
+
+  /** Whether the loss of some site leaves too few of the listed nodes. */
+  public boolean lags(SiteGroups sites) {
+    return !sites.survivesAnySite(nodes, redundancy.needed());
   }
 
   public boolean has(NodeId node) {

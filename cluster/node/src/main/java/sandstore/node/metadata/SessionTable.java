@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
+import sandstore.node.rule.RetryRule;
 import sandstore.proto.Failure;
 import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
@@ -115,14 +116,19 @@ record SessionTable(TreePMap<Long, ClientSession> byId, long noneExpiresBefore, 
     if (sequence < 1 || operation.getAcknowledgedBelow() > sequence) {
       throw badRequest("a sequence is 1 or more, and not yet acknowledged when it is sent");
     }
-    boolean skipDedup = operation.getForgetful();
-    if (sequence < session.acknowledgedBelow() && !skipDedup) {
+    OperationResult stored = session.answers().get(sequence);
+    RetryRule.Decision decision =
+        operation.getForgetful()
+            ? RetryRule.Decision.APPLY
+            : RetryRule.decide(sequence, session.acknowledgedBelow(), stored != null);
+    if (decision == RetryRule.Decision.REFUSE
+        || (decision == RetryRule.Decision.REPEAT_ANSWER && stored == null)) {
       throw badRequest(
           "operation " + sequence + " is already acknowledged: this is a late duplicate");
     }
     SessionTable next =
         replace(session, session.touch(operation.getAcknowledgedBelow(), nowMillis));
-    return new Admission(next, skipDedup ? null : session.answers().get(sequence));
+    return new Admission(next, decision == RetryRule.Decision.APPLY ? null : stored);
   }
 
   /** Whether this operation was applied, and its answer is kept for a retry. */

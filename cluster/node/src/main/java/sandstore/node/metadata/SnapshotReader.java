@@ -18,6 +18,7 @@ import sandstore.proto.SnapshotFile;
 import sandstore.proto.SnapshotFolder;
 import sandstore.proto.SnapshotGarbage;
 import sandstore.proto.SnapshotHeader;
+import sandstore.proto.SnapshotLagging;
 import sandstore.proto.SnapshotRecord;
 import sandstore.proto.SnapshotRemovedFolder;
 import sandstore.proto.SnapshotSession;
@@ -38,6 +39,7 @@ final class SnapshotReader {
   private final Deque<OpenFolder> open = new ArrayDeque<>();
   private final Map<String, Deque<OlderVersion>> older = new LinkedHashMap<>();
   private VersionTable versions = VersionTable.EMPTY;
+  private LaggingFiles lagging = LaggingFiles.NONE;
   private ChunkSet young = ChunkSet.EMPTY;
   private ChunkSet old = ChunkSet.EMPTY;
   private TreePSet<NodeId> draining = TreePSet.empty();
@@ -81,6 +83,7 @@ final class SnapshotReader {
                 Folder.of(removed.getFolder()), removed.getRemovedIndex());
         versions = versions.withFolder(removed.getPath(), folder);
       }
+      case LAGGING -> addLagging(record.getLagging());
       case GARBAGE -> addGarbage(record.getGarbage());
       case SESSION -> addSession(record.getSession());
       case MEMBER -> members = members.with(record.getMember());
@@ -102,6 +105,18 @@ final class SnapshotReader {
     older
         .computeIfAbsent(record.getPath(), path -> new ArrayDeque<>())
         .push(version.removed(record.getRemovedIndex(), record.getRemovedMillis()));
+  }
+
+  private void addLagging(SnapshotLagging record) throws IOException {
+    lagging =
+        lagging.plus(
+            new LaggingFiles.Entry(
+                FileVersion.of(StoredFile.parseFrom(record.getCurrent())),
+                record.hasSafe()
+                    ? OlderVersion.of(FileVersion.of(StoredFile.parseFrom(record.getSafe())))
+                    : null,
+                record.getPosition(),
+                record.getSinceMillis()));
   }
 
   private void addFile(SnapshotFile record) throws IOException {
@@ -159,7 +174,8 @@ final class SnapshotReader {
     return new Namespace(
         tree,
         versions,
-        ChunkRecords.of(tree, versions, marks, draining),
+        lagging,
+        ChunkRecords.of(tree, versions, lagging, marks, draining),
         sessions,
         members,
         header.getNextInode(),

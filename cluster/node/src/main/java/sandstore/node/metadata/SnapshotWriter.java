@@ -1,6 +1,7 @@
 package sandstore.node.metadata;
 
 import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import sandstore.node.metadata.Inode.FileVersion;
@@ -12,6 +13,7 @@ import sandstore.proto.SnapshotFile;
 import sandstore.proto.SnapshotFolder;
 import sandstore.proto.SnapshotGarbage;
 import sandstore.proto.SnapshotHeader;
+import sandstore.proto.SnapshotLagging;
 import sandstore.proto.SnapshotRecord;
 import sandstore.proto.SnapshotRemovedFolder;
 import sandstore.proto.SnapshotSession;
@@ -34,6 +36,9 @@ final class SnapshotWriter {
     out.write(header(namespace));
     writeEntries(namespace.tree.root(), 1);
     writeVersions(namespace.versions);
+    for (LaggingFiles.Entry entry : namespace.lagging.byId().values()) {
+      writeLagging(entry);
+    }
     GarbageMarks garbage = namespace.chunks.garbage();
     writeGarbage(garbage.old(), true);
     writeGarbage(garbage.young(), false);
@@ -98,9 +103,9 @@ final class SnapshotWriter {
   private void writeVersions(VersionTable versions) throws IOException {
     for (var history : versions.files().entrySet()) {
       for (OlderVersion older : Lists.reverse(history.getValue().versions())) {
-        byte[] packed = older.file().on(chunks.current(older.file().chunks())).packed();
+
         SnapshotVersion.Builder record = SnapshotVersion.newBuilder().setPath(history.getKey());
-        record.setFile(UnsafeByteOperations.unsafeWrap(packed));
+        record.setFile(withCurrentReplicas(older.file()));
         record.setRemovedIndex(older.removedIndex()).setRemovedMillis(older.removedMillis());
         out.write(SnapshotRecord.newBuilder().setVersion(record).build());
       }
@@ -113,6 +118,22 @@ final class SnapshotWriter {
           .setRemovedIndex(removed.getValue().index());
       out.write(SnapshotRecord.newBuilder().setRemovedFolder(record).build());
     }
+  }
+
+  private void writeLagging(LaggingFiles.Entry entry) throws IOException {
+    var record =
+        SnapshotLagging.newBuilder()
+            .setCurrent(withCurrentReplicas(entry.current()))
+            .setPosition(entry.position())
+            .setSinceMillis(entry.sinceMillis());
+    if (entry.safe() != null) {
+      record.setSafe(withCurrentReplicas(entry.safe().file()));
+    }
+    out.write(SnapshotRecord.newBuilder().setLagging(record).build());
+  }
+
+  private ByteString withCurrentReplicas(FileVersion file) {
+    return UnsafeByteOperations.unsafeWrap(file.on(chunks.current(file.chunks())).packed());
   }
 
   private SnapshotDraining.Builder draining() {

@@ -36,6 +36,8 @@ final class StateHash {
   private static final long DRAINING = 9;
   private static final long OLDER = 10;
   private static final long REMOVED_FOLDER = 11;
+  private static final long LAGGING = 12;
+  private static final long CONTENT = 13;
 
   private StateHash() {}
 
@@ -86,6 +88,29 @@ final class StateHash {
     return fold(fold(fold(start(REMOVED_FOLDER), path), folder(removed.folder())), removed.index());
   }
 
+  static long lagging(LaggingFiles.Entry entry) {
+    return fold(
+        fold(
+            fold(
+                fold(fold(start(LAGGING), entry.current().id()), entry.current().etag()),
+                entry.position()),
+            entry.sinceMillis()),
+        entry.safe() == null ? 0 : entry.safe().fileHash());
+  }
+
+  /** Equal for files that have the same chunks. Log entries name content by it. */
+  static long content(FileVersion file) {
+    long h = start(CONTENT);
+    for (PlacedChunk chunk : file.chunks()) {
+      h = fold(h, chunk.name());
+    }
+    return h;
+  }
+
+  static long form(StoragePolicy policy) {
+    return fold(start(CONTENT), policy);
+  }
+
   static long draining(NodeId node) {
     return fold(start(DRAINING), node.number());
   }
@@ -129,7 +154,9 @@ final class StateHash {
 
   private static long fold(long h, StoragePolicy policy) {
     long folded = fold(fold(h, policy.redundancy()), policy.compress() ? 1 : 0);
-    return fold(fold(folded, policy.versions()), policy.chunkSize());
+    int flags = (policy.async() ? 1 : 0) + (policy.dedup() ? 2 : 0);
+    folded = fold(fold(folded, policy.versions()), policy.chunkSize());
+    return flags == 0 ? folded : fold(folded, flags);
   }
 
   private static long fold(long h, Redundancy redundancy) {

@@ -39,6 +39,7 @@ final class SubtreeRemoval {
   private boolean retire(CheckedPath path, Inode inode, StoragePolicy inherited) {
     if (!(inode instanceof Folder folder)) {
       int limit = FileReplacement.limit(path, inherited);
+      new SiteRules(draft).forget((FileVersion) inode);
       new FileReplacement(draft).retire(path, (FileVersion) inode, limit, !replaced);
       keptFile |= limit > 0;
       return limit > 0;

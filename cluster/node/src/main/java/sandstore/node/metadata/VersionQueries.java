@@ -3,6 +3,7 @@ package sandstore.node.metadata;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -27,9 +28,12 @@ public final class VersionQueries {
 
   private final FolderTree tree;
   private final VersionTable versions;
+  private final LaggingFiles lagging;
   private final ChunkRecords chunks;
 
-  VersionQueries(FolderTree tree, VersionTable versions, ChunkRecords chunks) {
+  VersionQueries(
+      FolderTree tree, VersionTable versions, LaggingFiles lagging, ChunkRecords chunks) {
+    this.lagging = lagging;
     this.tree = tree;
     this.versions = versions;
     this.chunks = chunks;
@@ -56,6 +60,7 @@ public final class VersionQueries {
                         ? f.version() == request.getVersion()
                         : f.etag() == request.getEtag())
             .findFirst()
+            .or(() -> safe(key).filter(safe -> safe.version() == request.getVersion()))
             .orElseThrow(
                 () ->
                     new DefiniteFailure(
@@ -66,6 +71,11 @@ public final class VersionQueries {
                                 ? Long.toString(request.getVersion())
                                 : "with etag " + request.getEtag())));
     return chunks.manifest(tree.described(path, file), file);
+  }
+
+  private Optional<FileVersion> safe(String key) {
+    return Optional.ofNullable(VersionTable.current(tree, key))
+        .map(file -> lagging.safe(file.id()));
   }
 
   /** A NOT_FOUND that names the entry that removed the file. */
@@ -114,6 +124,7 @@ public final class VersionQueries {
     for (OlderVersion older : versions.readable(key)) {
       history.addVersions(older.toProto(request.getAttributesList()));
     }
+    safe(key).ifPresent(file -> history.setSafe(file.listed(List.of())));
     return history.build();
   }
 
@@ -147,7 +158,9 @@ public final class VersionQueries {
             }
           }
         };
-    FolderTree.forEachFile(inode, count);
+    FolderTree.forEachFile(
+        inode,
+        count.andThen(file -> Optional.ofNullable(lagging.safe(file.id())).ifPresent(count)));
     older.forEach(count);
     return usage.build();
   }

@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.ChunkCrossed;
 import sandstore.proto.Event;
 import sandstore.proto.Event.KindCase;
 import sandstore.proto.HeldFate;
@@ -98,6 +99,11 @@ public final class RpcReporter implements RpcTap, Closeable {
     Event.Builder event = Event.newBuilder();
     event.getRpcReleasedBuilder().setMessage(held.toProto()).setFate(fate).setReason(reason);
     reporter.report(event);
+  }
+
+  @Override
+  public void crossed(ChunkCrossed transfer) {
+    reporter.report(Event.newBuilder().setChunkCrossed(transfer));
   }
 
   /** The limit for each kind of event, on each link. */

@@ -143,4 +143,9 @@ record RaftGroup(
   public void halt(String reason) {
     failStop.damaged(new QuarantinedException("peer", reason));
   }
+
+  @Override
+  public WholeLog wholeLog() {
+    return member.get().wholeLog();
+  }
 }

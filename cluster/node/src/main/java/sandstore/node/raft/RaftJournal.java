@@ -145,6 +145,9 @@ public final class RaftJournal implements Journal {
     opened = files;
     files.snapshots().onDamage(this::reportDamage);
     checkRejoin(files);
+    new ForcedStart(files, self)
+        .applyIfPresent(
+            context.disk(), settings.folder().resolve(NodeSettings.FORCED_CONFIGURATION_FILE));
     GroupExecutor.SHARED.serve(settings.cluster());
     Node node = RaftServiceFactory.createRaftNode(settings.cluster(), self);
     RaftNodeOptions options = RaftNodeOptions.of(settings, connections);
@@ -344,6 +347,11 @@ public final class RaftJournal implements Journal {
   @Override
   public String elect() {
     return running().elect();
+  }
+
+  @Override
+  public void disablePreVote(boolean disabled) {
+    Optional.ofNullable(member).ifPresent(m -> m.disablePreVote(disabled));
   }
 
   @Override

@@ -21,11 +21,16 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.JournalEvents;
+import sandstore.node.journal.VotingGroup;
 import sandstore.node.metadata.MemberTable;
+import sandstore.node.metadata.Namespace;
 import sandstore.proto.Failure;
+import sandstore.proto.LogItem;
 import sandstore.proto.NodeState;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
@@ -57,6 +62,7 @@ final class RaftMember {
   private final SnapshotPolicy policy;
   private final AtomicBoolean savingSnapshot = new AtomicBoolean();
   private volatile boolean stopped;
+  private volatile boolean skipsPreVote;
   private long snapshotTriedAt = System.nanoTime() - SNAPSHOT_PAUSE_NANOS; // ticks only
   private boolean oddTick; // ticks only
   private boolean prepared; // ticks only
@@ -183,8 +189,18 @@ final class RaftMember {
             Utils.monotonicMs(), internals.lastContactMillis(), node.getLeaderId() != null)
         && (internals.view().term() > 0 || !Boolean.getBoolean(NodeSettings.LAB_ELECTS_FIRST))
         && internals.view().configuration().getPeers().contains(self)) {
-      internals.electionTimeout();
+      if (skipsPreVote) {
+        var unused = internals.elect();
+      } else {
+        internals.electionTimeout();
+      }
     }
+  }
+
+  void disablePreVote(boolean disabled) {
+    skipsPreVote = disabled;
+    node.getRaftOptions()
+        .setStepDownWhenVoteTimedout(!disabled); // or a candidate would try a pre-vote next
   }
 
   private void snapshotIfDue(long applied) {
@@ -300,8 +316,26 @@ final class RaftMember {
    * @throws DefiniteFailure if an entry cannot be read
    */
   MemberTable membersInLog() {
+    return afterLog(
+        Namespace::members, (table, item) -> table.after(item.getOperation(), item.getIndex()));
+  }
+
+  /** See {@link sandstore.node.journal.VotingGroup#wholeLog}. */
+  VotingGroup.WholeLog wholeLog() {
+    long last = internals.lastLogIndex();
+    SnapshotFile newest = files.snapshots().newest();
+    long lastTerm = Math.max(files.log().term(last), newest == null ? 0 : newest.term());
+    Namespace namespace =
+        afterLog(
+            applied -> applied,
+            (before, item) -> before.apply(item.getOperation(), item.getIndex()).next());
+    return new VotingGroup.WholeLog(internals.view().term(), last, lastTerm, namespace);
+  }
+
+  /** Folds the entries that are not applied yet into a part of the applied state. */
+  private <T> T afterLog(Function<Namespace, T> part, BiFunction<T, LogItem, T> step) {
     NamespaceStateMachine.State state = machine.state();
-    MemberTable table = state.namespace().members();
+    T result = part.apply(state.namespace());
     for (long index = state.index() + 1; index <= internals.lastLogIndex(); index++) {
       LogEntry entry;
       try {
@@ -311,13 +345,13 @@ final class RaftMember {
             Failure.Code.INTERNAL, id + " cannot read its log: " + ErrorText.of(e), e);
       }
       if (entry == null && machine.state().index() >= index) {
-        return membersInLog(); // a snapshot has taken its place
+        return afterLog(part, step); // a snapshot has taken its place
       }
       if (entry != null && entry.getType() == EntryType.ENTRY_TYPE_DATA) {
-        table = table.after(RaftLogStorage.item(entry).getOperation(), index);
+        result = step.apply(result, RaftLogStorage.item(entry));
       }
     }
-    return table;
+    return result;
   }
 
   /** The highest committed index that the leader knows to be on the peer's disk; 0 if unknown. */

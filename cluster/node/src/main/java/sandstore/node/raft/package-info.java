@@ -33,8 +33,8 @@
  * {@code LogReader} instead.
  *
  * <p><b>Left out.</b> Pipelined replication: its traces are hard to follow. JRaft's handling of
- * closed connections: it can block a node for many seconds. Read leases: they are unsafe if a
- * process is paused. JRaft's admin commands: the lab has its own.
+ * closed connections: it can block a node for many seconds. JRaft's read leases: they are unsafe if
+ * a process is paused. JRaft's admin commands: the lab has its own.
  */
 @NullMarked
 package sandstore.node.raft;

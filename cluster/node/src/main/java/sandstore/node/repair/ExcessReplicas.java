@@ -140,7 +140,9 @@ final class ExcessReplicas {
       if (extra.listed()) {
         all.add(
             LeaderTerm.propose(
-                journal, RunningCopies.without(extra.chunk(), extra.node(), replicas)));
+                journal,
+                RunningCopies.without(extra.chunk(), extra.node(), replicas)
+                    .addAllSites(calls.channels().sites().groups().sites())));
       } else {
         unlisted.put(extra.node(), extra.key().toProto());
       }

@@ -31,10 +31,12 @@ import sandstore.wire.error.Failures;
 /** Asynchronous calls to other nodes, or to this one. They fail with a {@link StoreException}. */
 public record RepairCalls(Channels channels) {
   /**
+   * Calls a service of one node.
+   *
    * @param limitMillis deadline of the call
    * @param service creates the stub, for example {@code RepairServiceGrpc::newFutureStub}
    */
-  <S extends AbstractStub<S>, T> CompletableFuture<T> call(
+  public <S extends AbstractStub<S>, T> CompletableFuture<T> call(
       NodeId to,
       long limitMillis,
       Function<Channel, S> service,

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.PlacedChunk;
 
@@ -22,13 +23,23 @@ final class RepairQueue {
    * @param readable how many replicas can be read now; see {@link RepairPlanner#margin}
    */
   void add(PlacedChunk chunk, int readable) {
+    add(chunk, readable, Deque::addLast);
+  }
+
+  /** Like {@link #add}, but before the other chunks of its urgency. */
+  void addFirst(PlacedChunk chunk, int readable) {
+    add(chunk, readable, Deque::addFirst);
+  }
+
+  private void add(
+      PlacedChunk chunk, int readable, BiConsumer<Deque<PlacedChunk>, PlacedChunk> insert) {
     if (!names.add(chunk.name())) {
       return;
     }
     while (byReadable.size() <= readable) {
       byReadable.add(new ArrayDeque<>());
     }
-    byReadable.get(readable).add(chunk);
+    insert.accept(byReadable.get(readable), chunk);
     bytes += chunk.bytesOnNode();
   }
 

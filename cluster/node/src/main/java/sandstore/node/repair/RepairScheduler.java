@@ -59,6 +59,7 @@ public final class RepairScheduler implements AutoCloseable {
 
   private final NodeSettings settings;
   private final Journal journal;
+  private final Channels channels;
   private final Membership membership;
   private final PlacementPolicy placement;
   private final Supplier<RepairSettings> repairSettings;
@@ -92,6 +93,7 @@ public final class RepairScheduler implements AutoCloseable {
       Supplier<RepairSettings> repairSettings) {
     this.settings = settings;
     this.journal = journal;
+    this.channels = channels;
     this.membership = membership;
     this.placement = placement;
     this.repairSettings = repairSettings;
@@ -101,7 +103,7 @@ public final class RepairScheduler implements AutoCloseable {
     scrubber = new Scrubber(settings.node(), store, channels, journal, differences, reporter);
     repair = new ReplicationRepair(calls, journal, thread, reporter, this::requestTick);
     garbageCollector = new GarbageCollector(calls, journal);
-    replicationCount = new ReplicationCount(reporter);
+    replicationCount = new ReplicationCount(reporter, channels::sites);
     graceTime = new GracePeriodReporter(reporter);
   }
 
@@ -160,7 +162,8 @@ public final class RepairScheduler implements AutoCloseable {
           orDefault(repairSettings.get().getBytesPerSecond(), DEFAULT_BYTES_PER_SECOND);
       repair.tick(new ReplicationRepair.Round(namespace, cluster, fence, bytesPerSecond, nowNanos));
     }
-    if (nowNanos - collectedNanos >= COLLECT_EVERY_NANOS) {
+    if (nowNanos - collectedNanos >= COLLECT_EVERY_NANOS
+        && !repairSettings.get().getKeepOrphans()) {
       collectedNanos = nowNanos;
       var unused = garbageCollector.collect(membership.alive(), COLLECT_OLDER_MILLIS);
     }
@@ -196,7 +199,9 @@ public final class RepairScheduler implements AutoCloseable {
     for (Member member : members) {
       NodeId node = new NodeId(member.getNode());
       var presence = absences.presence(node, nowNanos, graceNanos());
-      boolean draining = namespace.draining().contains(node);
+      // For repair, a witness is a node that is always drained.
+      boolean draining =
+          namespace.draining().contains(node) || !channels.sites().storesChunks(node);
       nodes.put(
           node, new NodeStatus(node, member.getZone(), member.getFreeBytes(), presence, draining));
     }
@@ -244,6 +249,11 @@ public final class RepairScheduler implements AutoCloseable {
             .thenApply(done -> BeginResponse.getDefaultInstance());
       case COLLECT:
         requireLeader();
+        if (repairSettings.get().getKeepOrphans() && request.getCollect().getUpload().isEmpty()) {
+          throw new DefiniteFailure(
+              Failure.Code.UNSUPPORTED,
+              "garbage collection is off after a forced recovery; nothing was deleted");
+        }
         return garbageCollector
             .collect(membership.alive(), request.getCollect())
             .thenApply(marked -> BeginResponse.newBuilder().setChunks(marked).build());

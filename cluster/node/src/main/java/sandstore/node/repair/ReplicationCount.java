@@ -2,13 +2,16 @@ package sandstore.node.repair;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
+import sandstore.node.metadata.SiteQueries;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.RepairBlocked;
 import sandstore.proto.ReplicationCounted;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.FaultTolerance;
 
 /**
@@ -20,6 +23,7 @@ final class ReplicationCount {
   private static final List<Long> NOT_BLOCKED = List.of(0L, 0L, 0L);
 
   private final EventReporter reporter;
+  private final Supplier<SiteMap> sites;
 
   private @Nullable ReplicationCounted last;
   private long reportedNanos;
@@ -27,7 +31,8 @@ final class ReplicationCount {
   private List<Long> announcedCounts = NOT_BLOCKED;
   private long blockedSinceNanos;
 
-  ReplicationCount(EventReporter reporter) {
+  ReplicationCount(EventReporter reporter, Supplier<SiteMap> sites) {
+    this.sites = sites;
     this.reporter = reporter;
   }
 
@@ -50,6 +55,10 @@ final class ReplicationCount {
     FaultTolerance tolerance = failed.hasUnreadable() ? FaultTolerance.LOST : health.tolerance();
     if (!tolerance.equals(FaultTolerance.NOTHING_TO_LOSE)) {
       count.getToleranceBuilder().setNodes(tolerance.nodes()).setZones(tolerance.zones());
+    }
+    if (!sites.get().isEmpty()) {
+      count.setLag(
+          new SiteQueries(now.namespace(), sites.get().groups()).lag(System.currentTimeMillis()));
     }
     ReplicationCounted counted = count.build();
     announce(counted.getBlocked(), nowNanos);

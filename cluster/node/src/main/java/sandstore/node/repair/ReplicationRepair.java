@@ -2,7 +2,6 @@ package sandstore.node.repair;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +21,7 @@ import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.RepairProgress;
 import sandstore.proto.Work;
+import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
@@ -52,6 +52,8 @@ final class ReplicationRepair {
 
   private final EventReporter reporter;
   private final Runnable copyEnded;
+  private final Channels channels;
+  private final LinkCredit links = new LinkCredit();
   private final RunningCopies copies;
   private final ExcessReplicas excessReplicas;
   private final DrainProgress drainProgress;
@@ -86,6 +88,7 @@ final class ReplicationRepair {
       Runnable copyEnded) {
     this.reporter = reporter;
     this.copyEnded = copyEnded;
+    this.channels = calls.channels();
     this.copies = new RunningCopies(calls, journal, thread, reporter);
     this.excessReplicas = new ExcessReplicas(calls, journal, thread);
     this.drainProgress = new DrainProgress(reporter);
@@ -168,8 +171,9 @@ final class ReplicationRepair {
 
   private void startCopies(Round now) {
     List<PlacedChunk> postponed = new ArrayList<>();
+    Deque<PlacedChunk> onLinks = new ArrayDeque<>();
     boolean rateReached = false;
-    while (!rateReached && copies.size() < COPIES && postponed.size() < COPIES) {
+    while (!rateReached && copies.size() < COPIES && postponed.size() + onLinks.size() < COPIES) {
       PlacedChunk next = queue.poll();
       if (next == null) {
         break;
@@ -182,6 +186,10 @@ final class ReplicationRepair {
       RepairAction action = planner(chunk, now).plan();
       if (action instanceof RepairAction.Copy copy) {
         boolean hasRoom = hasRoom(copy);
+        if (hasRoom && !hasBandwidth(chunk, copy, now)) {
+          onLinks.push(chunk);
+          continue;
+        }
         rateReached = hasRoom && !takeTokens(chunk, now);
         if (!hasRoom || rateReached) {
           postponed.add(chunk);
@@ -194,6 +202,7 @@ final class ReplicationRepair {
       }
     }
     postponed.forEach(chunk -> queue.add(chunk, planner(chunk, now).margin()));
+    onLinks.forEach(chunk -> queue.addFirst(chunk, planner(chunk, now).margin()));
     if (queue.size() == 0 && !rateReached) {
       retry(failed.due(false, now.nowNanos()), now);
       startMoves(now);
@@ -220,7 +229,7 @@ final class ReplicationRepair {
       }
       RepairAction action = planner(chunk, now).planRetry(failed.targets(key));
       if (action instanceof RepairAction.Copy copy) {
-        if (hasRoom(copy) && takeTokens(chunk, now)) {
+        if (hasRoom(copy) && hasBandwidth(chunk, copy, now) && takeTokens(chunk, now)) {
           copy(chunk, copy, now, repair);
         } else {
           postponed++;
@@ -237,6 +246,27 @@ final class ReplicationRepair {
 
   private RepairPlanner planner(PlacedChunk chunk, Round now) {
     return new RepairPlanner(chunk, reported.of(chunk.name().toKey()), now.cluster());
+  }
+
+  /** The nearest come first. */
+  private List<NodeId> sources(RepairAction.Copy copy, Round now) {
+    return copy.from().stream()
+        .sorted(
+            channels
+                .sites()
+                .nearestTo(copy.to())
+                .thenComparing(now.cluster()::isDraining)
+                .thenComparingInt(copies::load))
+        .toList();
+  }
+
+  private boolean hasBandwidth(PlacedChunk chunk, RepairAction.Copy copy, Round now) {
+    return links.take(
+        channels.sites(),
+        sources(copy, now).stream().limit(chunk.redundancy().needed()).toList(),
+        copy.to(),
+        chunk.bytesOnNode(),
+        now.nowNanos());
   }
 
   private boolean takeTokens(PlacedChunk chunk, Round now) {
@@ -276,11 +306,10 @@ final class ReplicationRepair {
           .setWanted(now.cluster().wanted(chunk.redundancy()));
       reporter.report(event);
     }
-    List<NodeId> from = new ArrayList<>(copy.from());
-    from.sort(Comparator.comparing(now.cluster()::isDraining).thenComparingInt(copies::load));
+
     var unused =
         copies
-            .begin(chunk, copy, from, now.fence())
+            .begin(chunk, copy, sources(copy, now), now.fence())
             .whenComplete((done, problem) -> ended(chunk, copy, problem, progress));
   }
 
@@ -339,7 +368,7 @@ final class ReplicationRepair {
               move.to(),
               List.of(move.from()),
               chunk.keyOn(move.from()).fragment());
-      if (!hasRoom(copy) || !takeTokens(chunk, now)) {
+      if (!hasRoom(copy) || !hasBandwidth(chunk, copy, now) || !takeTokens(chunk, now)) {
         return;
       }
       moves.remove();

@@ -111,7 +111,8 @@ final class RunningCopies {
         .addAdd(copy.to().name())
         .addAllRemove(copy.drop().stream().map(NodeId::name).toList())
         .setDecidedIndex(fence.index());
-    return LeaderTerm.propose(journal, operation);
+    return LeaderTerm.propose(
+        journal, operation.addAllSites(calls.channels().sites().groups().sites()));
   }
 
   /**

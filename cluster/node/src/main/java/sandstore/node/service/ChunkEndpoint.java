@@ -135,6 +135,7 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
         }
         at += sent;
       }
+      channels.reportTransfer(self, CallerId.current(), at - from);
       return at == end;
     }
   }
@@ -203,7 +204,13 @@ public final class ChunkEndpoint extends ChunkServiceGrpc.ChunkServiceImplBase {
         () ->
             StatChunksResponse.newBuilder()
                 .addAllStates(
-                    request.getIdsList().stream().map(id -> store.states().stat(key(id))).toList())
+                    request.getIdsList().stream()
+                        .map(
+                            id ->
+                                request.getVerify()
+                                    ? store.states().verify(key(id))
+                                    : store.states().stat(key(id)))
+                        .toList())
                 .build());
   }
 

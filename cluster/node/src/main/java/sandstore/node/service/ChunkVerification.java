@@ -35,7 +35,7 @@ record ChunkVerification(Channels channels, int minReplicas) {
   private static final long ANSWER_MILLIS = 1500;
 
   /** Keeps the size of the answer below the limit for a message. */
-  private static final int MAX_IDS = 8192;
+  static final int MAX_IDS = 8192;
 
   /**
    * Returns the commit with only the replicas that exist. Fails with {@code INSUFFICIENT_REPLICAS}
@@ -87,7 +87,7 @@ record ChunkVerification(Channels channels, int minReplicas) {
         .build();
   }
 
-  private static List<ChunkRef> chunks(CommitFile commit) {
+  static List<ChunkRef> chunks(CommitFile commit) {
     return List.copyOf(
         PackedChunkList.plainOrPacked(
             commit.getChunksList(), commit.getPacked(), commit.getChunkSize(), commit.getLength()));

@@ -57,6 +57,7 @@ final class ChunkWriteCall implements StreamObserver<WriteFrame> {
 
   private @Nullable Transfer transfer;
   private boolean ended;
+  private NodeId sender = NodeId.NONE;
 
   ChunkWriteCall(
       NodeId self,
@@ -92,6 +93,7 @@ final class ChunkWriteCall implements StreamObserver<WriteFrame> {
         () -> {
           IncomingChunk chunk = started().chunk();
           check(started().missing() == 0, "only " + chunk.received() + " bytes came");
+          channels.reportTransfer(sender, self, chunk.received());
           answer(chunk.finish());
         });
   }
@@ -106,6 +108,7 @@ final class ChunkWriteCall implements StreamObserver<WriteFrame> {
     check(transfer == null, "a second header");
     check(header.getLength() >= 0, "a negative length");
     data.use(header.getConduit());
+    sender = header.getDryRun() ? NodeId.NONE : CallerId.current();
     if (!header.getDryRun()
         && !LocalReplica.isNearStartOfFile(ChunkEndpoint.key(header.getId()), header.getLength())) {
       data.buffers().allocateLarge();

@@ -8,8 +8,11 @@ import java.util.stream.Collectors;
 import sandstore.node.journal.Journal;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.SlowNodeTracker;
+import sandstore.node.metadata.SiteQueries;
 import sandstore.node.placement.FaultToleranceCounts;
 import sandstore.node.placement.PlacementPolicy;
+import sandstore.proto.ExposedRequest;
+import sandstore.proto.ExposedResponse;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.FileServiceGrpc;
@@ -37,6 +40,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.PackedChunkList;
+import sandstore.wire.server.CallerId;
 import sandstore.wire.settings.NodeSettings;
 
 /** The gRPC service for whole files: upload plans, commits, manifests. */
@@ -47,6 +51,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
   private final SlowNodeTracker slowWriters;
   private final UploadPlanner planner;
   private final ChunkVerification verification;
+  private final Deduplication deduplication;
 
   public FileEndpoint(
       NodeSettings settings,
@@ -61,16 +66,34 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     this.slowWriters = slowWriters;
     this.planner = new UploadPlanner(settings, access, membership, slowWriters, placement);
     this.verification = new ChunkVerification(channels, settings.minReplicas());
+    this.deduplication =
+        new Deduplication(
+            access, new ContentVerification(channels, membership::alive, settings.minReplicas()));
   }
 
   @Override
   public void planUpload(PlanUploadRequest request, StreamObserver<PlanUploadResponse> to) {
-    UnaryReply.with(to, () -> planner.plan(request));
+    NodeId caller = CallerId.current();
+    UnaryReply.replyAsync(
+        to,
+        () ->
+            access
+                .readFrom(request.getSeenIndex())
+                .thenApply(now -> planner.plan(request, now.namespace(), caller)));
   }
 
   @Override
   public void commitFile(ProposeRequest request, StreamObserver<ProposeResponse> to) {
-    UnaryReply.replyAsync(to, () -> commit(request.getOperation()));
+    UnaryReply.replyAsync(to, () -> commit(withoutShares(request.getOperation())));
+  }
+
+  /** Only the leader may say that content is verified. */
+  private static Operation withoutShares(Operation operation) {
+    return operation.getCommitFile().hasShares()
+        ? operation.toBuilder()
+            .setCommitFile(operation.getCommitFile().toBuilder().clearShares())
+            .build()
+        : operation;
   }
 
   private CompletableFuture<ProposeResponse> commit(Operation operation) {
@@ -90,7 +113,8 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     return verification
         .verify(operation.getCommitFile(), now.namespace())
         .thenApply(verified -> verified.toBuilder().setVerifiedIndex(now.appliedIndex()))
-        .thenCompose(commit -> access.propose(operation.toBuilder().setCommitFile(commit).build()));
+        .thenCompose(
+            commit -> deduplication.propose(operation.toBuilder().setCommitFile(commit).build()));
   }
 
   @Override
@@ -179,5 +203,20 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         to,
         request.getConsistency(),
         namespace -> namespace.versionQueries().owners(request.getPath()));
+  }
+
+  @Override
+  public void exposed(ExposedRequest request, StreamObserver<ExposedResponse> to) {
+    UnaryReply.replyAsync(
+        to,
+        () ->
+            access
+                .read(request.getConsistency())
+                .thenApplyAsync(
+                    now ->
+                        new SiteQueries(now.namespace(), access.sites().get().groups())
+                            .exposed(request, access.clock().getAsLong())
+                            .setStamp(access.stamp(now))
+                            .build()));
   }
 }

@@ -10,10 +10,14 @@ import sandstore.node.journal.VotingGroup;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.Quorum;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.metadata.SiteQueries;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.ConfigureResponse;
+import sandstore.proto.ExposedRequest;
 import sandstore.proto.Failure;
+import sandstore.proto.InspectRequest;
+import sandstore.proto.InspectResponse;
 import sandstore.proto.MemberServiceGrpc;
 import sandstore.proto.Operation;
 import sandstore.proto.ProposeRequest;
@@ -115,7 +119,10 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
         .setLeader(access.journal().leaderName())
         .addAllHoldings(
             NodeRemovalCheck.of(
-                namespace, settings.replicas(), PlacementPolicy.named(settings.placement())))
+                namespace,
+                settings.replicas(),
+                PlacementPolicy.named(settings.placement()),
+                access.sites().get()))
         .build();
   }
 
@@ -141,8 +148,30 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
     UnaryReply.with(
         to,
         () -> {
-          String objection = group().rejectionReason(node(request.getNode()), request.getClaim());
+          String objection =
+              membership.acceptsLostState()
+                  ? null
+                  : group().rejectionReason(node(request.getNode()), request.getClaim());
           return VouchResponse.newBuilder().setObjection(Strings.nullToEmpty(objection)).build();
         });
+  }
+
+  @Override
+  public void inspect(InspectRequest request, StreamObserver<InspectResponse> to) {
+    UnaryReply.replyAsync(to, () -> CompletableFuture.supplyAsync(() -> inspect(request)));
+  }
+
+  private InspectResponse inspect(InspectRequest request) {
+    VotingGroup.WholeLog log = group().wholeLog();
+    var all = ExposedRequest.newBuilder().setPath("/").addAllAlive(request.getSurvivorsList());
+    return InspectResponse.newBuilder()
+        .setTerm(log.term())
+        .setLastIndex(log.lastIndex())
+        .setLastTerm(log.lastTerm())
+        .setFiles(log.namespace().files())
+        .addAllMembers(log.namespace().members().all())
+        .setExposed(
+            new SiteQueries(log.namespace(), access.sites().get().groups()).exposed(all.build(), 0))
+        .build();
   }
 }

@@ -57,13 +57,25 @@ public final class MetadataEndpoint extends MetadataServiceGrpc.MetadataServiceI
         to,
         request.getConsistency(),
         (namespace, stamp) -> {
+          if (toPut && !request.getSha256().isEmpty()) {
+            return StatResponse.newBuilder()
+                .setStamp(stamp)
+                .setMatches(
+                    namespace.equalFiles().count(path, request.getLength(), request.getSha256()))
+                .build();
+          }
           int depth = request.getBucketDepth();
           var info =
               toPut
                   ? namespace.beforePut(path, depth, request.getLength())
                   : namespace.stat(namespace.resolve(path, depth));
           var answer = StatResponse.newBuilder().setInfo(info).setStamp(stamp).setLeader(leader);
-          if (info.getFolder() && !namespace.policyFolder(path).isEmpty()) {
+          int matches =
+              toPut
+                  ? namespace.equalFiles().count(path, request.getLength(), request.getSha256())
+                  : 0;
+          answer.setMatches(matches);
+          if ((info.getFolder() || matches > 0) && !namespace.policyFolder(path).isEmpty()) {
             answer
                 .setPolicyFolder(namespace.policyFolder(path))
                 .setPolicy(namespace.policy(path).toProto());

@@ -6,16 +6,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.rule.ReadRule;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Consistency;
 import sandstore.proto.Failure;
 import sandstore.proto.Operation;
+import sandstore.proto.Policy;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.ReadStamp;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
@@ -27,7 +31,7 @@ import sandstore.wire.object.ObjectKeys;
  * @param format the format that the lab has recorded in the home
  */
 public record NamespaceAccess(
-    NodeId self, Journal journal, LongSupplier clock, IntSupplier format) {
+    NodeId self, Journal journal, LongSupplier clock, IntSupplier format, Supplier<SiteMap> sites) {
   /** Proposes an operation, stamped with the time of this node and the format of the home. */
   CompletableFuture<ProposeResponse> propose(Operation operation) {
     if (usesObjects(operation) && format.getAsInt() < ObjectKeys.FORMAT) {
@@ -41,10 +45,13 @@ public record NamespaceAccess(
     if (operation.hasSetPolicy()) {
       requireSupported(StoragePolicy.of(operation.getSetPolicy().getChanges()).redundancy());
     }
+    requireSitesOrDedup(operation);
     int home = format.getAsInt();
     Operation.Builder stamped =
         operation.toBuilder()
             .setAtMillis(clock.getAsLong())
+            .clearSites()
+            .addAllSites(sites.get().groups().sites())
             .setFormat(home < StoragePolicy.FORMAT ? 0 : home);
     return journal
         .propose(stamped.build())
@@ -87,6 +94,27 @@ public record NamespaceAccess(
     };
   }
 
+  /** Refuses the fields of format 5 in a cluster that cannot have them. */
+  private void requireSitesOrDedup(Operation operation) {
+    Policy changes = operation.getSetPolicy().getChanges();
+    if ((changes.getAsync() || operation.getRestore().getSafe()) && sites.get().isEmpty()) {
+      throw new DefiniteFailure(
+          Failure.Code.UNSUPPORTED, "--async and safe versions need a cluster with sites");
+    }
+    if (operation.getCommitFile().getPolicy().getAsync()) {
+      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "only a folder can be asynchronous");
+    }
+    if ((changes.getDedup() || operation.getCommitFile().getOnlyShared()) && !allowsDedup()) {
+      throw new DefiniteFailure(
+          Failure.Code.UNSUPPORTED,
+          "deduplication needs the topology raft and format 5 of the home; the lab's first --dedup sets it");
+    }
+  }
+
+  boolean allowsDedup() {
+    return format.getAsInt() >= StoragePolicy.SITES_AND_DEDUP_FORMAT && journal.group().isPresent();
+  }
+
   void requirePolicyFormat() {
     if (format.getAsInt() < StoragePolicy.FORMAT) {
       throw new DefiniteFailure(
@@ -109,10 +137,30 @@ public record NamespaceAccess(
         to, () -> read(consistency).thenApplyAsync(now -> answer.apply(now.namespace())));
   }
 
-  CompletableFuture<Journal.Reading> read(Consistency consistency) {
-    return consistency == Consistency.STALE
-        ? CompletableFuture.completedFuture(journal.readLocal())
+  /** Reads the local state if it has this index, and otherwise the newest. */
+  CompletableFuture<Journal.Reading> readFrom(long index) {
+    Journal.Reading local = journal.readLocal();
+    return local.appliedIndex() >= index
+        ? CompletableFuture.completedFuture(local)
         : journal.readLinearizable();
+  }
+
+  CompletableFuture<Journal.Reading> read(Consistency consistency) {
+    boolean acceptsStale = consistency == Consistency.STALE;
+    if (ReadRule.mayAnswer(
+        acceptsStale, journal.leads() ? ReadRule.Evidence.LEADS : ReadRule.Evidence.FOLLOWS)) {
+      return CompletableFuture.completedFuture(journal.readLocal());
+    }
+    return journal
+        .readLinearizable()
+        .thenApply(
+            confirmed -> {
+              if (!ReadRule.mayAnswer(acceptsStale, ReadRule.Evidence.CONFIRMED)) {
+                throw new DefiniteFailure(
+                    Failure.Code.INTERNAL, "the read rule refuses a confirmed read");
+              }
+              return confirmed;
+            });
   }
 
   /** Reads the namespace, and replies with the answer or the error. */

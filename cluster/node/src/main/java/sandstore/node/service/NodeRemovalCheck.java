@@ -1,5 +1,6 @@
 package sandstore.node.service;
 
+import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,7 @@ import sandstore.node.placement.ZoneGoal;
 import sandstore.proto.Holding;
 import sandstore.proto.MemberEntry;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.PlacementName;
 
 /** Counts what would be missing if a node were removed. A pure function; reads no chunk. */
@@ -23,7 +25,8 @@ final class NodeRemovalCheck {
    *
    * @param replicas wanted replicas of each chunk, if there are as many nodes
    */
-  static List<Holding> of(Namespace namespace, int replicas, PlacementName placement) {
+  static List<Holding> of(
+      Namespace namespace, int replicas, PlacementName placement, SiteMap sites) {
     Map<NodeId, String> zones = new TreeMap<>();
     for (MemberEntry member : namespace.members().all()) {
       if (member.getState() != MemberEntry.State.REMOVED) {
@@ -31,7 +34,14 @@ final class NodeRemovalCheck {
       }
     }
     return zones.keySet().stream()
-        .map(node -> of(namespace, replicas, placement, node, zones))
+        .map(
+            node ->
+                of(
+                    namespace,
+                    replicas,
+                    placement,
+                    node,
+                    Maps.filterKeys(zones, sites::storesChunks)))
         .toList();
   }
 

@@ -58,12 +58,13 @@ final class ReplicaChain {
     return chain;
   }
 
-  private static Duration limit(@Nullable Deadline deadline) {
+  static Duration limit(@Nullable Deadline deadline) {
     if (deadline == null) {
       return MAX_TIMEOUT;
     }
-    Duration left = Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)).minus(MARGIN);
-    return left.isNegative() ? Duration.ZERO : left;
+    long left = Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS));
+    // The whole margin at each node would leave the last one no time under a short deadline.
+    return Duration.ofNanos(left - Math.min(MARGIN.toNanos(), left / 4));
   }
 
   boolean isEmpty() {

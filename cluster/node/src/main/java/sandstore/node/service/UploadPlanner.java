@@ -12,6 +12,7 @@ import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementGroup;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.node.placement.PlacementRequest;
+import sandstore.node.placement.SitePlacement;
 import sandstore.proto.Failure;
 import sandstore.proto.Health;
 import sandstore.proto.Member;
@@ -19,6 +20,7 @@ import sandstore.proto.PlanUploadRequest;
 import sandstore.proto.PlanUploadResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.settings.NodeSettings;
@@ -32,11 +34,11 @@ record UploadPlanner(
     PlacementPolicy placement) {
   private static final int MAX_PLAN = 256;
 
-  PlanUploadResponse plan(PlanUploadRequest request) {
+  PlanUploadResponse plan(PlanUploadRequest request, Namespace namespace, NodeId caller) {
     if (!request.getUpload().matches("[0-9a-f]{16}")) {
       throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "an upload id is 16 hexadecimal digits");
     }
-    Namespace namespace = access.journal().readLocal().namespace();
+
     StoragePolicy policy = policy(request, namespace);
     Redundancy redundancy = policy.redundancy();
     int wanted = redundancy.nodes(settings.replicas());
@@ -48,7 +50,8 @@ record UploadPlanner(
     Set<NodeId> avoid = new HashSet<>(slowWriters.slow());
     List<PlacementCandidate> fast =
         candidates.stream().map(c -> c.excludedIf(avoid.contains(c.node()))).toList();
-    if (alive(fast) >= minReplicas) {
+    SiteMap sites = access.sites().get();
+    if (sites.isEmpty() && alive(fast) >= minReplicas) {
       candidates = fast; // one replica less is better than a slow write
     }
     request.getAvoidList().forEach(n -> avoid.add(new NodeId(n)));
@@ -59,6 +62,12 @@ record UploadPlanner(
             .setMinReplicas(minReplicas);
     for (int i = 0; i < Math.min(Math.max(1, request.getCount()), MAX_PLAN); i++) {
       int index = request.getFirstChunk() + i;
+      if (!sites.isEmpty()) {
+        new SiteChains(
+                near(caller, sites), isAsync(request, namespace, redundancy), candidates, avoid)
+            .addTo(plan, redundancy, request.getUpload(), index);
+        continue;
+      }
       List<NodeId> chain;
       if (redundancy.isCoded()) {
         PlacementGroup group = PlacementGroup.of(request.getUpload(), index);
@@ -80,12 +89,28 @@ record UploadPlanner(
     return (policy.isDefault() ? plan : plan.setPolicy(policy.toProto())).build();
   }
 
+  private static SitePlacement near(NodeId caller, SiteMap sites) {
+    String site = sites.siteOf(caller);
+    return new SitePlacement(sites, site.isEmpty() ? sites.proto().getHome() : site);
+  }
+
+  /** The folder decides. A client can only ask for more, as a conversion does. */
+  private static boolean isAsync(
+      PlanUploadRequest request, Namespace namespace, Redundancy redundancy) {
+    boolean declined = request.getPolicy().hasAsync() && !request.getPolicy().getAsync();
+    return !declined && !redundancy.isCoded() && namespace.isAsync(request.getPath());
+  }
+
   private StoragePolicy policy(PlanUploadRequest request, Namespace namespace) {
     if (!request.hasPolicy()) {
       return StoragePolicy.DEFAULT;
     }
     StoragePolicy policy =
-        namespace.policy(request.getPath()).with(request.getPolicy()).withoutVersions();
+        namespace
+            .policy(request.getPath())
+            .withoutVersions()
+            .with(request.getPolicy())
+            .withoutVersions();
     if (!policy.isDefault()) {
       access.requirePolicyFormat();
       access.requireSupported(policy.redundancy());
@@ -103,12 +128,15 @@ record UploadPlanner(
     return new DefiniteFailure(Failure.Code.INSUFFICIENT_REPLICAS, reason + "; nothing was stored");
   }
 
-  /** All members. A draining node gets no chunks, so it counts as not alive. */
+  /** All members. A witness or a draining node gets no chunks, so it counts as not alive. */
   private List<PlacementCandidate> candidates(Namespace namespace) {
     List<PlacementCandidate> candidates = new ArrayList<>();
     for (Member member : membership.members()) {
       NodeId node = new NodeId(member.getNode());
-      boolean alive = member.getHealth() == Health.ALIVE && !namespace.draining().contains(node);
+      boolean alive =
+          member.getHealth() == Health.ALIVE
+              && !namespace.draining().contains(node)
+              && access.sites().get().storesChunks(node);
       candidates.add(new PlacementCandidate(node, member.getZone(), alive, member.getFreeBytes()));
     }
     return candidates;

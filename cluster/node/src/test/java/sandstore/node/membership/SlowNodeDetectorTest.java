@@ -2,6 +2,7 @@ package sandstore.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import sandstore.proto.Waited.For;
@@ -139,5 +140,20 @@ class SlowNodeDetectorTest {
   void aSingleNodeIsNeverSlow() {
     during(8_000, 900);
     assertThat(slow()).isEmpty();
+  }
+
+  @Test
+  void aFarNodeIsNotSlow() {
+    SlowNodeDetector inSites = new SlowNodeDetector();
+    inSites.allowDistance(100_000);
+    List<Integer> micros = List.of(2_000, 2_000, 2_000, 102_000, 400_000);
+    for (int millis = 0; millis <= 3000; millis += 100) {
+      for (int i = 0; i < micros.size(); i++) {
+        inSites.waited(NodeId.of(i + 1), For.WRITE, micros.get(i), millis);
+      }
+    }
+    assertThat(inSites.judge(3000))
+        .extracting(SlowNodeDetector.Change::node)
+        .containsExactly(NodeId.of(5));
   }
 }

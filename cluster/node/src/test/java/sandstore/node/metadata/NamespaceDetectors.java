@@ -103,4 +103,13 @@ public final class NamespaceDetectors {
     }
     return namespace.stateHash();
   }
+
+  /** A synchronous write is answered only when a second site has it. */
+  public static void aWriteWaitsForTheSecondSite() {
+    Trace trace = new Trace();
+    trace.run("format 5\nsites 1,2 3\nopen alice 60000\nput /a a1 10");
+    if (trace.namespace.files() > 0) {
+      throw new AssertionError("/a was acknowledged, and only node1 and node2 of site1 have it");
+    }
+  }
 }

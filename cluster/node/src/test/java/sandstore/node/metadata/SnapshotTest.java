@@ -99,11 +99,13 @@ class SnapshotTest {
   @Test
   void aStateThatIsNotTheHashedOneIsNotWritten() {
     Namespace n = sample();
-    FolderTree wrong = new FolderTree(n.tree.root(), n.folders() + 1, n.tree.hash() + 1);
+    FolderTree wrong =
+        new FolderTree(n.tree.root(), n.folders() + 1, n.tree.hash() + 1, n.tree.contents());
     Namespace bad =
         new Namespace(
             wrong,
             n.versions,
+            n.lagging,
             n.chunks,
             n.sessions,
             n.members(),

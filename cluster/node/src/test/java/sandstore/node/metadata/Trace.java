@@ -17,6 +17,7 @@ import sandstore.proto.MarkGarbage;
 import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
+import sandstore.proto.Places;
 import sandstore.proto.Policy;
 import sandstore.proto.Quota;
 import sandstore.proto.Remove;
@@ -41,7 +42,7 @@ import sandstore.wire.chunk.ChunkKey;
  * drain NODE [off]           admit NODE GENERATION            retire NODE GENERATION
  * in SESSION                 seq NUMBER      ack NUMBER       again (the last operation, unchanged)
  * show                       reapply (the last operation, with deduplication off)
- * format NUMBER (of the entries from here on)
+ * format NUMBER (of the entries from here on)   sites 1,2 3 (the same)   safe PATH
  * </pre>
  */
 final class Trace {
@@ -55,6 +56,7 @@ final class Trace {
   private long sequence = 1;
   private long acknowledged;
   private int format;
+  private List<Places> sites = List.of();
   private Operation last = Operation.getDefaultInstance();
 
   /**
@@ -80,6 +82,17 @@ final class Trace {
     switch (words[0]) {
       case "at" -> atMillis = Long.parseLong(words[1]);
       case "format" -> format = Integer.parseInt(words[1]);
+      case "sites" ->
+          sites =
+              Arrays.stream(words)
+                  .skip(1)
+                  .map(
+                      site ->
+                          Places.newBuilder()
+                              .addAllNodes(
+                                  Arrays.stream(site.split(",")).map(Integer::valueOf).toList())
+                              .build())
+                  .toList();
       case "in" -> session = Long.parseLong(words[1]);
       case "seq" -> sequence = Long.parseLong(words[1]);
       case "ack" -> acknowledged = Long.parseLong(words[1]);
@@ -103,7 +116,8 @@ final class Trace {
   }
 
   Operation operation(String... words) {
-    Operation.Builder operation = Operation.newBuilder().setAtMillis(atMillis).setFormat(format);
+    Operation.Builder operation =
+        Operation.newBuilder().setAtMillis(atMillis).setFormat(format).addAllSites(sites);
     boolean flag = words.length > 1 && words[1].startsWith("-");
     String first = words.length < 2 ? "" : words[flag ? 2 : 1];
     switch (words[0]) {
@@ -153,6 +167,7 @@ final class Trace {
       case "put" -> operation.setCommitFile(commit(words));
       case "policy" ->
           operation.getSetPolicyBuilder().setPath(first).setInherit(flag).setChanges(policy(words));
+      case "safe" -> operation.getRestoreBuilder().setPath(first).setSafe(true);
       case "cp" -> operation.getCopyFileBuilder().setFrom(first).setTo(words[2]);
       case "restore" ->
           operation
@@ -183,6 +198,10 @@ final class Trace {
       String[] parts = word.split("[=+]", -1);
       if (parts[0].equals("versions")) {
         policy.setVersions(Integer.parseInt(parts[1]));
+      } else if (word.equals("async")) {
+        policy.setAsync(true);
+      } else if (word.equals("dedup")) {
+        policy.setDedup(true);
       } else if (parts[0].equals("code")) {
         policy.setData(Integer.parseInt(parts[1])).setParity(Integer.parseInt(parts[2]));
       }

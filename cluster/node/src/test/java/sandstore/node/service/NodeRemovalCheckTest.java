@@ -12,6 +12,7 @@ import sandstore.node.placement.PlacementPolicy;
 import sandstore.proto.Holding;
 import sandstore.proto.Operation;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 
 /** A chunk needs two copies. Node1 and node2 have it in zone a, and node3 in zone b. */
 final class NodeRemovalCheckTest {
@@ -32,7 +33,7 @@ final class NodeRemovalCheckTest {
     }
     namespace = namespace.apply(register.build(), 3).next();
 
-    assertThat(NodeRemovalCheck.of(namespace, 2, PlacementPolicy.named(placement)))
+    assertThat(NodeRemovalCheck.of(namespace, 2, PlacementPolicy.named(placement), SiteMap.NONE))
         .extracting(Holding::getMissed)
         .containsExactly(0L, 0L, missed, 0L);
   }

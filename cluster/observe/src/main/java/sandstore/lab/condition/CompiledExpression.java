@@ -8,10 +8,11 @@ import dev.cel.runtime.CelFunctionBinding;
 import dev.cel.runtime.CelLateFunctionBindings;
 import dev.cel.runtime.CelRuntime;
 import dev.cel.runtime.CelVariableResolver;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import sandstore.lab.text.TypographicCharacters;
 import sandstore.lab.view.ClusterView;
 
@@ -52,11 +53,15 @@ record CompiledExpression(
     }
   }
 
-  /** The values of all names in the view. */
-  static Map<String, Object> values(ClusterView view, Condition.Past past) {
-    Map<String, Object> values = new LinkedHashMap<>(ConditionValues.of(view));
-    values.put("elections", ConditionValues.elections(view, past.afterTerm()));
-    values.put(ConditionNames.START.name(), ConditionValues.of(past.start()));
+  /** The values of the names that this expression reads. */
+  Map<String, Object> values(ClusterView view, Condition.Past past) {
+    Set<String> names = uses.stream().map(UsedName::of).collect(Collectors.toSet());
+    Map<String, Object> values = ConditionValues.of(view, names::contains);
+    values.computeIfPresent(
+        "elections", (name, all) -> ConditionValues.elections(view, past.afterTerm()));
+    if (names.contains(ConditionNames.START.name())) {
+      values.put(ConditionNames.START.name(), ConditionValues.of(past.start()));
+    }
     return values;
   }
 
@@ -90,6 +95,10 @@ record CompiledExpression(
         CelFunctionBinding.from(
             CelEngine.overload("job"), Long.class, n -> ConditionValues.job(jobs.job(n))),
         CelFunctionBinding.from(
-            CelEngine.overload(SeenExpressions.FUNCTION), Long.class, n -> past.seen().test(n)));
+            CelEngine.overload(SeenExpressions.FUNCTION),
+            Long.class,
+            n -> past.seen().applyAsLong(n) > 0),
+        CelFunctionBinding.from(
+            CelEngine.overload(SeenExpressions.LAST), Long.class, n -> past.seen().applyAsLong(n)));
   }
 }

@@ -5,13 +5,16 @@ import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelLateFunctionBindings;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
 import sandstore.lab.condition.ConditionResult.Truth;
 import sandstore.lab.view.ClusterView;
 
 /** A compiled condition. Immutable and thread-safe. */
 public final class Condition {
   private final CompiledExpression compiled;
+  private final boolean readsJob;
+  private final boolean readsNode;
 
   /**
    * The history that a condition can refer to.
@@ -20,10 +23,12 @@ public final class Condition {
    * @param afterTerm elections up to this term do not count
    * @param seen whether an event has matched the n-th call of {@code seen}
    */
-  record Past(ClusterView start, long afterTerm, LongPredicate seen) {}
+  record Past(ClusterView start, long afterTerm, LongUnaryOperator seen) {}
 
   private Condition(CompiledExpression compiled) {
     this.compiled = compiled;
+    readsJob = compiled.text().contains("job");
+    readsNode = compiled.text().contains("node");
   }
 
   /**
@@ -36,7 +41,7 @@ public final class Condition {
     if (!condition.seenCalls().isEmpty()) {
       throw new ConditionException(
           "seen(..) is for lessons: it checks the events since a screen began",
-          text.indexOf(SeenExpressions.FUNCTION),
+          Math.max(0, text.indexOf(SeenExpressions.FUNCTION)),
           ConditionErrorText.KNOWN);
     }
     return condition;
@@ -78,11 +83,24 @@ public final class Condition {
    * @param start what the name {@code start} stands for: the view as a lesson's step began
    */
   public ConditionResult evaluate(ClusterView view, JobStates jobs, ClusterView start) {
-    return evaluate(view, jobs, new Past(start, -1, n -> false));
+    return evaluate(view, jobs, new Past(start, -1, n -> 0));
+  }
+
+  /**
+   * All that the result depends on. Empty for a condition on a job, which changes without an event.
+   */
+  List<Object> inputs(ClusterView view, Past past) {
+    if (readsJob) {
+      return List.of();
+    }
+    return List.of(
+        compiled.values(view, past),
+        readsNode ? ConditionValues.of(view, "nodes"::equals) : Map.of(),
+        LongStream.range(0, seenCalls().size()).map(past.seen()).boxed().toList());
   }
 
   ConditionResult evaluate(ClusterView view, JobStates jobs, Past past) {
-    Map<String, Object> values = CompiledExpression.values(view, past);
+    Map<String, Object> values = compiled.values(view, past);
     String saw = UsedName.describeValue(compiled.uses(), view, jobs, values);
     try {
       return new ConditionResult(

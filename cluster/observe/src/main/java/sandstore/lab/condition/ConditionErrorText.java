@@ -22,7 +22,10 @@ final class ConditionErrorText {
   /** All names that are known everywhere, for the hint. */
   static final String KNOWN =
       names()
-          .filter(n -> !n.name().equals(SeenExpressions.FUNCTION))
+          .filter(
+              n ->
+                  !n.name().equals(SeenExpressions.FUNCTION)
+                      && !n.name().equals(SeenExpressions.LAST))
           .map(n -> n.name() + (ConditionNames.FUNCTIONS.contains(n) ? "(..)" : ""))
           .collect(Collectors.joining(", ", "known names: ", ""));
 

@@ -29,6 +29,12 @@ public final class ConditionNames {
           new Name("files", "int", "files in the namespace, by the leader's last count"),
           new Name("chunks", "int", "chunks of these files, by the same count"),
           new Name("underReplicated", "int", "chunks with too few live copies, by the same count"),
+          new Name("lagChunks", "int", "chunks that a second site lacks, by the same count"),
+          new Name("lagBytes", "int", "the bytes of these chunks"),
+          new Name("lagSeconds", "int", "the age of the oldest write that a second site lacks"),
+          new Name("crossedBytes", "int", "chunk bytes that went between sites since up"),
+          new Name("storedBytes", "int", "chunk bytes on the disks of all nodes, as last reported"),
+          new Name("clientSite", "string", "where the lab's client is; '' without sites"),
           new Name("corrupt", "int", "damaged copies found and not yet repaired"),
           new Name("orphans", "int", "chunks on disks that no file refers to"),
           new Name("draining", "list(string)", "nodes whose chunks must move away"),
@@ -120,7 +126,9 @@ public final class ConditionNames {
           new Name(
               "seen",
               "bool",
-              "in lessons: seen('EntriesTruncated', event.node == 'node1'), since the screen began"));
+              "in lessons: seen('EntriesTruncated', event.node == 'node1'), since the screen began"),
+          new Name(
+              "last", "int", "like seen: a number that is higher for a later event; 0 = none"));
 
   private ConditionNames() {}
 }

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ClusterView.Election;
@@ -19,6 +21,7 @@ import sandstore.lab.view.NodeView.Process;
 import sandstore.lab.view.RepairState;
 import sandstore.lab.view.SafetySetting;
 import sandstore.proto.Health;
+import sandstore.proto.Lag;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Role;
@@ -44,33 +47,55 @@ final class ConditionValues {
   private ConditionValues() {}
 
   static Map<String, Object> of(ClusterView view) {
-    Map<String, Object> values = new LinkedHashMap<>();
-    values.put("topology", view.topology());
-    values.put("leader", leader(view));
-    values.put("leaders", names(view.leaders().stream().map(NodeView::id).toList()));
-    values.put("term", view.term());
-    values.put("nodes", view.nodes().values().stream().map(n -> node(view, n)).toList());
+    return of(view, name -> true);
+  }
+
+  /** Computes only some names. A lesson evaluates its conditions after each event. */
+  static Map<String, Object> of(ClusterView view, Predicate<String> wanted) {
+    Map<String, Supplier<Object>> values = new LinkedHashMap<>();
+    values.put("topology", () -> view.topology());
+    values.put("leader", () -> leader(view));
+    values.put("leaders", () -> names(view.leaders().stream().map(NodeView::id).toList()));
+    values.put("term", () -> view.term());
+    values.put("nodes", () -> view.nodes().values().stream().map(n -> node(view, n)).toList());
     var linkFaults = view.faults().stream().map(ConditionValues::fault);
     var nodeFaults = view.nodeFaults().stream().map(ConditionValues::fault);
-    values.put("faults", Stream.concat(linkFaults, nodeFaults).toList());
-    values.put("files", count(view.files()));
-    values.put("chunks", count(view.chunks()));
-    values.put("underReplicated", count(view.underReplicated()));
-    values.put("corrupt", corrupt(view));
-    values.put("orphans", orphans(view));
+    values.put("faults", () -> Stream.concat(linkFaults, nodeFaults).toList());
+    values.put("files", () -> count(view.files()));
+    values.put("chunks", () -> count(view.chunks()));
+    values.put("underReplicated", () -> count(view.underReplicated()));
+    Lag lag = view.siteState().lag();
+    boolean counted = view.chunks().isPresent();
+    values.put("lagChunks", () -> counted ? lag.getChunks() : UNKNOWN);
+    values.put("lagBytes", () -> counted ? lag.getBytes() : UNKNOWN);
+    values.put("lagSeconds", () -> counted ? lag.getSeconds() : UNKNOWN);
+    values.put("crossedBytes", () -> view.siteState().bytes());
+    values.put(
+        "storedBytes", () -> view.nodes().values().stream().mapToLong(NodeView::chunkBytes).sum());
+    values.put("clientSite", () -> view.sites().siteOf(NodeId.CLIENT));
+    values.put("corrupt", () -> corrupt(view));
+    values.put("orphans", () -> orphans(view));
     RepairState repair = view.repairState();
-    values.put("draining", names(repair.draining()));
-    values.put("drained", names(repair.drained()));
-    values.put("awaited", repair.awaited().map(a -> names(a.nodes())).orElse(List.of()));
-    values.put("quorum", view.voters().isEmpty() ? ABSENT : (long) view.majority());
-    values.put("voters", names(view.voters()));
-    values.put("learners", names(view.leader().map(NodeView::learners).orElse(List.of())));
-    values.put("elections", elections(view, -1));
-    values.put("operations", operations(view.operations()));
-    values.put("held", view.heldMessages().held().stream().map(ConditionValues::held).toList());
-    values.put("health", health(view));
-    values.put("unsafe", SafetySetting.off(view).stream().map(SafetySetting::word).toList());
-    return values;
+    values.put("draining", () -> names(repair.draining()));
+    values.put("drained", () -> names(repair.drained()));
+    values.put("awaited", () -> repair.awaited().map(a -> names(a.nodes())).orElse(List.of()));
+    values.put("quorum", () -> view.voters().isEmpty() ? ABSENT : (long) view.majority());
+    values.put("voters", () -> names(view.voters()));
+    values.put("learners", () -> names(view.leader().map(NodeView::learners).orElse(List.of())));
+    values.put("elections", () -> elections(view, -1));
+    values.put("operations", () -> operations(view.operations()));
+    values.put(
+        "held", () -> view.heldMessages().held().stream().map(ConditionValues::held).toList());
+    values.put("health", () -> health(view));
+    values.put("unsafe", () -> SafetySetting.off(view).stream().map(SafetySetting::word).toList());
+    Map<String, Object> computed = new LinkedHashMap<>();
+    values.forEach(
+        (name, value) -> {
+          if (wanted.test(name)) {
+            computed.put(name, value.get());
+          }
+        });
+    return computed;
   }
 
   /** The fields of a node. If it does not exist, all fields except its id are absent. */

@@ -10,13 +10,17 @@ import sandstore.proto.Event;
  */
 public abstract class ExpressionWatch {
   private final List<SeenExpression> seenCalls;
-  private final boolean[] seen;
+
+  /** For each call: the position of its latest event, from 1; 0 if there was none. */
+  private final long[] seen;
+
+  private long events;
   private final long afterTerm;
   private ClusterView start;
 
   ExpressionWatch(List<SeenExpression> seenCalls, ClusterView from) {
     this.seenCalls = seenCalls;
-    this.seen = new boolean[seenCalls.size()];
+    this.seen = new long[seenCalls.size()];
     this.afterTerm = from.term();
     this.start = from;
   }
@@ -28,8 +32,11 @@ public abstract class ExpressionWatch {
 
   /** Takes the next event. Pass each event once, in order. */
   public void observe(Event event) {
+    events++;
     for (int i = 0; i < seen.length; i++) {
-      seen[i] = seen[i] || seenCalls.get(i).matches(event);
+      if (seenCalls.get(i).matches(event)) {
+        seen[i] = events;
+      }
     }
   }
 

@@ -11,6 +11,10 @@ import java.util.List;
  */
 record SeenExpressions(String text, List<SeenExpression> all) {
   static final String FUNCTION = "seen";
+
+  /** Takes the same arguments, and returns the position of the latest such event. */
+  static final String LAST = "last";
+
   private static final int MAX_CALLS = 8;
 
   static SeenExpressions in(String text) throws ConditionException {
@@ -24,7 +28,7 @@ record SeenExpressions(String text, List<SeenExpression> all) {
       String kind = comma < 0 ? "" : unquoted(text.substring(open + 1, comma).strip());
       if (kind.isEmpty() || close < comma) {
         throw new ConditionException(
-            "seen takes a kind of event and a condition on it",
+            text.substring(at, open) + " takes a kind of event and a condition on it",
             at,
             "seen('EntriesTruncated', event.node == 'node1')");
       }
@@ -44,7 +48,9 @@ record SeenExpressions(String text, List<SeenExpression> all) {
       char c = text.charAt(i);
       quote = quote == 0 ? (c == '\'' || c == '"' ? c : 0) : (c == quote ? 0 : quote);
       boolean begins = i == 0 || !Character.isJavaIdentifierPart(text.charAt(i - 1));
-      if (quote == 0 && begins && text.startsWith(FUNCTION + "(", i)) {
+      if (quote == 0
+          && begins
+          && (text.startsWith(FUNCTION + "(", i) || text.startsWith(LAST + "(", i))) {
         return i;
       }
     }

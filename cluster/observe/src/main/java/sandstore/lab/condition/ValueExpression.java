@@ -45,7 +45,7 @@ public final class ValueExpression {
 
   /** Its value in words; empty if it is absent, not known yet, or cannot be computed. */
   Optional<String> evaluate(ClusterView view, JobStates jobs, Condition.Past past) {
-    Map<String, Object> values = CompiledExpression.values(view, past);
+    Map<String, Object> values = compiled.values(view, past);
     try {
       return compiled
           .evaluate(values, CompiledExpression.functions(view, jobs, past))

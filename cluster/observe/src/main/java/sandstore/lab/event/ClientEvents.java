@@ -1,6 +1,7 @@
 package sandstore.lab.event;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.client.Content;
 import sandstore.client.Listener;
@@ -9,6 +10,7 @@ import sandstore.proto.HeldFate;
 import sandstore.proto.OperationFailed;
 import sandstore.proto.OperationInvoked;
 import sandstore.proto.OperationOk;
+import sandstore.proto.OperationStep;
 import sandstore.proto.OperationUnknown;
 import sandstore.proto.RpcDropped;
 import sandstore.proto.RpcReleased;
@@ -32,13 +34,24 @@ public record ClientEvents(LocalEvents client, AtomicLong unknown) implements Li
 
   @Override
   public void ok(long id, String kind, String path, long index, Content seen) {
-    ok(id, kind, path, index, seen, Duration.ZERO);
+    ok(id, kind, path, index, seen, Duration.ZERO, List.of());
   }
 
   @Override
-  public void ok(long id, String kind, String path, long index, Content seen, Duration chunkTime) {
+  public void ok(
+      long id,
+      String kind,
+      String path,
+      long index,
+      Content seen,
+      Duration chunkTime,
+      List<OperationStep> steps) {
     var ok = OperationOk.newBuilder().setId(id).setKind(kind).setPath(path).setIndex(index);
     ok.setValue(seen.value()).setEtag(seen.etag()).setShown(seen.shown()).setStale(seen.stale());
+    if (!steps.isEmpty()) {
+      ok.addAllSteps(client.roundTrips().counted(steps, seen.stale()));
+      ok.setRoundTrips(ok.getStepsList().stream().mapToInt(OperationStep::getRoundTrips).sum());
+    }
     client.report(Event.newBuilder().setOperationOk(ok.setChunkMicros(chunkTime.toNanos() / 1000)));
   }
 

@@ -1,5 +1,6 @@
 package sandstore.lab.event;
 
+import sandstore.lab.view.RoundTrips;
 import sandstore.proto.Event;
 import sandstore.wire.NodeId;
 
@@ -12,6 +13,11 @@ public final class LocalEvents {
   public LocalEvents(NodeId source, EventFeed feed) {
     this.source = source;
     this.feed = feed;
+  }
+
+  /** Counts with the newest view. */
+  RoundTrips roundTrips() {
+    return new RoundTrips(feed.view(), source);
   }
 
   /** Adds source, sequence and times to the event, and submits it. Set only its kind. */

@@ -50,7 +50,7 @@ public final class RetainedEvents {
 
   void offer(LabEvent dropped) {
     RequestServed request = dropped.event().getRequestServed();
-    if (request.getSlow() || request.getStatus() >= 500) {
+    if (request.getSlow() || request.getFaultsCount() > 0 || request.getStatus() >= 500) {
       slowOrFailed.add(dropped);
     } else if (request.getStatus() >= 400) {
       refused.add(dropped);

@@ -21,7 +21,9 @@ public enum EventImportance {
       case REPAIR_PROGRESS -> event.getRepairProgress().getWork().getFinished() ? NOTE : ROUTINE;
       case REPAIR_BLOCKED -> event.getRepairBlocked().getFailing() > 0 ? NOTE : ROUTINE;
       case REQUEST_SERVED ->
-          event.getRequestServed().getStatus() >= 500 || event.getRequestServed().getSlow()
+          event.getRequestServed().getStatus() >= 500
+                  || event.getRequestServed().getSlow()
+                  || event.getRequestServed().getAnswerLost()
               ? NOTE
               : ROUTINE;
       case NODE_STALLED -> event.getNodeStalled().getPaused() ? ROUTINE : NOTE;

@@ -124,6 +124,7 @@ public final class EventSentence {
       case FILE_COMMITTED ->
           fillTemplate(APPLIED + "{path} has {length:byte} in {chunks:chunk}")
               + switch (event.getFileCommitted().getOrigin()) {
+                case SHARED -> ", shared with an equal file";
                 case COPIED -> ", as a copy";
                 case RESTORED -> ", restored";
                 case CONVERTED -> ", converted";
@@ -153,6 +154,12 @@ public final class EventSentence {
       case MEMBER_ADMITTED -> fillTemplate(MEMBER + "may join, in {zone}" + FORGOTTEN);
       case MEMBER_RETIRED -> fillTemplate(MEMBER + "is no longer a member" + FORGOTTEN);
       case NODE_LEFT -> fillTemplate("{node} left the cluster");
+      case RECOVERY_FORCED ->
+          fillTemplate("forced recovery: the log of {node} counts, up to entry {index}");
+      case RECOVERY_CONFIRMED ->
+          fillTemplate("the recovery is confirmed: garbage collection is on again");
+      case LOAD_MEASURED ->
+          fillTemplate("users: {attempts:attempt} in one second, {ok} ok, {retrying} retrying");
 
       // Repair
       case REPAIR_QUEUED ->
@@ -213,6 +220,8 @@ public final class EventSentence {
 
       // The S3 server
       case REQUEST_SERVED -> request(event.getRequestServed());
+      case REQUEST_WAITING ->
+          fillTemplate("request {id}, {operation}[ {key}], has no answer yet[: {cause}]");
       case REQUESTS_COUNTED ->
           fillTemplate(
               "the S3 server answered more requests: {ok} succeeded[, {refused} were refused]");
@@ -222,6 +231,9 @@ public final class EventSentence {
           event.getInvariantJudged().getBroken()
               ? fillTemplate("{invariant} is broken: {sentence}")
               : fillTemplate("{invariant} is watched: {sentence}");
+      case SITES_SET -> fillTemplate("the lab set the sites {names_list}, with the home {home}");
+      case CHUNK_CROSSED ->
+          fillTemplate("{self} saw {bytes:byte} of a chunk go from {from} to {to}");
       case NOTE_ADDED -> fillTemplate("note: {text}");
       case NODE_STATE -> fillTemplate("{self} reported its whole state");
       case EVENTS_LOST -> {
@@ -243,6 +255,15 @@ public final class EventSentence {
   }
 
   private String request(RequestServed request) {
+    if (request.getAnswerLost()) {
+      String effect =
+          request.getUnknown()
+              ? "; it may have happened"
+              : request.getStatus() < 300 ? "; it took effect" : "; it changed nothing";
+      return fillTemplate(
+              "request {id}, {operation}[ {key}], lost its connection after {took_millis} ms")
+          + (request.getWrites() ? effect : "");
+    }
     return fillTemplate(
             "request {id}, {operation}[ {key}], got {status}[ {error}] after {took_millis} ms")
         + fillTemplate("[; it moved {chunks:chunk}, with {nodes_list}]")

@@ -5,6 +5,7 @@ import sandstore.lab.view.NodeFault;
 import sandstore.proto.FaultCleared;
 import sandstore.proto.FaultSet;
 import sandstore.proto.LinkRule;
+import sandstore.wire.NodeId;
 
 /** Describes a fault that the lab sets or clears. */
 final class FaultSentences {
@@ -20,6 +21,9 @@ final class FaultSentences {
   static String cleared(FaultCleared fault) {
     if (fault.hasHoldRule()) {
       return "no longer held: " + HeldMessageSentences.rule(fault.getHoldRule());
+    }
+    if (fault.getNodeRule().getNode().equals(NodeId.S3.name())) {
+      return "the S3 server has no injected faults any more";
     }
     return fault.hasNodeRule()
         ? "disk and clock of " + fault.getNodeRule().getNode() + " are normal again"

@@ -1,5 +1,6 @@
 package sandstore.lab.eventtext;
 
+import com.google.common.base.Strings;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
@@ -114,6 +116,21 @@ public final class PlacementPicture {
       lines.add(String.join(", ", legend));
     }
     return List.copyOf(lines);
+  }
+
+  /**
+   * The line above the table: a bracket over the columns of each site. The nodes of a site must be
+   * together.
+   */
+  public static String siteFrames(List<NodeId> nodes, SiteMap sites) {
+    int column = nodes.stream().mapToInt(n -> n.name().length()).max().orElse(0) + 2;
+    StringBuilder line = new StringBuilder(" ".repeat(24));
+    for (String site : nodes.stream().map(sites::siteOf).distinct().toList()) {
+      int width =
+          column * (int) nodes.stream().filter(node -> sites.siteOf(node).equals(site)).count();
+      line.append(Strings.padEnd("[" + site, width - 1, ' ')).append(']');
+    }
+    return line.toString();
   }
 
   /** {@code 1 2 3 data fragments, P Q parities: any 3 give the chunk}. */

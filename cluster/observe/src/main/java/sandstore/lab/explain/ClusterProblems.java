@@ -115,6 +115,7 @@ final class ClusterProblems {
                     n -> view.unheard().contains(n.id()) && view.connected(leader.id(), n.id()),
                     "not heard by " + leader.id(),
                     "logs"));
+    count(view.siteState().lag().getChunks(), "lagging chunk", "sites");
     count(view.underReplicated().orElse(0), "under-replicated chunk", "repair");
     count(
         view.nodes().values().stream().mapToLong(NodeView::corruptChunks).sum(),

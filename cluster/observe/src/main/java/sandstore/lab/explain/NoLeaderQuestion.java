@@ -2,6 +2,7 @@
 package sandstore.lab.explain;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,7 +38,17 @@ public final class NoLeaderQuestion implements Question {
       return story.answer(
           "%s leads in term %s; why leader explains it".formatted(leader.id(), leader.term()));
     }
-    List<String> problems = ClusterProblems.of(story);
+    List<String> problems = new ArrayList<>(ClusterProblems.of(story));
+    long left =
+        view.nodeIds(
+                n ->
+                    view.voters().contains(n.id())
+                        && n.process() != NodeView.Process.EXITED
+                        && n.process() != NodeView.Process.QUARANTINED)
+            .size();
+    if (quorum.isPresent() && left < view.majority()) {
+      problems.add("if these nodes are lost for good, recover says what can be saved");
+    }
     String stale =
         view.leader().map(l -> l.id() + " still believes that it leads, but ").orElse("");
     return story

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
@@ -23,8 +24,8 @@ import sandstore.proto.NodeRule;
 import sandstore.proto.RequestServed;
 
 /**
- * Explains what a request to the S3 server went through. Without an id: the last one that was slow
- * or that the store failed, or else the last one.
+ * Explains what a request to the S3 server went through. Without an id: one that still waits, or
+ * the last one that was slow or that the store failed, or else the last one.
  */
 @AutoService(Question.class)
 public final class RequestQuestion implements Question {
@@ -45,7 +46,21 @@ public final class RequestQuestion implements Question {
     EventStory story = new EventStory(timeline);
     List<LabEvent> recent = story.all(e -> e.hasRequestServed() || RetainedEvents.isCause(e));
     List<LabEvent> events = Stream.concat(timeline.retained().stream(), recent.stream()).toList();
-    LabEvent end = find(String.join(" ", words), events);
+    String id = String.join(" ", words).replaceFirst("^[0-9]+$", "r$0");
+    Optional<LabEvent> waiting = findWaiting(id, story);
+    if (waiting.isPresent()) {
+      citeEarlierFaults(story, events);
+      story.cite(waiting.get());
+      String store =
+          MissingQuorum.of(story.view())
+              .map(MissingQuorum::sentence)
+              .orElse("it waits for the store, or for the program's bytes");
+      Event event = waiting.get().event();
+      return story.answer(
+          EventSentence.of(event)
+              + (event.getRequestWaiting().getCause().isEmpty() ? "; " + store : ""));
+    }
+    LabEvent end = find(id, events);
     RequestServed request = end.event().getRequestServed();
     long ended = end.event().getNanos();
     long began = ended - TimeUnit.MILLISECONDS.toNanos(request.getTookMillis() + 1);
@@ -76,11 +91,24 @@ public final class RequestQuestion implements Question {
 
   private static boolean hadTrouble(LabEvent request) {
     return EventImportance.of(request.event()) != EventImportance.ROUTINE
-        || request.event().getRequestServed().getRetries() > 0;
+        || request.event().getRequestServed().getRetries() > 0
+        || request.event().getRequestServed().getFaultsCount() > 0;
   }
 
-  private static LabEvent find(String word, List<LabEvent> events) {
-    String id = word.matches("[0-9]+") ? "r" + word : word;
+  /** The newest report of a request that has not ended. An empty id stands for any. */
+  private static Optional<LabEvent> findWaiting(String id, EventStory story) {
+    Map<String, LabEvent> open = new LinkedHashMap<>();
+    for (LabEvent e : story.all(e -> e.hasRequestWaiting() || e.hasRequestServed())) {
+      if (e.event().hasRequestWaiting()) {
+        open.put(e.event().getRequestWaiting().getId(), e);
+      } else {
+        open.remove(e.event().getRequestServed().getId());
+      }
+    }
+    return id.isEmpty() ? open.values().stream().findFirst() : Optional.ofNullable(open.get(id));
+  }
+
+  private static LabEvent find(String id, List<LabEvent> events) {
     return events.stream()
         .filter(
             e ->
@@ -143,6 +171,12 @@ public final class RequestQuestion implements Question {
 
   private static String details(RequestServed request) {
     String text = request.getRepeated() ? "; the client had sent it before" : "";
+    if (request.getFaultsCount() > 0) {
+      text += "; injected: " + String.join(", ", request.getFaultsList());
+    }
+    if (!request.getReason().isEmpty() && request.getProblemsCount() == 0) {
+      text += "; the reason: " + request.getReason();
+    }
     if (request.getRetries() > 0) {
       text += "; the S3 server made " + EventSentence.count(request.getRetries(), "retry");
     }

@@ -16,8 +16,12 @@ import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
 import sandstore.proto.OperationOk;
+import sandstore.proto.OperationStep;
 
-/** Says where the last slow operation spent its time; if none was slow, the last operation. */
+/**
+ * Says where the last slow operation spent its time; if none was slow, the last operation. Each
+ * operation that waits for another site counts as slow.
+ */
 @AutoService(Question.class)
 public final class SlowQuestion implements Question {
   private static final int MAX_CITED = 8;
@@ -49,11 +53,14 @@ public final class SlowQuestion implements Question {
     }
     Timed last =
         Lists.reverse(operations).stream()
-            .filter(o -> o.micros() >= UploadTimeText.SLOW_MICROS)
+            .filter(
+                o ->
+                    o.micros() >= UploadTimeText.SLOW_MICROS
+                        || o.end().event().getOperationOk().getRoundTrips() > 0)
             .findFirst()
             .orElse(operations.get(operations.size() - 1));
     EventStory then = new EventStory(Questions.upTo(timeline, last.start().order()));
-    List<String> problems = ClusterProblems.earlier(then);
+    List<String> problems = new ArrayList<>(ClusterProblems.earlier(then));
     then.cite(last.start());
     then.cite(last.end());
     LongStream.range(last.start().order(), last.end().order())
@@ -67,12 +74,39 @@ public final class SlowQuestion implements Question {
         ok.getChunkMicros() == 0
             ? ""
             : "; " + UploadTimeText.of(ok.getChunkMicros(), last.micros());
+    if (ok.getStepsCount() > 0) {
+      parts =
+          ", and needed "
+              + EventSentence.count(ok.getRoundTrips(), "round trip")
+              + " between sites";
+      problems.addAll(0, ok.getStepsList().stream().map(SlowQuestion::describe).toList());
+    }
     return then.answer(
             Style.sanitize(EventSentence.command(ok.getKind()) + " " + ok.getPath())
                 + " took "
                 + UploadTimeText.time(last.micros())
                 + parts)
         .withDetails(problems);
+  }
+
+  private static String describe(OperationStep step) {
+    String nodes = String.join(", ", step.getNodesList());
+    String what =
+        switch (step.getKind()) {
+          case LOCAL_READ -> nodes + " plans or reads by itself";
+          case READ -> nodes + " reads; a majority confirms the leader";
+          case CHANGE -> nodes + " commits an entry on a majority";
+          case COMMIT -> nodes + " verifies the chunks, then commits";
+          case CHUNKS -> "chunks, a few at once: " + nodes;
+          case FAILED, UNRECOGNIZED -> "calls that failed, the first to " + nodes;
+        };
+    return "%7s  %-13s  %s"
+        .formatted(
+            UploadTimeText.time(step.getMicros()),
+            step.getRoundTrips() == 0
+                ? ""
+                : EventSentence.count(step.getRoundTrips(), "round trip"),
+            what);
   }
 
   private static List<Timed> operations(EventStory story) {

@@ -16,6 +16,7 @@ import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Role;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -53,7 +54,8 @@ public record ClusterView(
     long namespaceIndex,
     RepairState repairState,
     HeldMessagesView heldMessages,
-    SortedMap<String, InvariantState> invariants) {
+    SortedMap<String, InvariantState> invariants,
+    SiteState siteState) {
 
   /** Before the first event. */
   public static final ClusterView EMPTY =
@@ -72,7 +74,8 @@ public record ClusterView(
           0,
           RepairState.NONE,
           HeldMessagesView.OPEN,
-          Collections.emptySortedMap());
+          Collections.emptySortedMap(),
+          SiteState.NONE);
 
   /**
    * An invariant that the lab checks.
@@ -218,11 +221,28 @@ public record ClusterView(
     return zones;
   }
 
-  /** Whether some zone has several nodes. If not, a zone failure is a node failure. */
+  /**
+   * Whether some zone has several nodes, or is a site. If not, a zone failure is a node failure.
+   */
   public boolean hasSharedZones() {
     List<String> known =
         nodes.values().stream().map(NodeView::zone).filter(zone -> !zone.isEmpty()).toList();
-    return Set.copyOf(known).size() < known.size();
+    return !sites().isEmpty() || Set.copyOf(known).size() < known.size();
+  }
+
+  /** Where the nodes and clients are; empty without sites. */
+  public SiteMap sites() {
+    return siteState.map();
+  }
+
+  /** The largest thing that fails as one: {@code site}, {@code zone} or {@code node}. */
+  public String failureUnit() {
+    return !sites().isEmpty() ? "site" : hasSharedZones() ? "zone" : "node";
+  }
+
+  /** All nodes in order, those of one site together. */
+  public List<NodeId> nodesBySite() {
+    return nodes.keySet().stream().sorted(Comparator.comparing(sites()::siteOf)).toList();
   }
 
   /** What is wrong with the node's disk or clock, if anything is. */

@@ -75,6 +75,7 @@ public final class EventFold {
       case EVENTS_LOST -> node.clearVolatileState();
       case RPC_HELD, RPC_RELEASED -> view.held = view.held.after(view.order(), e);
 
+      case CHUNK_CROSSED -> view.sites = view.sites.plus(e.getChunkCrossed());
       case REPAIR_DONE -> view.forgetCounts();
       case REPAIR_PROGRESS,
           SCRUB_PROGRESS,
@@ -98,7 +99,14 @@ public final class EventFold {
       case NODE_SPAWNED, NODE_EXITED, NODE_PAUSED, NODE_RESUMED, NODE_LEFT -> {}
       case FAULT_SET, FAULT_CLEARED, INVARIANT_JUDGED -> {}
       case OPERATION_INVOKED, OPERATION_OK, OPERATION_FAILED, OPERATION_UNKNOWN -> {}
-      case REQUEST_SERVED, REQUESTS_COUNTED, NOTE_ADDED -> {}
+      case REQUEST_SERVED,
+          REQUESTS_COUNTED,
+          NOTE_ADDED,
+          SITES_SET,
+          RECOVERY_FORCED,
+          RECOVERY_CONFIRMED,
+          LOAD_MEASURED,
+          REQUEST_WAITING -> {}
       // An event of a later version.
       case KIND_NOT_SET -> {}
       default -> throw new IllegalStateException("the fold has no case for " + e.getKindCase());

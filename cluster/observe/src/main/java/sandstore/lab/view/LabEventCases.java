@@ -19,6 +19,7 @@ final class LabEventCases {
       case NODE_LEFT -> view.remove(new NodeId(event.getNodeLeft().getNode()));
       case NODE_PAUSED -> nodePaused(view, event);
       case NODE_RESUMED -> nodeResumed(view, event);
+      case SITES_SET -> view.sites = view.sites.with(event.getSitesSet());
       case FAULT_SET -> faultSet(view, event);
       case FAULT_CLEARED -> faultCleared(view, event);
       case ORDERS_OBEYED -> view.raiseFaultVersion(event.getOrdersObeyed().getVersion());

@@ -46,7 +46,9 @@ public final class NodeFault {
     if (rule.getDiskFails()) {
       return "fails";
     }
-    return rule.getDiskFull() ? "full" : rule.getDiskSlowMillis() > 0 ? "slow" : "ok";
+    return rule.getDiskFull()
+        ? "full"
+        : rule.getDiskSlowMillis() > 0 || rule.getDiskLimit() > 0 ? "slow" : "ok";
   }
 
   /** {@code node2: its disk is full, 64 MiB left; its clock is 5 s ahead}. */
@@ -63,6 +65,9 @@ public final class NodeFault {
     if (rule.getDiskFull()) {
       words.add("its disk is full, " + (rule.getDiskLeft() >> 10) + " KiB left");
     }
+    if (rule.getDiskLimit() > 0) {
+      words.add("its disk has a limit of " + rule.getDiskLimit() + " chunks/s");
+    }
     if (rule.getDiskSlowMillis() > 0) {
       words.add("its disk is slow by " + rule.getDiskSlowMillis() + " ms");
     }
@@ -70,6 +75,13 @@ public final class NodeFault {
       if (setting.isOff(rule)) {
         words.add(setting.ofNode() + " (unsafe)");
       }
+    }
+    rule.getRequestRulesList().forEach(request -> words.add(RequestRuleText.of(request)));
+    if (rule.getNoRetryCache()) {
+      words.add("it does not recognize retries");
+    }
+    if (rule.getTimeoutMillis() > 0) {
+      words.add("it gives up after " + rule.getTimeoutMillis() + " ms");
     }
     long skew = rule.getSkewMillis();
     if (skew != 0) {

@@ -34,7 +34,27 @@ public enum SafetySetting {
       NodeRule::getUnsafeChecksum,
       NodeRule.Builder::setUnsafeChecksum,
       "it reads chunks without checking them",
-      "what is read is not checked, so a read can return damaged bytes");
+      "what is read is not checked, so a read can return damaged bytes"),
+  READINDEX(
+      NodeRule::getUnsafeReadindex,
+      NodeRule.Builder::setUnsafeReadindex,
+      "it answers reads from a lease",
+      "the leader answers reads from a lease, so it trusts its clock"),
+  PREVOTE(
+      NodeRule::getUnsafePrevote,
+      NodeRule.Builder::setUnsafePrevote,
+      "it starts elections without a pre-vote",
+      "each election timeout raises the term"),
+  IDENTITY(
+      NodeRule::getUnsafeIdentity,
+      NodeRule.Builder::setUnsafeIdentity,
+      "it accepts a peer that has lost its data",
+      "a wiped node returns as itself, and votes with an empty log"),
+  BACKOFF(
+      NodeRule::getUnsafeBackoff,
+      NodeRule.Builder::setUnsafeBackoff,
+      "its clients retry without a pause",
+      "the lab's clients retry at once, without a limit");
 
   private final Predicate<NodeRule> off;
   private final BiConsumer<NodeRule.Builder, Boolean> change;

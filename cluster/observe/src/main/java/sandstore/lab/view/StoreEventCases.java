@@ -52,6 +52,9 @@ final class StoreEventCases {
 
   static void replicationCounted(ViewDraft view, NodeDraft node, Event event) {
     ReplicationCounted count = event.getReplicationCounted();
+    if (count.hasLag() && isLeader(view, node)) {
+      view.sites = view.sites.with(count.getLag());
+    }
     if (!isLeader(view, node)
         || count.getAppliedIndex() < view.namespaceIndex
         || !allReachable(view, node.id, count.getBelievedAliveList())) {

@@ -25,12 +25,12 @@ public final class SurvivalText {
     }
     return bytes.nodes() == 0
         ? "some data survives no further loss"
-        : "all data survives the loss of " + bytes.losses(view.hasSharedZones());
+        : "all data survives the loss of " + bytes.losses(view.failureUnit());
   }
 
   /** Says how far the metadata limits what the bytes promise; empty if it does not. */
   public static Optional<String> availability(Survival survival, ClusterView view) {
-    boolean byZone = view.hasSharedZones();
+    String unit = view.failureUnit();
     FaultTolerance bytes = survival.bytes();
     FaultTolerance available = survival.available();
     String needs =
@@ -41,13 +41,13 @@ public final class SurvivalText {
       return Optional.of("it is not available now (needs " + needs + ")");
     }
     if (bytes.equals(FaultTolerance.NOTHING_TO_LOSE)
-        || available.losses(byZone).equals(bytes.losses(byZone))) {
+        || available.losses(unit).equals(bytes.losses(unit))) {
       return Optional.empty();
     }
     String limit =
         available.nodes() == 0
             ? "the next loss can make it unavailable"
-            : "it stays available only for the loss of " + available.losses(byZone);
+            : "it stays available only for the loss of " + available.losses(unit);
     return Optional.of(limit + " (needs " + needs + ")");
   }
 
@@ -59,7 +59,9 @@ public final class SurvivalText {
   public static List<String> inNumbers(String subject, Survival survival, ClusterView view) {
     String nodes = subject + " " + inUnit("node", FaultTolerance::nodes, survival, view);
     return view.hasSharedZones()
-        ? List.of(nodes, subject + " " + inUnit("zone", FaultTolerance::zones, survival, view))
+        ? List.of(
+            nodes,
+            subject + " " + inUnit(view.failureUnit(), FaultTolerance::zones, survival, view))
         : List.of(nodes);
   }
 

@@ -15,6 +15,7 @@ import sandstore.proto.OperationCounts;
 import sandstore.proto.Picture;
 import sandstore.proto.ReplicatorMoved;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 
 /**
  * Converts a view to a message and back, without loss. Another process starts its fold from this
@@ -27,6 +28,9 @@ public final class ViewCodec {
     Picture.Builder picture =
         Picture.newBuilder()
             .setTopology(view.topology())
+            .setSites(view.sites().proto())
+            .setLag(view.siteState().lag())
+            .addAllCrossed(view.siteState().crossed())
             .addAllFaults(view.faults())
             .addAllNodeFaults(view.nodeFaults())
             .setOrdersVersion(view.faultVersion())
@@ -73,7 +77,11 @@ public final class ViewCodec {
         picture.getNamespaceIndex(),
         RepairStateCodec.decode(picture.getUpkeep()),
         HeldMessagesCodec.decode(picture.getGate()),
-        invariants(picture));
+        invariants(picture),
+        new SiteState(
+            new SiteMap(picture.getSites()),
+            picture.getLag(),
+            List.copyOf(picture.getCrossedList())));
   }
 
   private static InvariantPicture of(String name, ClusterView.InvariantState watched) {

@@ -28,6 +28,7 @@ final class ViewDraft {
   OptionalLong underReplicated;
   long namespaceIndex;
   RepairState repair;
+  SiteState sites;
   HeldMessagesView held;
   SortedMap<String, ClusterView.InvariantState> invariants;
 
@@ -45,6 +46,7 @@ final class ViewDraft {
     underReplicated = before.underReplicated();
     namespaceIndex = before.namespaceIndex();
     repair = before.repairState();
+    sites = before.siteState();
     held = before.heldMessages();
     invariants = before.invariants();
   }
@@ -133,7 +135,8 @@ final class ViewDraft {
         namespaceIndex,
         waiting(repair.without(this::isAbandoned)),
         held,
-        invariants);
+        invariants,
+        sites);
   }
 
   /** Ends the wait for absent nodes when the node that waited no longer leads. */

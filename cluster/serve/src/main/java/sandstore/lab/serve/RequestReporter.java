@@ -1,12 +1,21 @@
 package sandstore.lab.serve;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import sandstore.client.StoreClient;
+import sandstore.gateway.http.Exchange;
+import sandstore.gateway.s3.RequestFaults;
 import sandstore.gateway.s3.S3Backend;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.S3Access;
+import sandstore.lab.serve.edge.OpenRequest;
 import sandstore.lab.serve.metrics.RequestMetrics;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
@@ -34,6 +43,11 @@ final class RequestReporter implements S3Backend, AutoCloseable {
 
   private final Lab lab;
   private final RequestMetrics metrics;
+  private final Map<String, OpenRequest> open = new ConcurrentHashMap<>();
+
+  /** They get each request, also one that is only counted. */
+  final List<Consumer<RequestServed>> listeners = new CopyOnWriteArrayList<>();
+
   private final TokenBucket ok = new TokenBucket(OK_PER_SECOND);
   private final TokenBucket refused = new TokenBucket(REFUSED_PER_SECOND);
   private final RequestsCounted.Builder counted = RequestsCounted.newBuilder();
@@ -43,7 +57,19 @@ final class RequestReporter implements S3Backend, AutoCloseable {
   RequestReporter(Lab lab, RequestMetrics metrics) {
     this.lab = lab;
     this.metrics = metrics;
-    var unused = timer.scheduleWithFixedDelay(this::reportCounts, 1, 1, TimeUnit.SECONDS);
+    var unused = timer.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+  }
+
+  private void tick() {
+    reportCounts();
+    open.values().forEach(OpenRequest::reportIfLate);
+  }
+
+  @Override
+  public RequestFaults begin(String id, Exchange exchange) {
+    OpenRequest request = new OpenRequest(lab.cluster(), id, exchange);
+    open.put(id, request);
+    return request;
   }
 
   @Override
@@ -74,10 +100,18 @@ final class RequestReporter implements S3Backend, AutoCloseable {
     long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
     boolean slow =
         request.getRetries() > 0 || millis > SLOW_MILLIS + request.getBytes() / BYTES_PER_MILLI;
-    if (slow || request.getRepeated() || request.getStatus() >= 500 || !countInstead(request)) {
-      report(
-          Event.newBuilder()
-              .setRequestServed(request.toBuilder().setTookMillis(millis).setSlow(slow)));
+    RequestServed timed = request.toBuilder().setTookMillis(millis).setSlow(slow).build();
+    listeners.forEach(listener -> listener.accept(timed));
+    boolean notable =
+        Optional.ofNullable(open.remove(request.getId()))
+            .filter(OpenRequest::isNotable)
+            .isPresent();
+    if (slow
+        || notable
+        || request.getRepeated()
+        || request.getStatus() >= 500
+        || !countInstead(request)) {
+      report(Event.newBuilder().setRequestServed(timed));
     }
   }
 
@@ -113,5 +147,10 @@ final class RequestReporter implements S3Backend, AutoCloseable {
   public void close() {
     timer.shutdownNow();
     reportCounts();
+  }
+
+  /** The S3 requests that have no answer yet. */
+  int unanswered() {
+    return open.size();
   }
 }

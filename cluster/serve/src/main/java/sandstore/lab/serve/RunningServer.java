@@ -69,7 +69,7 @@ final class RunningServer implements LabServer {
   private final CompletableFuture<HostNames> names = new CompletableFuture<>();
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final HttpListener listener;
-  private final RequestReporter requests;
+  final RequestReporter requests;
   private final S3Handler s3;
   private final RestApi api;
   private final MetricsPage metrics;
@@ -182,6 +182,8 @@ final class RunningServer implements LabServer {
           kind,
           S3Error.ACCESS_DENIED.because(
               "Host or Origin is not a name of this server. Start it with --host NAME."));
+    } else if (kind.equals("ready")) {
+      new Readiness(lab).handle(exchange);
     } else if (!enabled.contains(kind)) {
       refuse(
           exchange,
@@ -202,7 +204,7 @@ final class RunningServer implements LabServer {
   }
 
   private static String interfaceOf(String path) {
-    if (path.equals("/metrics") || path.equals("/mcp")) {
+    if (path.equals("/metrics") || path.equals("/mcp") || path.equals("/ready")) {
       return path.substring(1);
     }
     return (path + "/").startsWith("/web/") ? "web" : RestApi.serves(path) ? "api" : "s3";
@@ -226,6 +228,8 @@ final class RunningServer implements LabServer {
           "send the header Authorization: Bearer KEY; serve " + kind + " prints the key");
     } else if (!token.startsWith(kind) && !(kind.equals("metrics") && token.startsWith("api"))) {
       RestApi.refuse(exchange, 403, "this key is only for /" + token.replaceFirst("-.*", ""));
+    } else if (kind.equals("metrics") && !exchange.onlyReads()) {
+      RestApi.refuse(exchange.set("allow", "GET, HEAD"), 405, "/metrics has GET and HEAD");
     } else if (kind.equals("metrics")) {
       metrics.handle(exchange);
     } else if (kind.equals("mcp")) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -45,6 +46,11 @@ final class RestApiTest {
         .contains("\"topology\":\"basic\"");
     assertThat(lab.api("api-reader", "GET", "/api/events?follow=false&all=true", "").body())
         .contains("id: 1\ndata: {", "FILE_COMMITTED");
+    for (String query : List.of("node=node1", "all=maybe", "after=x", "node=&after=")) {
+      assertThat(lab.api("api-reader", "GET", "/api/events?follow=false&" + query, "").status())
+          .as(query)
+          .isEqualTo(query.endsWith("=") ? 200 : 400);
+    }
     assertThat(lab.api("api-reader", "GET", "/api/openapi.json", "").body())
         .contains("\"disk\"", "`--if-etag ETAG`")
         .doesNotContain("\"certs\"");
@@ -136,7 +142,7 @@ final class RestApiTest {
   @Test
   void filesHaveRangesAndConditions() throws IOException {
     String file = "/files/d/a%20b";
-    assertThat(lab.api("api", "PUT", "/files/d/", "").status()).isEqualTo(200);
+    assertThat(lab.api("api", "PUT", "/files/d/", "").status()).isEqualTo(201);
     var made = lab.api("api", "PUT", file, "hello", "if-none-match", "*");
     String etag = made.head().replaceAll("(?s).*etag: (\\S+).*", "$1");
 

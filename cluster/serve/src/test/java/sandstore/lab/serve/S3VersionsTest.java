@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import sandstore.gateway.s3.VersionPage;
+import sandstore.lab.chaos.model.ModelFeatures;
 import sandstore.lab.chaos.model.ModelStep;
 import sandstore.lab.chaos.model.RandomSteps;
 
@@ -97,7 +98,7 @@ final class S3VersionsTest {
 
   @Test
   void eachStepOfTheModelIsALineOfTheLab() {
-    RandomSteps random = new RandomSteps(1, "/model", false);
+    RandomSteps random = new RandomSteps(1, "/model", ModelFeatures.ofFormat4(false));
     List<ModelStep> steps = Stream.generate(random::next).limit(500).toList();
     List<String> script = ModelStep.script("/model", steps).lines().toList();
     script.subList(2, script.size() - steps.size()).forEach(lab::ok); // up and serve have run

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
+import sandstore.lab.serve.edge.InjectCommand;
 
 @Tag("slow")
 final class UnusedServerTest {
@@ -33,7 +34,7 @@ final class UnusedServerTest {
   }
 
   @Test
-  void aLabThatServesNothingLoadsOnlyTheTwoCommands() throws Exception {
+  void aLabThatServesNothingLoadsOnlyTheCommands() throws Exception {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     Process lab =
         new ProcessBuilder(
@@ -57,6 +58,7 @@ final class UnusedServerTest {
             name ->
                 name.matches(".*(\\.serve\\.|gateway|httpserver|prometheus).*")
                     && !name.contains("Test"))
-        .containsExactlyInAnyOrder(ServeCommand.class.getName(), S3Command.class.getName());
+        .containsExactlyInAnyOrder(
+            ServeCommand.class.getName(), S3Command.class.getName(), InjectCommand.class.getName());
   }
 }

@@ -107,24 +107,30 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
    * @param byZone whether to count zones. That is useful only if a zone has several nodes
    */
   public String describe(boolean byZone) {
+    return describe(byZone ? "zone" : "node");
+  }
+
+  /** The same in a unit: {@code node}, {@code zone} or {@code site}. */
+  public String describe(String unit) {
     if (equals(NOTHING_TO_LOSE)) {
       return "empty: nothing to lose";
     }
     if (nodes < 0) {
       return "lost for now: a chunk has no live copy";
     }
-    return nodes == 0 ? "one copy: survives nothing" : survives(byZone);
+    return nodes == 0 ? "one copy: survives nothing" : "survives " + losses(unit);
   }
 
   /** Returns a text such as {@code survives any one zone}. */
   public String survives(boolean byZone) {
-    return "survives " + losses(byZone);
+    return "survives " + losses(byZone ? "zone" : "node");
   }
 
   /** Returns {@code any one zone}, {@code any two nodes} or {@code nothing}. */
-  public String losses(boolean byZone) {
+  public String losses(String largestUnit) {
+    boolean byZone = !largestUnit.equals("node");
     int count = byZone && zones > 0 ? zones : nodes;
-    String unit = byZone && zones > 0 ? "zone" : "node";
+    String unit = byZone && zones > 0 ? largestUnit : "node";
     if (count <= 0) {
       return "nothing";
     }

@@ -27,6 +27,9 @@ public final class RpcKinds {
   public static final List<String> RAFT =
       List.of("PreVote", "RequestVote", "AppendEntries", "InstallSnapshot", "TimeoutNow");
 
+  /** An HTTP request from a program, which has the name {@code client}, to the S3 server. */
+  public static final String S3_REQUEST = "S3Request";
+
   private RpcKinds() {}
 
   /** Returns the kind of a call that is not a Raft RPC. */
@@ -78,6 +81,7 @@ public final class RpcKinds {
     private static List<String> kinds() {
       TreeSet<String> kinds = new TreeSet<>(RAFT);
       kinds.addAll(OTHER_RAFT_KINDS);
+      kinds.add(S3_REQUEST);
       Stream.of(
               BackupServiceGrpc.getServiceDescriptor(),
               ChunkServiceGrpc.getServiceDescriptor(),

@@ -75,6 +75,9 @@ public record NodeSettings(
   /** Marks the folder of a node that has left the cluster permanently. */
   public static final String RETIRED_FILE = "retired";
 
+  /** The file in the node's folder with a {@code ForcedConfiguration}, as binary protobuf. */
+  public static final String FORCED_CONFIGURATION_FILE = "forced-configuration";
+
   public NodeSettings {
     nodes = List.copyOf(nodes);
     zones = List.copyOf(zones);

@@ -67,7 +67,12 @@ final class SandstoreSide implements StoreSide {
       ClusterSpec spec = ClusterSpec.withDefaults(TopologyKind.RAFT, coded ? 5 : 3);
       Cluster cluster =
           lab.lifecycle()
-              .up(spec, NodeEndpoints.LOOPBACK, CompilerFlags.BOTH, (done, total, what) -> {});
+              .up(
+                  spec,
+                  NodeEndpoints.LOOPBACK,
+                  CompilerFlags.BOTH,
+                  false,
+                  (done, total, what) -> {});
       if (coded) {
         cluster.format().require(StoragePolicy.FORMAT);
         cluster

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,11 @@ final class PromptProcess implements AutoCloseable {
   /** Empty when this lab was not started by its launcher. */
   static Optional<Path> ownLauncher() {
     return Optional.ofNullable(System.getProperty("lab.root"))
-        .map(root -> Path.of(root, "lab-shell", "lab"));
+        .map(
+            root ->
+                Files.exists(Path.of(root, "lab.jar"))
+                    ? Path.of(root, "lab")
+                    : Path.of(root, "lab-shell", "lab"));
   }
 
   /** Starts the lab of any launcher; empty if it shows no prompt. */

@@ -22,6 +22,9 @@ import sandstore.lab.LocalLab;
 import sandstore.lab.glossary.Glossary;
 import sandstore.lab.glossary.Term;
 import sandstore.lab.reply.Reply;
+import sandstore.lessons.engine.CoursePath;
+import sandstore.lessons.engine.LessonCatalog;
+import sandstore.lessons.script.Lesson;
 import sandstore.shell.view.screen.ViewHelp;
 
 /**
@@ -96,6 +99,31 @@ class ManualTest {
               .formatted(term.line(), term.lesson(), term.source()));
     }
     matches("glossary.md", "<!-- terms -->", page.toString());
+  }
+
+  @Test
+  void theSyllabusHasEachLesson() throws IOException {
+    StringBuilder page = new StringBuilder();
+    for (CoursePath path : CoursePath.of(LessonCatalog.lessons())) {
+      page.append(
+          "\n## %s (%s minutes)\n\n| lesson | minutes | after | concepts | read |\n|---|---|---|---|---|\n"
+              .formatted(path.title(), path.minutes()));
+      for (Lesson lesson : path.lessons()) {
+        String sources =
+            String.join("; ", lesson.sources())
+                .replace("the extended Raft paper", "Raft")
+                .replace("the Google File System paper", "GFS");
+        page.append(
+            "| `%s` | %s | %s | %s | %s |\n"
+                .formatted(
+                    lesson.id(),
+                    lesson.minutes(),
+                    String.join(", ", lesson.prerequisites()),
+                    String.join(", ", lesson.concepts()),
+                    sources));
+      }
+    }
+    matches("../../lessons/docs/syllabus.md", "<!-- lessons -->", page.toString());
   }
 
   private static String table(String first, List<LegendEntry> entries) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.BlockedRepairText;
 import sandstore.lab.view.ClusterView;
@@ -14,6 +15,8 @@ import sandstore.lab.view.HeldMessagesView;
 import sandstore.lab.view.InvariantSummary;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
+import sandstore.lab.view.SiteLink;
+import sandstore.lab.view.SiteText;
 import sandstore.lab.view.SurvivalText;
 import sandstore.proto.LinkRule;
 import sandstore.proto.Role;
@@ -93,6 +96,25 @@ public final class ClusterSection implements PageSection {
     view.underReplicated().ifPresent(n -> fields.put("underReplicated", n));
     List<String> safety = new ArrayList<>(SurvivalText.ofStore(view));
     safety.addAll(BlockedRepairText.lines(view.repairState().health().blocked()));
+    if (!view.sites().isEmpty()) {
+      safety.add(SiteText.lag(view));
+      fields.put(
+          "sites",
+          view.sites().names().stream()
+              .map(
+                  site ->
+                      Map.of(
+                          "title",
+                          SiteText.title(view.sites(), site),
+                          "processes",
+                          names(view.sites().processesIn(site))))
+              .toList());
+      fields.put(
+          "siteLinks",
+          Stream.concat(
+                  Stream.of(SiteText.lag(view)), SiteLink.of(view).stream().map(SiteLink::describe))
+              .toList());
+    }
     if (!safety.isEmpty()) {
       fields.put("safety", safety);
     }

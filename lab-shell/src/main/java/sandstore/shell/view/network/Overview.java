@@ -5,11 +5,13 @@ import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.eventtext.HeldMessageSentences;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
+import sandstore.lab.view.SiteText;
 import sandstore.shell.view.FaultSummary;
 import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
@@ -65,7 +67,9 @@ public final class Overview implements View {
   @Override
   public void draw(Canvas canvas, Moment moment, ViewOptions options) {
     HeartbeatAges ages = HeartbeatAges.in(moment);
-    if (canvas.width() >= 100) {
+    if (!moment.view().sites().isEmpty() && (canvas.width() >= 100 || !options.has(Flag.SWAPPED))) {
+      withSites(canvas, moment, ages, options);
+    } else if (canvas.width() >= 100) {
       int right = Math.max(60, Math.min(84, canvas.width() * 42 / 100));
       int left = canvas.width() - right;
       ring(canvas.part(0, 0, left, canvas.height()), moment, ages, options);
@@ -87,6 +91,22 @@ public final class Overview implements View {
       if (both) {
         NodeTable.draw(canvas.rows(above, below).panel("Nodes"), moment.view(), ages);
       }
+    }
+  }
+
+  private static void withSites(
+      Canvas canvas, Moment moment, HeartbeatAges ages, ViewOptions options) {
+    SiteDiagram sites = new SiteDiagram(moment);
+    int left = canvas.height() - sites.height() - 2;
+    Canvas above = left < 4 ? canvas : canvas.rows(0, sites.height() + 2);
+    sites.draw(above.panel("Sites"));
+    above.footer("H heartbeat A append V vote C chunk ? more");
+    Canvas below = canvas.rows(above.height(), left);
+    int table = moment.view().nodes().size() + 3;
+    if (left >= table + 5) {
+      side(below, moment, ages, options);
+    } else if (left >= 4) {
+      recent(below.panel("Lately"), moment);
     }
   }
 
@@ -161,6 +181,10 @@ public final class Overview implements View {
         String names = Joiner.on(", ").join(side);
         lines.add("On one side: " + names + ", " + PartitionSides.votes(view, side) + ".");
       }
+    }
+    if (!view.sites().isEmpty()) {
+      SiteReport.layout(view).forEach(line -> lines.add(line.strip() + "."));
+      lines.add(SiteText.lag(view) + ".");
     }
     String faults = FaultSummary.of(view);
     lines.add(faults.isEmpty() ? "No faults are in force." : "In force: " + faults + ".");

@@ -10,8 +10,10 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SiteText;
 import sandstore.shell.reply.Amounts;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.LegendEntry;
@@ -139,7 +141,9 @@ public final class ChunksView implements View {
   @Override
   public void draw(Canvas canvas, Moment moment, ViewOptions options) {
     ClusterView view = moment.view();
-    Canvas inside = canvas.panel("Chunks");
+    Canvas panel = canvas.panel("Chunks");
+    int siteRows = view.sites().isEmpty() ? 0 : 2;
+    Canvas inside = panel.rows(siteRows, panel.height() - siteRows);
     int nodes = view.nodes().size();
     List<Row> rows = rows(moment);
     int remarks =
@@ -150,10 +154,20 @@ public final class ChunksView implements View {
             .orElse(0);
     int column = Math.max(3, Math.min(NODE, (inside.width() - MIN_LABEL - 9) / Math.max(1, nodes)));
     int label = Math.max(MIN_LABEL, Math.min(44, inside.width() - nodes * column - 10 - remarks));
-    List<NodeView> all = List.copyOf(view.nodes().values());
-    inside.text(0, 0, counts(view), Ink.DIM);
+    List<NodeView> all =
+        view.nodesBySite().stream().flatMap(node -> view.node(node).stream()).toList();
+    panel.text(0, 0, counts(view), Ink.DIM);
     DiskColumns.draw(inside.rows(1, 4), all, label, column, column == NODE);
     inside.row(5, '─', Ink.FRAME);
+    if (siteRows > 0) {
+      panel.fitted(
+          0,
+          1,
+          SiteText.lag(view),
+          panel.width(),
+          view.siteState().lag().getChunks() > 0 ? Ink.WARN : Ink.DIM);
+      DiskColumns.frameSites(inside.rows(0, 6), view, label, column);
+    }
     int beside = inside.width() - label - nodes * column + Math.max(0, column - SIGN);
     int room = inside.height() - 6;
     int skip = Math.max(0, Math.min(options.down(), firstOfLastPage(rows, room, beside)));
@@ -203,6 +217,9 @@ public final class ChunksView implements View {
     counts.add(files < 0 ? "files: not known now" : EventSentence.count(files, "file"));
     view.chunks().ifPresent(n -> counts.add(EventSentence.count(n, "chunk")));
     view.underReplicated().ifPresent(n -> counts.add(n + " with too few copies"));
+    if (!view.sites().isEmpty()) {
+      counts.add(ByteSizes.of(view.siteState().bytes()) + " sent between sites");
+    }
     return counts.toString();
   }
 
@@ -264,7 +281,7 @@ public final class ChunksView implements View {
     canvas.fitted(0, y, file(row.upload()), label - chunks.length() - 2, ink);
     canvas.textTo(label - 1, y, chunks, Ink.DIM);
     int i = 0;
-    for (NodeId node : view.nodes().keySet()) {
+    for (NodeId node : view.nodesBySite()) {
       Copy copy = row.chunk().copies.get(node.name());
       int x = label + i++ * column + (column == NODE ? 1 : 0);
       if (copy == null) {

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.storage;
 
+import com.google.common.collect.ImmutableMultiset;
+import com.google.common.collect.Lists;
 import java.util.List;
+import java.util.Objects;
+import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.shell.reply.Amounts;
 import sandstore.shell.view.NodeSymbol;
@@ -55,6 +59,29 @@ final class DiskColumns {
       int bar = Math.max(2, column - 2);
       int full = (int) Math.round((double) bar * node.chunkBytes() / most);
       canvas.text(x, 3, "█".repeat(full) + "░".repeat(bar - full), Ink.ACCENT);
+    }
+  }
+
+  /** Draws a frame around the columns of each site. Two neighbours share one side. */
+  static void frameSites(Canvas canvas, ClusterView view, int left, int column) {
+    int x = left - 1;
+    for (var site :
+        ImmutableMultiset.copyOf(Lists.transform(view.nodesBySite(), view.sites()::siteOf))
+            .entrySet()) {
+      int width = site.getCount() * column;
+      canvas.part(x, 0, width + 1, canvas.height()).frame(Canvas.Line.SOFT, Ink.FRAME);
+      canvas.text(
+          x + 1,
+          0,
+          width > Objects.requireNonNull(site.getElement()).length()
+              ? site.getElement()
+              : site.getElement().replace("site", "s"),
+          Ink.TITLE);
+      if (x >= left) {
+        canvas.put(x, 0, '┬', Ink.FRAME);
+        canvas.put(x, canvas.height() - 1, '┴', Ink.FRAME);
+      }
+      x += width;
     }
   }
 }

@@ -50,7 +50,13 @@ public final class RepairConverges extends Invariant {
   private static List<String> weakChunks(Cluster cluster) throws InterruptedException {
     ClusterView view = cluster.view();
     Set<String> usable =
-        view.nodeIds(n -> n.alive() && !view.repairState().draining().contains(n.id())).stream()
+        view
+            .nodeIds(
+                n ->
+                    n.alive()
+                        && view.sites().storesChunks(n.id())
+                        && !view.repairState().draining().contains(n.id()))
+            .stream()
             .map(NodeId::name)
             .collect(Collectors.toSet());
     List<ReplicaInspection.Chunk> chunks = ReplicaInspection.of(cluster);

@@ -49,11 +49,12 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
     String path = step.path();
     return switch (step.kind()) {
       case PUT ->
-          client.put(
-              new ByteArrayInputStream(bytes.toArray()),
+          client.putRepeatable(
+              () -> new ByteArrayInputStream(bytes.toArray()),
               bytes.length(),
               path,
               null,
+              Policy.getDefaultInstance(),
               call,
               Progress.NONE);
       case APPEND ->
@@ -100,7 +101,13 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
     for (FileInfo file : walk(folder)) {
       if (!file.getFolder()) {
         Policy policy = client.stat(ModelState.parent(file.getPath()), call).getPolicy();
-        client.policies().convert(file.getPath(), StoragePolicy.of(policy), call, Progress.NONE);
+        FileInfo stored =
+            client
+                .policies()
+                .convert(file.getPath(), StoragePolicy.of(policy), call, Progress.NONE);
+        if (policy.getDedup()) {
+          var unused = client.policies().deduplicate(stored, call);
+        }
       }
     }
     return NO_VERSION;

@@ -3,6 +3,7 @@ package sandstore.lab.chaos.model;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
@@ -10,11 +11,17 @@ import java.util.Random;
 public record ModelBytes(List<Part> parts) {
   public static final ModelBytes EMPTY = new ModelBytes(List.of());
 
+  /** All writes of one of these lengths have the same bytes, so that files can be equal. */
+  static final List<Integer> REPEATED_LENGTHS = List.of(11, 210_000);
+
   /** The bytes of one write from {@code start} to just before {@code end}. */
   public record Part(long write, int start, int end) {}
 
   static ModelBytes of(long write, int length) {
-    return length == 0 ? EMPTY : new ModelBytes(List.of(new Part(write, 0, length)));
+    return length == 0
+        ? EMPTY
+        : new ModelBytes(
+            List.of(new Part(REPEATED_LENGTHS.contains(length) ? 0 : write, 0, length)));
   }
 
   /** The number of bytes. */
@@ -47,6 +54,14 @@ public record ModelBytes(List<Part> parts) {
       skip -= part.end - part.start;
     }
     return new ModelBytes(cut);
+  }
+
+  /** Whether the real bytes are equal. A few bytes of different writes can be so by chance. */
+  boolean isSameAs(ModelBytes other) {
+    return equals(other)
+        || (length() == other.length()
+            && length() < 32
+            && Arrays.equals(toArray(), other.toArray()));
   }
 
   /** The real bytes. Those of every second write can be compressed. */

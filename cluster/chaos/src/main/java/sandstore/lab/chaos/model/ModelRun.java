@@ -3,7 +3,10 @@ package sandstore.lab.chaos.model;
 
 import static sandstore.lab.chaos.model.ModelDifferenceException.check;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Failure.Code;
@@ -36,6 +39,7 @@ public final class ModelRun {
   private final StateComparison comparison;
   private ModelState compared = new ModelState();
   private long steps;
+  private boolean converted;
 
   /**
    * Starts with an empty top-level folder that no other client changes.
@@ -67,6 +71,7 @@ public final class ModelRun {
     }
     String expected = OK;
     try {
+      converted = step.kind() == ModelStep.Kind.CONVERT;
       model.apply(step, ++steps);
     } catch (DefiniteFailure e) {
       expected = refusal(e);
@@ -104,11 +109,39 @@ public final class ModelRun {
    */
   public void compareChanges() throws InterruptedException {
     try {
+      followSharing();
       comparison.compare(model.state(), compared);
     } catch (DefiniteFailure e) {
       check("a read (" + e.getMessage() + ")", OK, refusal(e));
     }
     compared = model.state();
+  }
+
+  /**
+   * A write shares with some equal file. After a conversion, all its equal files have the same
+   * chunks.
+   */
+  private void followSharing() throws InterruptedException {
+    Map<List<?>, List<ModelVersion.Chunk>> chunksOfContent = new HashMap<>();
+    for (String path : model.mayShare()) {
+      ModelVersion own = Objects.requireNonNull(model.state().files.get(path));
+      List<ModelVersion> equal = model.equalTo(path);
+      ModelVersion chosen = comparison.findShared(ModelState.key(path), own, equal).orElse(own);
+      model.share(path, chosen);
+      if (store.alwaysShares() && !converted) {
+        check(
+            "whether " + path + " shares",
+            equal.stream()
+                .anyMatch(other -> other.id() != own.id() && other.bytes().equals(own.bytes())),
+            chosen.id() != own.id());
+      } else if (store.alwaysShares() && own.hashed()) {
+        check(
+            "the chunks of " + path,
+            chunksOfContent.computeIfAbsent(
+                List.of(model.state().dedupFolder(path), own.bytes()), content -> chosen.chunks()),
+            chosen.chunks());
+      }
+    }
   }
 
   /** Like {@link #compareChanges}, but reads every version. */

@@ -87,6 +87,14 @@ final class ModelState {
         .findFirst();
   }
 
+  /** The folder in which a file at this path shares chunks; empty without deduplication. */
+  Optional<String> dedupFolder(String path) {
+    return upwards(path).stream()
+        .filter(at -> folders.getOrDefault(at, Settings.NONE).policy() != null)
+        .findFirst()
+        .filter(at -> policy(at).dedup());
+  }
+
   StoragePolicy policy(String path) {
     return nearestPolicy(path).orElse(StoragePolicy.DEFAULT);
   }

@@ -105,7 +105,13 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
   /** A script for {@code lab -k} that starts a cluster, makes the bucket, and runs the steps. */
   public static String script(String bucket, List<ModelStep> steps) {
     String start =
-        "up raft --nodes 5 --chunk-size 64KiB\nserve s3 --port 0\nmkdir " + bucket + "\n";
+        "up raft "
+            + (steps.stream().anyMatch(step -> step.policy.hasAsync())
+                ? "--sites 2+2+1"
+                : "--nodes 5")
+            + " --chunk-size 64KiB\nserve s3 --port 0\nmkdir "
+            + bucket
+            + "\n";
     Stream<String> samples =
         steps.stream()
             .filter(step -> Set.of(Kind.PUT, Kind.APPEND, Kind.S3_PUT).contains(step.kind))
@@ -127,6 +133,12 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
     }
     if (policy.hasCompress()) {
       line += policy.getCompress() ? " --compress" : " --no-compress";
+    }
+    if (policy.hasDedup()) {
+      line += policy.getDedup() ? " --dedup" : " --no-dedup";
+    }
+    if (policy.hasAsync()) {
+      line += policy.getAsync() ? " --async" : " --no-async";
     }
     if (policy.hasData()) {
       line +=

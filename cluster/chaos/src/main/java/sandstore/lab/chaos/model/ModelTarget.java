@@ -46,6 +46,11 @@ public interface ModelTarget {
   /** Reads a version, and returns whether it has these bytes. */
   boolean holds(Manifest version, ModelBytes bytes) throws InterruptedException;
 
+  /** False if a fault or a lag can make a file keep its own chunks beside an equal one. */
+  default boolean alwaysShares() {
+    return false;
+  }
+
   /** All files and folders below a folder. */
   default List<FileInfo> walk(String folder) throws InterruptedException {
     List<FileInfo> all = new ArrayList<>();

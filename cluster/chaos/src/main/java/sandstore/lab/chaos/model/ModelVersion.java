@@ -11,6 +11,7 @@ import sandstore.wire.chunk.StoragePolicy;
  * @param number as {@code ls --versions} shows it; a marker has that of the version that it removed
  * @param form the policy by which it is stored
  * @param chunkSize in bytes; 0 for an empty file
+ * @param hashed whether the store has its SHA-256; not after an append that kept chunks
  */
 record ModelVersion(
     long id,
@@ -19,16 +20,21 @@ record ModelVersion(
     ModelBytes bytes,
     StoragePolicy form,
     int chunkSize,
-    List<Chunk> chunks) {
+    List<Chunk> chunks,
+    boolean hashed) {
   /** A chunk has a number that no other has, and so many bytes before compression. */
   record Chunk(long id, int length) {}
 
   ModelVersion as(long newId, long newNumber) {
-    return new ModelVersion(newId, newNumber, false, bytes, form, chunkSize, chunks);
+    return new ModelVersion(newId, newNumber, false, bytes, form, chunkSize, chunks, hashed);
+  }
+
+  ModelVersion with(List<Chunk> others, boolean hasHash) {
+    return new ModelVersion(id, number, false, bytes, form, chunkSize, others, hasHash);
   }
 
   ModelVersion markerBy(long step) {
     return new ModelVersion(
-        step, number, true, ModelBytes.EMPTY, StoragePolicy.DEFAULT, 0, List.of());
+        step, number, true, ModelBytes.EMPTY, StoragePolicy.DEFAULT, 0, List.of(), false);
   }
 }

@@ -27,7 +27,7 @@ public final class RandomSteps {
 
   private final Random random;
   private final String bucket;
-  private final boolean codes;
+  private final ModelFeatures features;
   private final StoreModel model;
   private long count;
 
@@ -35,13 +35,12 @@ public final class RandomSteps {
    * Starts a sequence.
    *
    * @param bucket an empty top-level folder; no step leaves or removes it
-   * @param codes whether policies may have the code 3+2
    */
-  public RandomSteps(long seed, String bucket, boolean codes) {
+  public RandomSteps(long seed, String bucket, ModelFeatures features) {
     this.random =
         new Random(new SplittableRandom(seed).nextLong()); // near seeds must differ at once
     this.bucket = bucket;
-    this.codes = codes;
+    this.features = features;
     this.model = new StoreModel(bucket, StoragePolicy.MIN_CHUNK_SIZE);
   }
 
@@ -98,11 +97,21 @@ public final class RandomSteps {
 
   private Policy policy() {
     Policy.Builder policy = Policy.newBuilder();
-    switch (count == 0 ? 0 : random.nextInt(codes ? 9 : 6)) {
+    if (features.dedup() && random.nextBoolean()) {
+      policy.setDedup(random.nextInt(4) > 0);
+    }
+    if (features.async() && random.nextBoolean()) {
+      policy.setAsync(random.nextBoolean());
+    }
+    switch (count == 0 ? 0 : random.nextInt(features.code().isPresent() ? 9 : 6)) {
       case 4 -> policy.setCompress(random.nextBoolean());
       case 5 -> policy.setChunkSize(any(List.of(64 * KIB, 256 * KIB)));
       case 6 -> policy.setData(0).setParity(0);
-      case 7, 8 -> policy.setData(3).setParity(2).setChunkSize(256 * KIB);
+      case 7, 8 ->
+          policy
+              .setData(features.code().orElseThrow().data())
+              .setParity(features.code().orElseThrow().parity())
+              .setChunkSize(256 * KIB);
       default -> policy.setVersions(any(List.of(0, 1, 2, 3, StoragePolicy.MAX_VERSIONS)));
     }
     return policy.build();
@@ -110,6 +119,9 @@ public final class RandomSteps {
 
   /** A few bytes, one full chunk, two chunks, or enough for a code. */
   private int length() {
+    if (features.dedup() && random.nextBoolean()) {
+      return any(ModelBytes.REPEATED_LENGTHS);
+    }
     return any(List.of(1, 10, 100, 64 * KIB, 70 * KIB, 200 * KIB));
   }
 

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -51,6 +52,23 @@ final class StateComparison {
         .flatMap(version -> version.chunks().stream())
         .map(chunk -> chunks.get(chunk.id()))
         .collect(Collectors.toSet());
+  }
+
+  /**
+   * Finds whose chunks the store has given to a file. If they are new, they stand for the file's
+   * own from now on.
+   *
+   * @param equal the files whose chunks it may have
+   */
+  Optional<ModelVersion> findShared(String key, ModelVersion file, List<ModelVersion> equal)
+      throws InterruptedException {
+    ChunkId first = store.manifest(key, file.number()).getChunks(0).getId();
+    if (!chunks.containsValue(first)) {
+      chunks.putIfAbsent(file.chunks().get(0).id(), first);
+    }
+    return equal.stream()
+        .filter(other -> first.equals(chunks.get(other.chunks().get(0).id())))
+        .findFirst();
   }
 
   void checkEtag(String key, ModelVersion version, long etag) {

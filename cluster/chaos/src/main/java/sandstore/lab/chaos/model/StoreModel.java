@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import sandstore.lab.chaos.model.ModelState.Removal;
 import sandstore.lab.chaos.model.ModelState.Settings;
 import sandstore.lab.chaos.model.ModelStep.Kind;
@@ -32,6 +33,7 @@ final class StoreModel {
   private ModelState before = state;
   private long now;
   private long chunks;
+  private final List<String> written = new ArrayList<>();
 
   StoreModel(String bucket, int defaultChunkSize) {
     this.bucket = bucket;
@@ -50,14 +52,46 @@ final class StoreModel {
    */
   void apply(ModelStep step, long id) {
     now = id;
+    written.clear();
     before = state;
     state = before.copy();
     try {
       dispatch(step, step.path());
     } catch (DefiniteFailure refusal) {
+      written.clear();
       state = before;
       throw refusal;
     }
+  }
+
+  /** The files that the last step has stored or converted, and that may share chunks. */
+  List<String> mayShare() {
+    return written.stream()
+        .filter(path -> state.dedupFolder(path).isPresent() && file(path).bytes().length() > 0)
+        .toList();
+  }
+
+  /** The files in the same folder whose chunks such a file may get. The store chooses one. */
+  List<ModelVersion> equalTo(String path) {
+    ModelVersion own = file(path);
+    return Stream.of(before, state)
+        .flatMap(
+            when ->
+                when.files.entrySet().stream()
+                    .filter(
+                        file -> when.dedupFolder(file.getKey()).equals(state.dedupFolder(path))))
+        .map(Map.Entry::getValue)
+        .filter(
+            other ->
+                other.hashed()
+                    && other.form().equals(own.form())
+                    && other.bytes().isSameAs(own.bytes()))
+        .toList();
+  }
+
+  /** Completes the last step with the store's choice. */
+  void share(String path, ModelVersion equal) {
+    state.files.put(path, file(path).with(equal.chunks(), file(path).hashed()));
   }
 
   private void dispatch(ModelStep step, String path) {
@@ -81,6 +115,7 @@ final class StoreModel {
       case RESTORE, RESTORE_ALL -> restore(path, step.kind() == Kind.RESTORE_ALL);
       case RESTORE_VERSION -> restoreFile(path, step.number());
       case POLICY -> {
+        require(state.folders.containsKey(path), Code.NOT_FOUND);
         StoragePolicy policy = state.policy(path).with(step.policy());
         boolean none = policy.isDefault() && state.nearestPolicy(parent(path)).isEmpty();
         state.folders.put(path, new Settings(none ? null : policy, folder(path).quota()));
@@ -150,25 +185,30 @@ final class StoreModel {
       all.add(new ModelVersion.Chunk(++chunks, Math.min(size, bytes.length() - at)));
     }
     return all.isEmpty()
-        ? new ModelVersion(0, 0, false, bytes, StoragePolicy.DEFAULT, 0, all)
-        : new ModelVersion(0, 0, false, bytes, policy.withoutVersions(), size, all);
+        ? new ModelVersion(0, 0, false, bytes, StoragePolicy.DEFAULT, 0, all, true)
+        : new ModelVersion(0, 0, false, bytes, policy.withoutVersions(), size, all, kept.isEmpty());
   }
 
   private void put(String path, int length) {
+    written.add(path);
     write(path, stored(ModelBytes.of(now, length), state.policy(path), List.of()), limit(path));
   }
 
   private void append(String path, int length) {
     ModelVersion old = file(path);
     var full = old.chunks().stream().filter(chunk -> chunk.length() == old.chunkSize()).toList();
+    if (full.isEmpty()) {
+      written.add(path);
+    }
     StoragePolicy form = old.chunks().isEmpty() ? state.policy(path) : old.form();
     write(path, stored(old.bytes().plus(ModelBytes.of(now, length)), form, full), limit(path));
   }
 
   private void convert(String path, ModelVersion old) {
+    written.add(path);
     if (!old.form().equals(state.policy(path).withoutVersions())) {
-      state.files.put(
-          path, stored(old.bytes(), state.policy(path), List.of()).as(old.id(), old.number()));
+      ModelVersion again = stored(old.bytes(), state.policy(path), List.of());
+      state.files.put(path, again.with(again.chunks(), old.hashed()).as(old.id(), old.number()));
     }
   }
 
@@ -382,7 +422,9 @@ final class StoreModel {
               form.redundancy(),
               form.compress(),
               Math.max(keptNow, old.policy().versions()),
-              form.chunkSize());
+              form.chunkSize(),
+              form.async(),
+              form.dedup());
     }
     return new Settings(
         policy, own.quota().equals(Settings.NONE.quota()) ? old.quota() : own.quota());

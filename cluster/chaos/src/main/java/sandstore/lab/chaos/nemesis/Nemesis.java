@@ -18,7 +18,9 @@ public abstract class Nemesis extends CatalogEntry {
   /** What a nemesis breaks. Two faults with the same target never overlap. */
   enum Target {
     LINKS,
-    NODES
+    NODES,
+    /** It overlaps no other fault. */
+    ALL
   }
 
   private final Target target;
@@ -28,9 +30,12 @@ public abstract class Nemesis extends CatalogEntry {
     this.target = target;
   }
 
-  /** The names of all nemeses that apply to such a cluster. */
+  /** The names of all nemeses that apply to such a cluster without sites. */
   public static List<String> fitting(TopologyKind topology, int nodes) {
-    return CATALOG.all().stream().filter(n -> n.fits(topology, nodes)).map(Nemesis::name).toList();
+    return CATALOG.all().stream()
+        .filter(n -> n.fits(topology, nodes) && !n.needsSites())
+        .map(Nemesis::name)
+        .toList();
   }
 
   final Target target() {
@@ -40,6 +45,11 @@ public abstract class Nemesis extends CatalogEntry {
   /** Whether this nemesis applies to such a cluster. */
   public boolean fits(TopologyKind topology, int nodes) {
     return nodes >= 3;
+  }
+
+  /** Whether it applies only to a cluster with sites. */
+  public boolean needsSites() {
+    return false;
   }
 
   /** Draws a random fault. The same random numbers give the same fault. */

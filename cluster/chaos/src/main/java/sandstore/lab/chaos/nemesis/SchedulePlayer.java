@@ -165,7 +165,7 @@ public final class SchedulePlayer implements AutoCloseable {
     ScheduleStep step = next.planned();
     String problem = "";
     for (int attempt = 1; attempt <= TRIES; attempt++) {
-      if (!step.begin().isEmpty() && step.target() == Nemesis.Target.NODES) {
+      if (!step.begin().isEmpty() && step.target() != Nemesis.Target.LINKS) {
         prepareNodes(attempt > 1);
       }
       try {

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * One fault of a schedule. Its lines are lab commands. Placeholders stand for values that are known
  * only when the fault begins: {@code {leader}}, {@code {others}} (all other nodes), {@code {next}}
- * (the name of a new member), {@code {file}} and {@code {holder}} (a file of a workload, and a node
- * that has one of its chunks).
+ * (the name of a new member), {@code {site of node2}}, {@code {file}} and {@code {holder}} (a file
+ * of a workload, and a node that has one of its chunks).
  *
  * @param at seconds after the start of the schedule
  * @param seconds its duration

@@ -54,6 +54,7 @@ record StepPlaceholders(Cluster cluster, Random random) {
       var others = cluster.nodes().stream().map(NodeId::name).filter(n -> !n.equals(leader));
       values.put("{others}", String.join(",", others.toList()));
     }
+    cluster.nodes().forEach(node -> values.put("{site of " + node + "}", cluster.zoneOf(node)));
     if (all.contains("{next}")) {
       int last = cluster.nodes().stream().mapToInt(NodeId::number).max().orElse(0);
       values.put("{next}", "node" + (last + 1));

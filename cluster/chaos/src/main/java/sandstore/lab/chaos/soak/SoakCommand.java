@@ -17,6 +17,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.chaos.nemesis.Nemesis;
 import sandstore.lab.chaos.nemesis.ScriptedSchedules;
+import sandstore.lab.chaos.nemesis.SiteFaults;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
@@ -138,6 +139,9 @@ public final class SoakCommand implements LabCommand {
     }
     var unused = topology();
     nemeses.forEach(Nemesis.CATALOG::named);
+    if (topology() != TopologyKind.RAFT && nemeses.contains(SiteFaults.NAME)) {
+      throw new UsageException("sites need the topology raft", "soak --nemesis sites");
+    }
     if (nodes() < 3 || nodes() > 5) {
       throw new UsageException("3 to 5 nodes", "--nodes 5");
     }

@@ -78,8 +78,8 @@ public final class SoakTrial {
               + topology
               + " --nodes "
               + plan.schedule().nodes()
-              + " --zones "
-              + plan.zones()
+              + " "
+              + plan.layout()
               + " --chunk-size 64KiB");
       runOrThrow("repair --grace 2s");
       return runOn(lab.cluster().orElseThrow());

@@ -2,27 +2,30 @@ package sandstore.lab.chaos.soak;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import sandstore.lab.chaos.nemesis.Nemesis;
 import sandstore.lab.chaos.nemesis.Schedule;
 import sandstore.lab.chaos.nemesis.SchedulePlanner;
 import sandstore.lab.chaos.nemesis.ScriptedSchedules;
+import sandstore.lab.chaos.nemesis.SiteFaults;
 import sandstore.wire.settings.TopologyKind;
 
 /**
  * The input of one trial.
  *
  * @param name the prefix of its files, for example {@code seed-000017}
- * @param zones of the cluster, at most one for each node
+ * @param layout the options of {@code up} for zones or sites
  * @param rate operations per second of each workload; 0 means no limit
  * @param slack factor for time limits
  */
-public record TrialPlan(String name, Schedule schedule, int zones, double rate, double slack) {
+public record TrialPlan(String name, Schedule schedule, String layout, double rate, double slack) {
   private static final int KINDS = 4;
+  private static final int SITES_EVERY = 5;
   private static final double ELECTION_SECONDS = 1;
 
   /**
    * A trial with random faults, of at least three kinds if there are so many. The seed chooses two
-   * zones, three, or one for each node.
+   * zones, three, or one for each node. Every fifth has sites.
    *
    * @param only the nemeses to use; if empty, the seed chooses four
    */
@@ -36,11 +39,28 @@ public record TrialPlan(String name, Schedule schedule, int zones, double rate, 
       List<String> only) {
     List<String> fitting = Nemesis.fitting(topology, nodes);
     List<String> kinds = only.isEmpty() ? SchedulePlanner.sample(seed, fitting, KINDS) : only;
+    if (only.isEmpty() && topology == TopologyKind.RAFT && seed % SITES_EVERY == 0) {
+      kinds = Stream.concat(Stream.of(SiteFaults.NAME), kinds.stream().skip(1)).toList();
+    }
     Schedule schedule =
         new SchedulePlanner(topology, nodes, seconds, ELECTION_SECONDS).plan(seed, kinds);
     int zones = List.of(nodes, 2, 3).get(Math.floorMod(seed, 3));
     return new TrialPlan(
-        String.format(Locale.ROOT, "seed-%06d", seed), schedule, zones, rate, slack);
+        String.format(Locale.ROOT, "seed-%06d", seed),
+        schedule,
+        kinds.contains(SiteFaults.NAME) ? sites(seed, nodes) : "--zones " + zones,
+        rate,
+        slack);
+  }
+
+  /** Three sites. With five nodes, every second seed has a witness. */
+  private static String sites(long seed, int nodes) {
+    return "--sites %s+%s+%s --rtt 10ms%s"
+        .formatted(
+            (nodes + 2) / 3,
+            (nodes + 1) / 3,
+            nodes / 3,
+            nodes >= 5 && seed % 2 == 0 ? " --witness site3" : "");
   }
 
   /** A trial with one of the {@link ScriptedSchedules}, 0 to 3. */
@@ -48,6 +68,6 @@ public record TrialPlan(String name, Schedule schedule, int zones, double rate, 
       int script, long seed, TopologyKind topology, double rate, double slack) {
     String name = String.format(Locale.ROOT, "script-%d-%06d", script + 1, seed);
     Schedule schedule = ScriptedSchedules.all(seed, topology).get(script);
-    return new TrialPlan(name, schedule, schedule.nodes(), rate, slack);
+    return new TrialPlan(name, schedule, "--zones " + schedule.nodes(), rate, slack);
   }
 }

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import sandstore.lab.chaos.model.ClusterTarget;
 import sandstore.lab.chaos.model.ModelBytes;
 import sandstore.lab.chaos.model.ModelDifferenceException;
+import sandstore.lab.chaos.model.ModelFeatures;
 import sandstore.lab.chaos.model.ModelRun;
 import sandstore.lab.chaos.model.ModelStep;
 import sandstore.lab.chaos.model.RandomSteps;
@@ -45,7 +46,7 @@ final class ModelClient implements AutoCloseable {
 
   private final ClientActions actions;
   private final int chunkSize;
-  private final boolean codes;
+  private final ModelFeatures features;
   private final ClusterTarget store;
   private Sequence sequence;
 
@@ -54,7 +55,7 @@ final class ModelClient implements AutoCloseable {
     final int seed = actions.random().nextInt(Integer.MAX_VALUE);
     final String bucket =
         actions.folder().path() + "-" + UUID.randomUUID().toString().substring(0, 8);
-    final RandomSteps random = new RandomSteps(seed, bucket, codes);
+    final RandomSteps random = new RandomSteps(seed, bucket, features);
     final ModelRun run = new ModelRun(store, bucket, chunkSize);
     final List<ModelStep> steps = new ArrayList<>(List.of(random.next()));
     Phase phase = Phase.MAKE_BUCKET;
@@ -64,10 +65,10 @@ final class ModelClient implements AutoCloseable {
     }
   }
 
-  ModelClient(ClientActions actions, int chunkSize, boolean codes) {
+  ModelClient(ClientActions actions, int chunkSize, ModelFeatures features) {
     this.actions = actions;
     this.chunkSize = chunkSize;
-    this.codes = codes;
+    this.features = features;
     try {
       store = new ClusterTarget(actions.client(), ClientActions.CALL);
     } catch (IOException e) {

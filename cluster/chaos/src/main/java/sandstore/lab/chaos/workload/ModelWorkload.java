@@ -5,6 +5,7 @@ import com.google.auto.service.AutoService;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.client.Call;
+import sandstore.lab.chaos.model.ModelFeatures;
 import sandstore.lab.cluster.Cluster;
 import sandstore.wire.chunk.StoragePolicy;
 
@@ -14,11 +15,9 @@ public final class ModelWorkload extends Workload {
   /** Its name in commands. */
   public static final String NAME = "model";
 
-  private static final int NODES_OF_CODE = 5;
-
   private final Map<Integer, ModelClient> clients = new ConcurrentHashMap<>();
   private int chunkSize;
-  private boolean codes;
+  private ModelFeatures features = ModelFeatures.ofFormat4(false);
   private boolean closed;
 
   public ModelWorkload() {
@@ -28,8 +27,10 @@ public final class ModelWorkload extends Workload {
   @Override
   void prepare(Cluster cluster, ClientActions actions, Call call) throws InterruptedException {
     chunkSize = cluster.spec().chunkSize();
-    codes = cluster.spec().isRaft() && cluster.nodes().size() >= NODES_OF_CODE;
-    cluster.format().require(StoragePolicy.FORMAT);
+    features = ModelFeatures.of(cluster);
+    cluster
+        .format()
+        .require(features.dedup() ? StoragePolicy.SITES_AND_DEDUP_FORMAT : StoragePolicy.FORMAT);
   }
 
   @Override
@@ -42,7 +43,7 @@ public final class ModelWorkload extends Workload {
       throw new InterruptedException();
     }
     return clients.computeIfAbsent(
-        actions.number(), number -> new ModelClient(actions, chunkSize, codes));
+        actions.number(), number -> new ModelClient(actions, chunkSize, features));
   }
 
   @Override

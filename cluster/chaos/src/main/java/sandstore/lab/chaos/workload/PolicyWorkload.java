@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.VersionClient;
+import sandstore.lab.chaos.model.ModelFeatures;
 import sandstore.lab.cluster.Cluster;
 import sandstore.proto.RemoveVersions;
 import sandstore.proto.Restore;
@@ -27,7 +28,6 @@ public final class PolicyWorkload extends Workload {
   private static final int MIN_BYTES = 200 << 10;
   private static final int MORE_BYTES = 300 << 10;
   private static final String COPY_PREFIX = "versions/copy";
-  private static final Redundancy CODE = new Redundancy(3, 2);
 
   private final Map<String, StoragePolicy> folders = new LinkedHashMap<>();
   private final KeyRotation keys = new KeyRotation("p", 1, 60);
@@ -42,8 +42,13 @@ public final class PolicyWorkload extends Workload {
   void prepare(Cluster cluster, ClientActions actions, Call call) throws InterruptedException {
     folders.put("versions", new StoragePolicy(Redundancy.DEFAULT, false, 2, CHUNK_BYTES));
     folders.put("compressed", new StoragePolicy(Redundancy.DEFAULT, true, 0, CHUNK_BYTES));
-    if (cluster.spec().isRaft() && cluster.nodes().size() >= CODE.nodes(0)) {
-      folders.put("coded", new StoragePolicy(CODE, false, 1, CHUNK_BYTES));
+    ModelFeatures features = ModelFeatures.of(cluster);
+    features
+        .code()
+        .ifPresent(code -> folders.put("coded", new StoragePolicy(code, false, 1, CHUNK_BYTES)));
+    if (features.async()) {
+      folders.put(
+          "async", new StoragePolicy(Redundancy.DEFAULT, false, 0, CHUNK_BYTES, true, true));
     }
     cluster.format().require(StoragePolicy.FORMAT);
     actions.lane().leaveOut(actions.path(COPY_PREFIX));

@@ -57,7 +57,10 @@ public final class Member implements LabCommand {
       description = "which; add without one takes the next number")
   private @Nullable String node;
 
-  @Option(names = "--zone", paramLabel = "ZONE", description = "add: its zone")
+  @Option(
+      names = {"--zone", "--site"},
+      paramLabel = "ZONE",
+      description = "add: its zone or site")
   private @Nullable String zone;
 
   @Option(names = "--learner", description = "add: it gets the log and no vote")
@@ -82,7 +85,9 @@ public final class Member implements LabCommand {
         return;
       }
       case "add" -> {
-        if (zone != null && !zone.matches("zone[1-9][0-9]{0,3}")) {
+        if (zone != null
+            && context.view().sites().isEmpty()
+            && !zone.matches("zone[1-9][0-9]{0,3}")) {
           throw new UsageException("a zone has a name like zone1, not " + Style.sanitize(zone));
         }
         NodeId named = node == null ? null : new NodeId(node);

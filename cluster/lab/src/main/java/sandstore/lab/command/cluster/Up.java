@@ -3,6 +3,7 @@ package sandstore.lab.command.cluster;
 import com.google.auto.service.AutoService;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.ClusterLifecycle;
@@ -23,14 +25,18 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.cluster.NodeEndpoints;
+import sandstore.lab.cluster.SiteLayout;
 import sandstore.lab.command.observe.Status;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.SiteReport;
+import sandstore.lab.explain.MissingQuorum;
 import sandstore.lab.process.MachineMemory;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SiteText;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.TopologyKind;
 
@@ -63,6 +69,7 @@ import sandstore.wire.settings.TopologyKind;
       "  up raft --pace manual",
       "  up raft --nodes 6 --zones 3 --replicas 2",
       "  up raft --nodes 6 --zones 3 --replicas 2 --placement random",
+      "  up raft --sites 2+2+1 --witness site3 --rtt 30ms",
       "  up raft --lasting",
       "  up raft --bind 0.0.0.0 --tls certs"
     })
@@ -81,6 +88,20 @@ public final class Up implements LabCommand {
 
   @Option(names = "--zones", paramLabel = "N", description = "failure domains (one a node)")
   private @Nullable Integer zones;
+
+  @Option(
+      names = "--sites",
+      paramLabel = "N+N+N",
+      description = "datacentres, each with so many nodes (raft)")
+  private @Nullable String sites;
+
+  @Option(
+      names = "--witness",
+      paramLabel = "SITE",
+      description = "a site that votes and stores no chunks")
+  private @Nullable String witness;
+
+  @Mixin private LinkOptions links = new LinkOptions();
 
   @Option(names = "--replicas", paramLabel = "N", description = "copies of each chunk (3)")
   private @Nullable Integer replicas;
@@ -124,6 +145,11 @@ public final class Up implements LabCommand {
           "for hours of load: nodes are slower for some minutes, then 2 to 3 times as fast")
   private boolean lasting;
 
+  @Option(
+      names = "--survivors",
+      description = "before recover: start only nodes with data, and wait for no leader")
+  private boolean onlySurvivors;
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
     ClusterSpec spec = spec(context.lab().lifecycle());
@@ -135,6 +161,7 @@ public final class Up implements LabCommand {
         spec,
         new NodeEndpoints(bind, Optional.ofNullable(certificates).map(context::local)),
         lasting ? CompilerFlags.BOTH : CompilerFlags.DEFAULT,
+        onlySurvivors,
         (done, total, what) -> {
           if (!noted.getAndSet(true)) { // the lab accepts the cluster before the first call
             context.note(MemoryCheck.words(spec.nodes(), MachineMemory.read()));
@@ -149,8 +176,16 @@ public final class Up implements LabCommand {
         String.format(Locale.ROOT, "%s is up in %.1f s: ", running.describe(), seconds)
             + view.leader().map(l -> leader(l, view)).orElse(Style.WARN.of("no leader yet"))
             + problems(view));
+    if (onlySurvivors) {
+      MissingQuorum.of(view)
+          .ifPresent(quorum -> text.add(quorum.problem() + "; recover says what can be saved"));
+    }
     if (upgrades) {
       context.note("the home has format 4 now; older versions of the lab cannot open it");
+    }
+    if (!view.sites().isEmpty()) {
+      text.addAll(SiteReport.layout(view));
+      text.addAll(SiteText.losses(view.sites(), view.voters()));
     }
     if (running.manual()) {
       text.add(MANUAL);
@@ -196,8 +231,14 @@ public final class Up implements LabCommand {
   private ClusterSpec spec(ClusterLifecycle lifecycle) {
     boolean named =
         Stream.of(topology, nodes, zones, replicas, placement).anyMatch(Objects::nonNull);
+    if (witness != null && sites == null) {
+      throw new UsageException("--witness needs --sites", "up raft --sites 2+2+1 --witness site3");
+    }
     ClusterSpec usual = usual();
-    ClusterSpec shape = named ? usual : lifecycle.stored().orElse(usual);
+    ClusterSpec shape =
+        sites != null
+            ? inSites(sites, usual, lifecycle)
+            : named ? usual : lifecycle.stored().orElse(usual);
     return new ClusterSpec(
         shape.topology(),
         shape.nodes(),
@@ -205,7 +246,49 @@ public final class Up implements LabCommand {
         replicas == null ? shape.replicas() : replicas,
         placement == null ? shape.placement() : Style.sanitize(placement),
         chunkSize == null ? usual.chunkSize() : (int) Math.min(chunkSize, Integer.MAX_VALUE),
-        pace == null ? usual.pace() : pace);
+        pace == null ? usual.pace() : pace,
+        links.applyTo(shape.sites()));
+  }
+
+  /** The same sites keep their stored distances, home and clients. */
+  private ClusterSpec inSites(String sizes, ClusterSpec usual, ClusterLifecycle lifecycle) {
+    SiteLayout asked = SiteLayout.of(sizes, witness == null ? "" : witness);
+    String line = "up raft " + asked.options();
+    int all = asked.firstSites().size();
+    int storing = all - Collections.frequency(asked.firstSites(), asked.settings().getWitness());
+    if (!usual.isRaft()) {
+      throw new UsageException(
+          "sites need the topology raft: without consensus, each site could choose its own primary",
+          line);
+    }
+    if (zones != null
+        || (nodes != null && nodes != all)
+        || (placement != null && !placement.equals(usual.placement()))) {
+      throw new UsageException("--sites decides the nodes, the zones and the placement", line);
+    }
+    if (replicas != null && (replicas < 2 || replicas > storing)) {
+      throw new UsageException(
+          "these sites hold "
+              + (storing == 2 ? "2" : "2 to " + storing)
+              + " copies of a chunk, not "
+              + replicas,
+          line);
+    }
+    SiteLayout layout =
+        lifecycle
+            .stored()
+            .map(ClusterSpec::sites)
+            .filter(stored -> stored.options().equals(asked.options()))
+            .orElse(asked);
+    return new ClusterSpec(
+        usual.topology(),
+        all,
+        asked.sizes().size(),
+        Math.min(3, storing),
+        usual.placement(),
+        usual.chunkSize(),
+        pace == null ? usual.pace() : pace,
+        links.applyTo(layout));
   }
 
   private ClusterSpec usual() {

@@ -49,7 +49,7 @@ import sandstore.wire.chunk.Redundancy;
       "  corrupt node2 meta --how delete"
     })
 public final class Corrupt implements LabCommand {
-  @Parameters(index = "0", paramLabel = "TARGET", description = "one node")
+  @Parameters(index = "0", paramLabel = "TARGET", description = "one node, or a site")
   private String target = "";
 
   @Parameters(
@@ -75,7 +75,24 @@ public final class Corrupt implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    NodeId node = NodeText.one(context, target);
+    List<NodeId> nodes =
+        context.view().sites().names().contains(target)
+            ? context.nodes(List.of(target))
+            : List.of(NodeText.one(context, target));
+    List<UsageException> untouched = new ArrayList<>();
+    for (NodeId node : nodes) {
+      try {
+        corrupt(context, node);
+      } catch (UsageException e) {
+        untouched.add(e); // not each node of a site has the file
+      }
+    }
+    if (untouched.size() == nodes.size()) {
+      throw untouched.get(0);
+    }
+  }
+
+  private void corrupt(CommandContext context, NodeId node) throws InterruptedException {
     boolean exited = context.view().hasNode(node, n -> n.process() == NodeView.Process.EXITED);
     String detected =
         "detected when " + node + " starts: " + (exited ? "start " : "restart ") + node;

@@ -26,16 +26,18 @@ import sandstore.wire.NodeId;
       "each force takes this much longer. fail: each access is an I/O error. ok, or heal: healthy",
       "again. A node that cannot write its log ends itself; start starts it again.",
       "On a full disk, deleted files free their space, unless LEFT is 0B.",
+      "limit: it stores at most N chunks a second. Up to 30 wait in a queue; further ones fail.",
       "",
       "  disk node2 full",
       "  disk leader full 0B",
       "  disk node2 slow 200ms",
+      "  disk all limit 10",
       "  disk node2 fail",
       "  disk node2 ok"
     })
 public final class DiskCommand implements LabCommand {
   private static final String USAGE = "like this: disk node2 full, slow 200ms, fail or ok";
-  private static final List<String> STATES = List.of("full", "slow", "fail", "ok");
+  private static final List<String> STATES = List.of("full", "slow", "limit", "fail", "ok");
   private static final long DEFAULT_BYTES_LEFT = 64L << 20;
   private static final int MAX_SLOW_MILLIS = 60_000;
 
@@ -43,7 +45,7 @@ public final class DiskCommand implements LabCommand {
       paramLabel = "TARGET",
       arity = "1..*",
       completionCandidates = States.class,
-      description = "TARGET full [LEFT] | slow DURATION | fail | ok")
+      description = "TARGET full [LEFT] | slow DURATION | limit N | fail | ok")
   private List<String> words = List.of();
 
   @Override
@@ -62,11 +64,15 @@ public final class DiskCommand implements LabCommand {
   }
 
   private static NodeRule.Builder healthy(NodeRule.Builder rule) {
-    return rule.clearDiskFull().clearDiskLeft().clearDiskSlowMillis().clearDiskFails();
+    return rule.clearDiskFull()
+        .clearDiskLeft()
+        .clearDiskSlowMillis()
+        .clearDiskFails()
+        .clearDiskLimit();
   }
 
   private static UnaryOperator<NodeRule.Builder> fault(String state, List<String> arguments) {
-    boolean takesArgument = state.equals("full") || state.equals("slow");
+    boolean takesArgument = state.equals("full") || state.equals("slow") || state.equals("limit");
     Quantities.requireEnd(takesArgument ? arguments.stream().skip(1).toList() : arguments, USAGE);
     switch (state) {
       case "full" -> {
@@ -80,6 +86,13 @@ public final class DiskCommand implements LabCommand {
               "a disk is slow by 1 ms to one minute", "like this: disk node2 slow 200ms");
         }
         return rule -> rule.setDiskSlowMillis((int) millis);
+      }
+      case "limit" -> {
+        if (arguments.isEmpty() || !arguments.get(0).matches("[1-9][0-9]{0,2}")) {
+          throw new UsageException(
+              "a limit is 1 to 999 chunks a second", "like this: disk all limit 10");
+        }
+        return rule -> rule.setDiskLimit(Integer.parseInt(arguments.get(0)));
       }
       case "fail" -> {
         return rule -> rule.setDiskFails(true);

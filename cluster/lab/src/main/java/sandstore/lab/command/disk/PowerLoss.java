@@ -11,6 +11,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.process.NodeTargets;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.reply.Style;
 import sandstore.wire.NodeId;
 import sandstore.wire.unsynced.PowerFailure;
@@ -48,6 +49,7 @@ public final class PowerLoss implements LabCommand {
                   "names", loss.names()));
         });
     context.result("powerloss", Map.of("nodes", fields), text);
+    SiteReport.afterLoss(context, losses.keySet());
   }
 
   private static String describe(PowerFailure loss) {

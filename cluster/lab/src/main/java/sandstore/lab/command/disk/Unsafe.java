@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -39,6 +40,12 @@ import sandstore.wire.settings.TopologyKind;
       "          message carries its term.",
       "checksum  nodes and clients do not verify the chunks that they read. The scrubber still",
       "          does.",
+      "readindex lease reads: after one confirmed read, the leader answers alone until its wall",
+      "          clock says that the lease is over. raft only.",
+      "prevote   a node raises its term without asking whether it could win. raft only.",
+      "identity  start lets a wiped node vote as its old self. Once this is on again, its peers",
+      "          can find out and stop it; wipe and start it again then. raft only.",
+      "backoff   the lab's clients retry without a pause; users shows the effect.",
       "",
       "  unsafe",
       "  unsafe fsync off; put --text x /f; powerloss all; start all; ls /",
@@ -49,12 +56,15 @@ import sandstore.wire.settings.TopologyKind;
       "  unsafe fsync on"
     })
 public final class Unsafe implements LabCommand {
+  private static final Set<SafetySetting> RAFT_ONLY =
+      Set.of(SafetySetting.READINDEX, SafetySetting.PREVOTE, SafetySetting.IDENTITY);
+
   @Parameters(
       index = "0",
       paramLabel = "WHAT",
       arity = "0..1",
       completionCandidates = Settings.class,
-      description = "fsync, reads, dedup, fencing or checksum")
+      description = "the mechanism; see below")
   private @Nullable String what;
 
   @Parameters(
@@ -96,6 +106,11 @@ public final class Unsafe implements LabCommand {
       throw new UsageException(
           "in " + topology + ", a node never asks other nodes before it answers a read",
           "up raft asks a majority; unsafe reads off there");
+    }
+    if (RAFT_ONLY.contains(setting) && !view.runs(TopologyKind.RAFT)) {
+      throw new UsageException(
+          topology + " has no votes, so this switch does nothing there",
+          "up raft; unsafe " + setting.word() + " off");
     }
     if (setting == SafetySetting.FENCING && !view.runs(TopologyKind.REPLICATED)) {
       throw new UsageException(

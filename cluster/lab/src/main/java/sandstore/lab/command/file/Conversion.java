@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.PolicyClient;
 import sandstore.client.Progress;
@@ -52,9 +53,18 @@ final class Conversion {
   private long files;
   private long bytes;
   private long total;
+  private long shared;
   private @Nullable StoreException failure;
 
-  private record Task(String path, long length, StoragePolicy policy) {}
+  private record Task(FileInfo file, StoragePolicy policy) {
+    String path() {
+      return file.getPath();
+    }
+
+    long length() {
+      return file.getLength();
+    }
+  }
 
   Conversion(CommandContext context, CallOptions options) {
     this.context = context;
@@ -82,22 +92,69 @@ final class Conversion {
       tasks = find(folder);
       Collections.rotate(tasks, -(pass + 1) * MAX_FAILURES); // lost files must not block others
     }
+    int unshared = deduplicate(folder);
     context.result(
         "convert",
-        Map.of("path", folder, "files", files, "bytes", bytes, "left", tasks.size()),
-        files == 0 && tasks.isEmpty()
-            ? "all files are stored by their policy already"
-            : "converted "
-                + Quantities.count(files, "file", "files")
-                + ", "
-                + Quantities.bytes(bytes));
-    if (!tasks.isEmpty()) {
+        Map.of(
+            "path",
+            folder,
+            "files",
+            files,
+            "bytes",
+            bytes,
+            "left",
+            tasks.size() + unshared,
+            "shared",
+            shared),
+        summary(tasks.size() + unshared));
+    if (tasks.size() + unshared > 0) {
       String why = failure == null ? "they change too often" : String.valueOf(failure.getMessage());
       throw new DefiniteFailure(
           failure == null ? Failure.Code.ETAG_MISMATCH : failure.code(),
           "%s not converted (%s); the policy is set, and --convert goes on from here"
-              .formatted(Quantities.count(tasks.size(), "file is", "files are"), why));
+              .formatted(Quantities.count(tasks.size() + unshared, "file is", "files are"), why));
     }
+  }
+
+  private String summary(int left) {
+    String converted =
+        "converted " + Quantities.count(files, "file", "files") + ", " + Quantities.bytes(bytes);
+    if (shared > 0) {
+      return (files == 0 ? "" : converted + "; ")
+          + Quantities.count(shared, "file now shares", "files now share")
+          + " the chunks of an equal one";
+    }
+    return files == 0 && left == 0 ? "all files are stored by their policy already" : converted;
+  }
+
+  /** Lets equal files share their chunks. Returns how many have failed, or were not tried. */
+  private int deduplicate(String folder) throws InterruptedException {
+    List<Task> tasks =
+        !context.cluster().format().has(StoragePolicy.SITES_AND_DEDUP_FORMAT)
+            ? List.of()
+            : find(folder, (file, policy) -> policy.dedup() && !PolicyClient.differs(file, policy));
+    int left = tasks.size();
+    for (int i = 0, failures = 0; i < tasks.size() && failures < MAX_FAILURES; i++) {
+      Task task = tasks.get(i);
+      context.progress("dedup", i + 1L, tasks.size(), "files", Style.sanitize(task.path()));
+      try {
+        shared +=
+            client.policies().deduplicate(task.file(), options.call(context, task.length(), false))
+                ? 1
+                : 0;
+        left--;
+      } catch (StoreException e) {
+        switch (e.code()) {
+          case CANCELLED -> throw e;
+          case ETAG_MISMATCH, NOT_FOUND -> left--; // a new write has shared at its commit
+          default -> {
+            failure = e;
+            failures += e.code() == Failure.Code.VERSION_GONE ? 0 : 1;
+          }
+        }
+      }
+    }
+    return left;
   }
 
   private boolean isWorthTrying(Task task) {
@@ -143,12 +200,21 @@ final class Conversion {
   }
 
   private List<Task> find(String top) throws InterruptedException {
+    return find(top, PolicyClient::differs);
+  }
+
+  private List<Task> find(String top, BiPredicate<FileInfo, StoragePolicy> wanted)
+      throws InterruptedException {
     List<Task> tasks = new ArrayList<>();
-    find(top, StoragePolicy.of(client.stat(top, options.call(context)).getPolicy()), tasks);
+    find(top, StoragePolicy.of(client.stat(top, options.call(context)).getPolicy()), wanted, tasks);
     return tasks;
   }
 
-  private void find(String folder, StoragePolicy policy, List<Task> tasks)
+  private void find(
+      String folder,
+      StoragePolicy policy,
+      BiPredicate<FileInfo, StoragePolicy> wanted,
+      List<Task> tasks)
       throws InterruptedException {
     ListResponse page;
     String after = "";
@@ -166,9 +232,10 @@ final class Conversion {
           find(
               entry.getPath(),
               entry.hasPolicy() ? StoragePolicy.of(entry.getPolicy()) : policy,
+              wanted,
               tasks);
-        } else if (PolicyClient.differs(entry, policy)) {
-          tasks.add(new Task(entry.getPath(), entry.getLength(), policy));
+        } else if (wanted.test(entry, policy)) {
+          tasks.add(new Task(entry, policy));
         }
         after = RemoteFiles.name(entry.getPath());
       }

@@ -2,6 +2,7 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,8 +17,11 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.reply.Style;
 import sandstore.proto.FileInfo;
+import sandstore.proto.UsageResponse;
+import sandstore.wire.chunk.StoragePolicy;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ANY_KEY)
@@ -27,6 +31,7 @@ import sandstore.proto.FileInfo;
     description = "Shows the size of a folder of the store, and of each entry in it.",
     footer = {
       "Each file counts once, without its older versions. df shows what all copies take.",
+      "With policies, a last line compares that with the stored bytes.",
       "",
       "  du",
       "  du -s /images"
@@ -60,6 +65,12 @@ public final class Du implements LabCommand {
         summarize || !whole.getFolder()
             ? List.of()
             : RemoteFiles.entries(client, path, options.call(context));
+    UsageResponse usage = client.policies().usage(path, options.call(context));
+    List<String> text =
+        new ArrayList<>(Stream.concat(entries.stream(), Stream.of(whole)).map(Du::line).toList());
+    if (context.cluster().format().has(StoragePolicy.FORMAT) && usage.getStoredBytes() > 0) {
+      text.add(StorageText.cost(usage, context.cluster().spec()));
+    }
     context.result(
         "du",
         Map.of(
@@ -67,9 +78,11 @@ public final class Du implements LabCommand {
             path,
             "bytes",
             bytes(whole),
+            "storedBytes",
+            usage.getStoredBytes(),
             "entries",
             entries.stream().map(RemoteFiles::fields).toList()),
-        Stream.concat(entries.stream(), Stream.of(whole)).map(Du::line).toList());
+        text);
   }
 
   private static long bytes(FileInfo info) {

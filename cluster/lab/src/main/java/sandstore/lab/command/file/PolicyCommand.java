@@ -53,6 +53,8 @@ import sandstore.wire.chunk.StoragePolicy;
       "  policy /archive",
       "  policy /archive --code 3+2 --compress --convert",
       "  policy /notes --versions 10",
+      "  policy /homework --dedup --convert",
+      "  policy /photos --async",
       "  policy /archive --no-compress",
       "  policy /archive --default"
     })
@@ -84,6 +86,20 @@ public final class PolicyCommand implements LabCommand {
   @Option(names = "--no-chunk-size", description = "use the cluster's chunk size")
   private boolean noChunkSize;
 
+  @Option(names = "--async", description = "answer a write before a second site has it (sites)")
+  private boolean async;
+
+  @Option(
+      names = "--no-async",
+      description = "answer a write when it survives the loss of any site")
+  private boolean noAsync;
+
+  @Option(names = "--dedup", description = "store equal files once (raft)")
+  private boolean dedup;
+
+  @Option(names = "--no-dedup", description = "store each new file by itself")
+  private boolean noDedup;
+
   @Option(names = "--default", description = "switch off all that you do not name")
   private boolean toDefault;
 
@@ -102,7 +118,7 @@ public final class PolicyCommand implements LabCommand {
     Cluster cluster = context.cluster();
     StoreClient client = cluster.client();
     String path = RemoteFiles.path(context.remote(remote));
-    Policy changes = changes(cluster.spec());
+    Policy changes = changes(cluster);
     StatResponse folder = client.stat(path, options.call(context));
     if (!folder.getInfo().getFolder()) {
       throw new UsageException(
@@ -110,26 +126,45 @@ public final class PolicyCommand implements LabCommand {
           "stat shows how a file is stored");
     }
     StoragePolicy before = StoragePolicy.of(folder.getPolicy());
+    if ((changes.hasAsync() ? async : before.async())
+        && before
+            .withoutVersions()
+            .with(changes.toBuilder().clearAsync().build())
+            .redundancy()
+            .isCoded()) {
+      throw new UsageException(
+          "--async does not go with a code: one site has too few fragments to give the chunk",
+          async ? "use copies: --async --no-code" : "add --no-async");
+    }
     StoragePolicy after = before.with(changes);
     if (inherit && folder.getInfo().hasPolicy()) {
       client.policies().inherit(path, options.call(context));
     } else if (!changes.equals(Policy.getDefaultInstance())
         && !(before.isDefault() && after.isDefault())) {
       requirePossible(after, cluster.spec());
-      cluster.format().require(StoragePolicy.FORMAT);
+      cluster
+          .format()
+          .require(after.dedup() ? StoragePolicy.SITES_AND_DEDUP_FORMAT : StoragePolicy.FORMAT);
       client.policies().set(path, changes, options.call(context));
     }
     if (convert) {
       new Conversion(context, options).run(path);
     }
-    show(context, path, !convert && !after.withoutVersions().equals(before.withoutVersions()));
+    show(
+        context,
+        path,
+        !convert
+            && (!after.withoutVersions().equals(before.withoutVersions())
+                || (after.dedup() && !before.dedup())));
   }
 
-  private Policy changes(ClusterSpec spec) {
-    Policy named = storage.changes(spec);
+  private Policy changes(Cluster cluster) {
+    Policy named = storage.changes(cluster);
     if ((noRedundancy && named.hasData())
         || (noChunkSize && named.hasChunkSize())
-        || (noVersions && versions != null)) {
+        || (noVersions && versions != null)
+        || (async && noAsync)
+        || (dedup && noDedup)) {
       throw new UsageException("an option and its --no- form contradict each other");
     }
     if (versions != null && (versions < 0 || versions > StoragePolicy.MAX_VERSIONS)) {
@@ -138,6 +173,12 @@ public final class PolicyCommand implements LabCommand {
     }
     Policy.Builder changes =
         toDefault ? StoragePolicy.DEFAULT.toProto().toBuilder() : Policy.newBuilder();
+    if (async || noAsync || toDefault) {
+      changes.setAsync(async);
+    }
+    if (dedup || noDedup || toDefault) {
+      changes.setDedup(dedup);
+    }
     if (noRedundancy) {
       changes.setData(0).setParity(0);
     }
@@ -154,6 +195,16 @@ public final class PolicyCommand implements LabCommand {
   }
 
   private static void requirePossible(StoragePolicy policy, ClusterSpec spec) {
+    if (policy.async() && spec.sites().isEmpty()) {
+      throw new UsageException(
+          "--async says when a second site gets a write, and this cluster has no sites",
+          "a new one can have them: up raft --sites 2+2+1");
+    }
+    if (policy.dedup() && !spec.isRaft()) {
+      throw new UsageException(
+          "--dedup needs the topology raft: one log must decide which files own a chunk",
+          "a new cluster can have it: up raft");
+    }
     Redundancy code = policy.redundancy();
 
     int chunkSize = policy.chunkSize() == 0 ? spec.chunkSize() : policy.chunkSize();
@@ -173,7 +224,10 @@ public final class PolicyCommand implements LabCommand {
       Redundancy redundancy, ClusterSpec spec, ClusterView view) {
     List<String> zones =
         view.nodes().values().stream()
-            .filter(node -> !view.repairState().draining().contains(node.id()))
+            .filter(
+                node ->
+                    !view.repairState().draining().contains(node.id())
+                        && view.sites().storesChunks(node.id()))
             .map(NodeView::zone)
             .toList();
     int nodes = redundancy.nodes(spec.replicas());
@@ -216,7 +270,16 @@ public final class PolicyCommand implements LabCommand {
                         Quantities.bytes(redundancy.minCodedBytes()),
                         redundancy.forLength(1).describe(0))
                 : ""));
-    text.addAll(SurvivalText.inNumbers("with all nodes up, a file", survival, view));
+    text.addAll(
+        SurvivalText.inNumbers(
+            policy.async() ? "after its lag, a file" : "with all nodes up, a file",
+            survival,
+            view));
+    if (policy.async()) {
+      text.add(
+          Style.WARN.of(
+              "a write is answered before a second site has it; until then it depends on one"));
+    }
     if (usage.getFiles() + usage.getOlderVersions() > 0) {
       text.add(
           Quantities.count(usage.getFiles(), "file", "files")

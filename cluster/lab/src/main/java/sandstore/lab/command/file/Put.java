@@ -131,8 +131,7 @@ public final class Put implements LabCommand {
     if (ifEtag != null) {
       throw new UsageException("--if-etag is for one file", "name one local file, without -r");
     }
-    var unused =
-        storage.changes(context.cluster().spec()); // refuses wrong options before the first file
+    var unused = storage.changes(context.cluster()); // refuses wrong options before the first file
     List<String> words =
         new ArrayList<>(Stream.of(first, second).filter(Objects::nonNull).toList());
     words.addAll(more);
@@ -176,12 +175,12 @@ public final class Put implements LabCommand {
     long length = source.length();
     Call call = options.call(context, length, false);
     StoreClient client = context.cluster().client();
-    Policy changes = storage.changes(context.cluster().spec());
+    Policy changes = storage.changes(context.cluster());
     HomeFormat format = context.cluster().format();
     if (!StoragePolicy.of(changes).isDefault() && !format.has(StoragePolicy.FORMAT)) {
       var unused = client.stat(RemoteFiles.parent(path), call); // a typo must not change the format
       format.require(StoragePolicy.FORMAT);
     }
-    return client.put(source.stream(), length, path, ifEtag, changes, call, progress);
+    return client.putRepeatable(source::stream, length, path, ifEtag, changes, call, progress);
   }
 }

@@ -13,6 +13,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Restore;
@@ -34,7 +35,8 @@ import sandstore.wire.chunk.StoragePolicy;
       "  restore /notes/plan",
       "  restore /notes/plan --version 3",
       "  restore /notes",
-      "  restore /notes --all"
+      "  restore /notes --all",
+      "  restore /photos --safe"
     })
 public final class RestoreCommand implements LabCommand {
   @Parameters(paramLabel = "REMOTE", description = "path in the store")
@@ -50,11 +52,25 @@ public final class RestoreCommand implements LabCommand {
   @Option(names = "--all", description = "of a folder: each removed file, whenever it was removed")
   private boolean all;
 
+  @Option(
+      names = "--safe",
+      description =
+          "the newest version that reached a second site; of a folder: for each unavailable file")
+  private boolean safe;
+
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
     String path = RemoteFiles.path(context.remote(remote));
+    if (safe && (all || version != null)) {
+      throw new UsageException(
+          "--safe chooses the version itself, so it takes no --version and no --all");
+    }
+    if (safe) {
+      new SafeRestore(context, options).run(path);
+      return;
+    }
     if (!context.cluster().format().has(StoragePolicy.FORMAT)) {
       throw new DefiniteFailure(
           Failure.Code.NOT_FOUND,
@@ -66,6 +82,9 @@ public final class RestoreCommand implements LabCommand {
             .setVersion(version == null ? 0 : version)
             .setAll(all)
             .build();
+    if (new SafeRestore(context, options).isMeant(restore)) {
+      restore = Restore.newBuilder().setPath(path).setSafe(true).build();
+    }
     FileInfo info = context.cluster().client().versions().restore(restore, options.call(context));
     context.result("restore", RemoteFiles.fields(info), "restored " + RemoteFiles.describe(info));
   }

@@ -1,5 +1,6 @@
 package sandstore.lab.command.file;
 
+import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,6 +24,7 @@ import sandstore.lab.view.SurvivalText;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.FileInfo;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
@@ -55,6 +57,15 @@ final class TransferReport implements Progress {
   @Override
   public synchronized void moved(long bytes, long total, String detail) {
     moved = bytes;
+    show(bytes, total, detail);
+  }
+
+  @Override
+  public synchronized void hashed(long bytes, long total) {
+    show(bytes, total, "looking for an equal file");
+  }
+
+  private void show(long bytes, long total, String detail) {
     long now = System.nanoTime();
     if (now - reported >= INTERVAL_NANOS || bytes == total) {
       reported = now;
@@ -89,18 +100,36 @@ final class TransferReport implements Progress {
     fields.put("seconds", seconds());
     int replicas = context.cluster().spec().replicas();
     copies.ifPresent(c -> fields.put("copies", c));
-    if (info.hasPolicy() && !chunks.isEmpty()) {
+    SiteGroups sites = context.cluster().view().sites().groups();
+    boolean lags =
+        !info.getShared()
+            && !sites.isEmpty()
+            && chunks.stream()
+                .anyMatch(
+                    chunk ->
+                        !sites.survivesAnySite(
+                            Lists.transform(ChunkRefs.nodes(chunk), NodeId::new),
+                            Redundancy.of(chunk).needed()));
+    if (info.getShared()) {
+      text.add(
+          "it shares the chunks of an equal file; "
+              + (chunks.isEmpty() ? "none was sent" : "its own are deleted"));
+      fields.put("shared", true);
+      fields.remove("copies");
+    } else if (lags) {
+      text.add(Style.WARN.of("in one site so far; sites shows the lag"));
+    } else if (info.hasPolicy() && !chunks.isEmpty()) {
       describeStorage(info, text, fields);
     } else if (copies.orElse(replicas) < replicas) {
       String nodes = Quantities.count(copies.getAsInt(), "node", "nodes");
       text.add(
           Style.WARN.of("on " + nodes + " so far, of " + replicas + ": repair makes the others"));
     }
-    if (!chunks.isEmpty()) {
+    if (!chunks.isEmpty() && !info.getShared()) {
       describeSurvival(info, text, fields);
     }
     long micros = (System.nanoTime() - started) / 1000;
-    if (micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO) {
+    if (!info.getShared() && micros >= UploadTimeText.SLOW_MICROS + moved / USUAL_BYTES_PER_MICRO) {
       context.note(UploadTimeText.of(chunkMicros, micros));
     }
     if (!remark.isEmpty()) {

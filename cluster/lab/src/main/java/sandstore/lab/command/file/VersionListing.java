@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.command.file;
 
+import com.google.common.collect.ImmutableMap;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -54,6 +55,16 @@ final class VersionListing {
             RemoteFiles.fields(version.getInfo().toBuilder().setPath(file.getPath()).build());
         fields.put("current", version.getCurrent());
         fields.put("removed", version.getRemovedIndex() != 0);
+        rows.add(fields);
+      }
+      if (file.hasSafe()) {
+        text.add(
+            line(ListedVersion.newBuilder().setInfo(file.getSafe()).build())
+                + "  "
+                + Style.GOOD.of("safe: in two sites"));
+        Map<String, Object> fields =
+            RemoteFiles.fields(file.getSafe().toBuilder().setPath(file.getPath()).build());
+        fields.putAll(ImmutableMap.of("current", false, "removed", false, "safe", true));
         rows.add(fields);
       }
     }

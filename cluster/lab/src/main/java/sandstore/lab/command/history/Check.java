@@ -63,6 +63,7 @@ import sandstore.wire.error.ErrorText;
 @Rights(remote = Rights.Remote.ACTING_KEY)
 public final class Check implements LabCommand {
   private static final int WIDTH = 100;
+  private static final int MIN_WIDTH = 60;
   private static final int MAX_KEYS_SHOWN = 6;
   private static final long PROGRESS_AFTER_NANOS = 1_000_000_000;
 
@@ -116,11 +117,17 @@ public final class Check implements LabCommand {
   private @Nullable String html;
 
   /** Where the command runs: at the prompt, or in a shell without a lab. */
-  private record Caller(Function<String, Path> local, boolean json, Consumer<Reply> replies) {}
+  private record Caller(
+      Function<String, Path> local, boolean json, Consumer<Reply> replies, int width) {}
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
-    Caller caller = new Caller(context::local, context.json(), context::reply);
+    Caller caller =
+        new Caller(
+            context::local,
+            context.json(),
+            context::reply,
+            Math.max(MIN_WIDTH, Math.min(WIDTH, context.lab().columns() - 1)));
     if (file != null) {
       if (LocalFiles.isStandardInput(file) || isPipeOrDevice(context.local(file))) {
         throw new UsageException(
@@ -152,7 +159,7 @@ public final class Check implements LabCommand {
           "lab check FILE judges a saved history; at the prompt, check judges the operations since"
               + " up");
     }
-    return judgeFile(file, new Caller(local, json, replies));
+    return judgeFile(file, new Caller(local, json, replies, WIDTH));
   }
 
   private CommandResult judgeFile(String path, Caller caller)
@@ -254,7 +261,7 @@ public final class Check implements LabCommand {
       }
       fields.put("html", page.toString());
     }
-    List<String> text = text(result, history, about, seconds, failure);
+    List<String> text = text(result, history, about, seconds, failure, caller.width());
     caller.replies().accept(new Reply.Result("check", fields, text, caller.json()));
     return outcome(result.verdict(), failure);
   }
@@ -282,7 +289,12 @@ public final class Check implements LabCommand {
   }
 
   private List<String> text(
-      CheckResult result, History history, String about, double seconds, String failure) {
+      CheckResult result,
+      History history,
+      String about,
+      double seconds,
+      String failure,
+      int width) {
     List<String> text = new ArrayList<>();
     String operations = Quantities.count(result.operations(), "operation", "operations");
     String clients = Quantities.count(history.clients(), "client", "clients");
@@ -293,7 +305,7 @@ public final class Check implements LabCommand {
     history.remarks().forEach(r -> text.add(Style.DIM.of(Style.sanitize(r))));
     if (result.counterexample().isPresent()) {
       text.add("");
-      text.addAll(new TextPicture(result.counterexample().get(), WIDTH).lines());
+      text.addAll(new TextPicture(result.counterexample().get(), width).lines());
     }
     List<String> others = result.wrongKeys().stream().skip(1).toList();
     if (!others.isEmpty()) {

@@ -9,6 +9,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.HeldMessagesView.Held;
+import sandstore.wire.rpc.RpcKinds;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
@@ -34,7 +35,9 @@ public final class Dup implements LinkCommand {
   public void run(CommandContext context) throws InterruptedException {
     List<Held> selected = HeldMessageNames.select(context, words);
     for (Held held : selected) {
-      if (held.message().getReply() || held.message().getKind().equals("WriteChunk")) {
+      if (held.message().getReply()
+          || held.message().getKind().equals(RpcKinds.S3_REQUEST)
+          || held.message().getKind().equals("WriteChunk")) {
         throw new UsageException(
             held.id() + (held.message().getReply() ? " is a reply" : " begins a stream"),
             "dup copies requests of one message");

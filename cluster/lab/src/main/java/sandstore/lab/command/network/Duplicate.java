@@ -26,6 +26,9 @@ public final class Duplicate implements LinkCommand {
   public void run(CommandContext context) throws InterruptedException {
     Links links = words.links(context);
     double part = Quantities.percent(links.rest());
+    if (links.links().stream().allMatch(FaultRules::isHttp)) {
+      context.note("this has no effect: HTTP never delivers a request twice");
+    }
     String share = ", " + Math.round(part * 100) + " %";
     links.change(new FaultReply(context, "duplicate"), rule -> rule.setDuplicate(part), share);
   }

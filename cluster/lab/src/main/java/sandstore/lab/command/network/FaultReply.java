@@ -1,5 +1,6 @@
 package sandstore.lab.command.network;
 
+import com.google.common.collect.Multimaps;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -36,10 +37,12 @@ public record FaultReply(CommandContext context, String verb) {
       throws InterruptedException {
     Collection<NodeId> updated = updateNodes(nodes, change);
     ClusterView view = context.view();
+    var byEffect =
+        Multimaps.index(
+            nodes, n -> NodeFault.effects(view.nodeFault(n).orElse(NodeFault.none(n.name()))));
     String faults =
-        nodes.stream()
-            .map(n -> view.nodeFault(n).orElse(NodeFault.none(n.name())))
-            .map(NodeFault::describe)
+        byEffect.keySet().stream()
+            .map(effect -> NodeText.joined(byEffect.get(effect)) + ": " + effect)
             .collect(Collectors.joining("; "));
     send(updated, faults);
   }

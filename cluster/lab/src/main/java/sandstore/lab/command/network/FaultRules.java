@@ -22,6 +22,11 @@ public final class FaultRules {
     return new Link(new NodeId(rule.getFrom()), new NodeId(rule.getTo()));
   }
 
+  /** Whether the link is between programs and the S3 server. */
+  static boolean isHttp(Link link) {
+    return !link.from().isNode() && !link.to().isNode();
+  }
+
   /** Changes the rules of these links, and removes the rules without an effect. */
   static Collection<LinkRule> change(
       Collection<LinkRule> rules, Collection<Link> links, UnaryOperator<LinkRule.Builder> change) {
@@ -51,6 +56,8 @@ public final class FaultRules {
           .filter(other -> other != group)
           .forEach(other -> between.addAll(Links.between(group, other)));
     }
+    between.removeIf(
+        FaultRules::isHttp); // a partition moves the S3 server, and programs still reach it
     List<Link> all = rules.stream().map(FaultRules::link).toList();
     return change(change(rules, all, r -> r.setCut(false)), between, r -> r.setCut(true));
   }

@@ -16,6 +16,7 @@ import sandstore.proto.HoldRule;
 import sandstore.proto.HoldTerm;
 import sandstore.wire.HoldRules;
 import sandstore.wire.Link;
+import sandstore.wire.NodeId;
 import sandstore.wire.rpc.MessageFields;
 import sandstore.wire.rpc.RpcKinds;
 
@@ -141,10 +142,22 @@ record HoldParser(boolean reply, List<String> kinds, List<String> link, List<Hol
       if (links.isEmpty()) {
         rules.add(rule.build());
       }
+      if (!links.isEmpty()
+          && links.stream().noneMatch(one -> carries(reply ? one.reversed() : one, kind))) {
+        context.note(
+            "this has no effect: that link never carries " + (reply ? "a reply to " : "") + kind);
+      }
       for (Link one : links) {
         rules.add(rule.setFrom(one.from().name()).setTo(one.to().name()).build());
       }
     }
     return rules;
+  }
+
+  /** False if no such request can go over the link. */
+  private static boolean carries(Link call, String kind) {
+    return kind.equals(RpcKinds.S3_REQUEST)
+        ? call.equals(new Link(NodeId.CLIENT, NodeId.S3))
+        : call.to().isNode() && (call.from().isNode() || !RpcKinds.RAFT.contains(kind));
   }
 }

@@ -1,13 +1,14 @@
 package sandstore.lab.command.network;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.SiteLayout;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.wire.Link;
 import sandstore.wire.NodeId;
@@ -19,7 +20,12 @@ import sandstore.wire.NodeId;
     headerHeading = "Network",
     description =
         "Cuts all links between these nodes and the others. The client still reaches them.",
-    footer = {"  isolate leader", "  isolate node2"})
+    footer = {
+      "A site stays whole, and only the clients in it reach it.",
+      "",
+      "  isolate leader",
+      "  isolate node2"
+    })
 public final class Isolate implements LabCommand {
   @Parameters(paramLabel = "TARGET", arity = "1..*", description = "node2, leader, client ..")
   private List<String> targets = List.of();
@@ -27,8 +33,12 @@ public final class Isolate implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     List<NodeId> isolated = context.ends(targets);
-    Set<NodeId> nodes = context.view().nodes().keySet();
-    List<Link> links = Links.bothWays(Links.between(isolated, nodes));
+    List<NodeId> nodes = new ArrayList<>(context.view().nodes().keySet());
+    if (!context.cluster().selector().sites(targets).isEmpty()) {
+      nodes.addAll(SiteLayout.CLIENTS);
+    }
+    List<Link> links =
+        Links.bothWays(Links.outsideSites(context, targets, Links.between(isolated, nodes)));
     new FaultReply(context, "isolate")
         .changeLinks(
             rules -> FaultRules.change(rules, links, rule -> rule.setCut(true)),

@@ -12,9 +12,14 @@ import sandstore.lab.text.TypographicCharacters;
 import sandstore.proto.LinkRule;
 import sandstore.wire.Link;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 
-/** The links that {@code A -> B} or {@code A <-> B} names, and the words that follow. */
-record Links(List<Link> links, List<String> rest) {
+/**
+ * The links that {@code A -> B} or {@code A <-> B} names, and the words that follow.
+ *
+ * @param names as typed, if a side is a site; otherwise empty
+ */
+record Links(List<Link> links, List<String> rest, String names) {
   static final String USAGE = "like this: node1 -> node2, or both ways: node1 <-> node2";
 
   private static final Set<String> ARROWS = Set.of("->", "<->");
@@ -29,6 +34,20 @@ record Links(List<Link> links, List<String> rest) {
   /** These links, and the same in the other direction. */
   static List<Link> bothWays(List<Link> links) {
     return Stream.concat(links.stream(), links.stream().map(Link::reversed)).toList();
+  }
+
+  /**
+   * Leaves out the links within each site that the words name. A site that is cut off stays whole.
+   */
+  static List<Link> outsideSites(CommandContext context, List<String> words, List<Link> links) {
+    SiteMap sites = context.view().sites();
+    List<String> named = context.cluster().selector().sites(words);
+    return links.stream()
+        .filter(
+            link ->
+                sites.areApart(link.from(), link.to())
+                    || !named.contains(sites.siteOf(link.from())))
+        .toList();
   }
 
   static boolean hasArrow(List<String> words) {
@@ -49,13 +68,16 @@ record Links(List<Link> links, List<String> rest) {
     }
     List<NodeId> from = context.ends(words.subList(0, arrow));
     List<NodeId> to = context.ends(words.subList(arrow + 1, arrow + 2));
-    List<Link> links = between(from, to);
+    List<String> sides = words.subList(0, arrow + 2);
+    List<Link> links =
+        sides.contains("all") ? outsideSites(context, sides, between(from, to)) : between(from, to);
     if (links.isEmpty()) {
       throw new UsageException("a node has no link to itself", USAGE);
     }
     return new Links(
         words.get(arrow).equals("->") ? links : bothWays(links),
-        words.subList(arrow + 2, words.size()));
+        words.subList(arrow + 2, words.size()),
+        context.cluster().selector().sites(sides).isEmpty() ? "" : String.join(" ", sides));
   }
 
   /**
@@ -65,8 +87,11 @@ record Links(List<Link> links, List<String> rest) {
    */
   void change(FaultReply reply, UnaryOperator<LinkRule.Builder> fault, String details)
       throws InterruptedException {
-    String names = links.stream().map(Link::toString).collect(Collectors.joining(", "));
+    String listed =
+        !names.isEmpty()
+            ? names
+            : links.stream().map(Link::toString).collect(Collectors.joining(", "));
     reply.changeLinks(
-        rules -> FaultRules.change(rules, links, fault), reply.verb() + ": " + names + details);
+        rules -> FaultRules.change(rules, links, fault), reply.verb() + ": " + listed + details);
   }
 }

@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.SiteLayout;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;
@@ -24,7 +26,7 @@ import sandstore.wire.NodeId;
     description = "Splits the network into groups that cannot reach each other.",
     footer = {
       "Nodes that you do not name form one more group. The client reaches all, unless you name it.",
-      "A partition replaces earlier cuts; heal removes all faults.",
+      "A partition replaces earlier cuts; heal removes all faults. A site includes its clients.",
       "",
       "  partition node1,node2 | node3,node4,node5",
       "  partition leader,client | followers"
@@ -61,7 +63,21 @@ public final class Partition implements LabCommand {
     List<NodeId> others =
         context.view().nodes().keySet().stream().filter(n -> !named.contains(n)).toList();
     if (!others.isEmpty()) {
-      groups.add(others);
+      boolean bySites = !context.cluster().selector().sites(words).isEmpty();
+      groups.add(
+          Stream.concat(
+                  others.stream(),
+                  SiteLayout.CLIENTS.stream()
+                      .filter(
+                          client ->
+                              bySites
+                                  && !named.contains(client)
+                                  && others.containsAll(
+                                      context
+                                          .view()
+                                          .sites()
+                                          .nodesIn(context.view().sites().siteOf(client)))))
+              .toList());
     }
     if (groups.size() < 2) {
       throw new UsageException("a partition has two sides at least", USAGE);

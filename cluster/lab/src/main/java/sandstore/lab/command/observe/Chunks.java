@@ -113,9 +113,12 @@ public final class Chunks implements LabCommand {
         "list of chunks as of log entry %s, answered by %s"
             .formatted(answer.getStamp().getAppliedIndex(), answer.getStamp().getNode());
 
-    List<NodeId> nodes = List.copyOf(view.nodes().keySet());
+    List<NodeId> nodes = view.nodesBySite();
     List<String> text = new ArrayList<>(List.of(headline));
     text.addAll(storage);
+    if (!view.sites().isEmpty()) {
+      text.add(PlacementPicture.siteFrames(nodes, view.sites()));
+    }
     text.addAll(PlacementPicture.draw(chunks, nodes, found, false));
     text.add(Style.DIM.of(source));
     List<String> sentences = new ArrayList<>(List.of(headline));

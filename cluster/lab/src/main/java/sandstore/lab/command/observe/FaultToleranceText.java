@@ -88,7 +88,7 @@ final class FaultToleranceText {
   /** A coded chunk is lost before its last fragment is, so it needs other words than copies. */
   private String describe(FaultTolerance tolerance, boolean coded) {
     if (!coded || tolerance.nodes() > 0) {
-      return tolerance.describe(view.hasSharedZones());
+      return tolerance.describe(view.failureUnit());
     }
     return tolerance.isAvailable()
         ? "readable, but survives no further loss"
@@ -163,7 +163,9 @@ final class FaultToleranceText {
     long alive = voters.stream().filter(v -> view.hasNode(v, NodeView::alive)).count();
     FaultTolerance tolerance = Survival.now(FaultTolerance.NOTHING_TO_LOSE, view).metadata();
     String words =
-        tolerance.isAvailable() ? tolerance.survives(view.hasSharedZones()) : "no majority";
+        tolerance.isAvailable()
+            ? "survives " + tolerance.losses(view.failureUnit())
+            : "no majority";
     return "metadata: %s of %s voters run, %s"
         .formatted(alive, voters.size(), style(tolerance).of(withLoss(words)));
   }

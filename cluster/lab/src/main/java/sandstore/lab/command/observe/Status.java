@@ -21,6 +21,7 @@ import sandstore.lab.command.network.HeldMessageNames;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
+import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.condition.StatusDocument;
 import sandstore.lab.eventtext.HeldMessageSentences;
@@ -30,6 +31,8 @@ import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.lab.view.SafetySetting;
+import sandstore.lab.view.SiteLink;
+import sandstore.lab.view.SiteText;
 import sandstore.lab.view.Survival;
 import sandstore.lab.view.SurvivalText;
 import sandstore.proto.Consistency;
@@ -73,6 +76,9 @@ public final class Status implements LabCommand {
       text.add(headline(view));
       view.nodes().values().forEach(n -> text.add(line(view, n)));
       text.add(faults(view));
+      if (context.cluster().recovery().isUnconfirmed()) {
+        text.add(Style.WARN.of("garbage collection is off") + " until recover --confirm");
+      }
       for (SafetySetting setting : SafetySetting.off(view)) {
         text.add(Style.BAD.of("unsafe: " + setting.word() + " off") + "  " + setting.meaning());
       }
@@ -83,6 +89,15 @@ public final class Status implements LabCommand {
                       .map(field -> Objects.requireNonNullElse(fields.get(field), "not known yet"))
                       .toArray()));
       text.addAll(SurvivalText.ofStore(view));
+      if (!view.sites().isEmpty()) {
+        SiteReport.ask(context.cluster(), "/", Consistency.STALE)
+            .ifPresent(
+                found -> {
+                  text.add(SiteText.lag(found.getLag()) + SiteText.bandwidth(view.sites()));
+                  text.addAll(SiteReport.unavailable(found, SiteReport.FEW_FILES));
+                  fields.putAll(SiteReport.fields(found));
+                });
+      }
       Survival.ofStore(view).ifPresent(survival -> fields.put("survives", survival.fields(view)));
       usage(context.cluster(), view)
           .ifPresent(
@@ -137,7 +152,7 @@ public final class Status implements LabCommand {
   }
 
   private static String faults(ClusterView view) {
-    List<String> faults = new ArrayList<>(FaultRules.describe(view.faults()));
+    List<String> faults = new ArrayList<>(FaultRules.describe(SiteLink.bySite(view)));
     view.nodeFaults().stream()
         .map(rule -> NodeFault.without(rule, SafetySetting.off(view)))
         .filter(NodeFault::doesSomething)
@@ -182,7 +197,10 @@ public final class Status implements LabCommand {
     String line = "  %s %s %s term %s".formatted(Style.NODE.of(n.id()), state, n.zone(), n.term());
     line += empty ? " log empty" : " log " + n.firstIndex() + ".." + n.lastIndex();
     line += " committed %s applied %s".formatted(n.commitIndex(), n.appliedIndex());
-    line += " chunks %s (%s)".formatted(n.chunks(), Quantities.bytes(n.chunkBytes()));
+    line +=
+        !view.sites().storesChunks(n.id())
+            ? " witness"
+            : " chunks %s (%s)".formatted(n.chunks(), Quantities.bytes(n.chunkBytes()));
     if (view.slow(n.id())) {
       line += "  " + Style.WARN.of("slow: gets no new chunks");
     }

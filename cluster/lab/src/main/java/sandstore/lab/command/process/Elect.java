@@ -63,6 +63,7 @@ public final class Elect implements LabCommand {
       threads.shutdownNow();
     }
     var view = cluster.view();
+    cluster.faults().keepLeader(view.term());
     String leader = view.leader().map(n -> n.id() + " leads in term " + n.term()).orElse("");
     text.add(leader.isEmpty() ? "no winner was seen in term " + view.term() : leader);
     context.result("elect", Map.of("nodes", NodeText.names(nodes)), text);

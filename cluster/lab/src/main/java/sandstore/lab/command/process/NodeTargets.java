@@ -1,10 +1,12 @@
 package sandstore.lab.command.process;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.NodeText;
+import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -44,7 +46,12 @@ public final class NodeTargets {
     List<NodeId> named = nodes(context);
     ClusterView view = context.view();
     List<NodeId> stopped =
-        named.stream().filter(id -> view.hasNode(id, n -> n.process() == state)).toList();
+        named.stream()
+            .filter(
+                id -> view.node(id).map(NodeView::process).orElse(NodeView.Process.EXITED) == state)
+            .sorted(
+                Comparator.comparing(context.cluster()::isWiped)) // a wiped node needs the others
+            .toList();
     String otherwise = state == NodeView.Process.PAUSED ? " is not paused" : " is running already";
     if (!stopped.isEmpty()) {
       each(
@@ -66,5 +73,6 @@ public final class NodeTargets {
         verb,
         Map.of("nodes", NodeText.names(nodes)),
         Style.NODE.of(NodeText.joined(nodes)) + (nodes.size() == 1 ? " is " : " are ") + state);
+    SiteReport.afterLoss(context, nodes);
   }
 }

@@ -32,6 +32,7 @@ public final class TransferLeader implements LabCommand {
     NodeId leader = NodeText.one(context, target);
     context.cluster().membershipChanges().transfer(leader);
     long term = context.view().term();
+    context.cluster().faults().keepLeader(term);
     String text = Style.NODE.of(leader) + " leads in term " + term;
     context.result("transfer", Map.of("leader", leader.name(), "term", term), text);
   }

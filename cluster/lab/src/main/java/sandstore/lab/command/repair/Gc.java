@@ -46,6 +46,11 @@ public final class Gc implements LabCommand {
     if (!when.equals("now")) {
       throw new UsageException("gc needs the word now", "gc now");
     }
+    if (context.cluster().recovery().isUnconfirmed()) {
+      throw new UsageException(
+          "garbage collection is off: orphans may be the data of lost files",
+          "recover --confirm switches it on");
+    }
     Collect collect = Collect.newBuilder().setOlderMillis(older.toMillis()).build();
     long marked =
         RepairText.begin(context, BeginRequest.newBuilder().setCollect(collect)).getChunks();

@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -47,7 +48,9 @@ public final class StorageOptions {
    *
    * @throws UsageException if they contradict each other, or this cluster cannot have them
    */
-  public Policy changes(ClusterSpec spec) {
+  public Policy changes(Cluster cluster) {
+    ClusterSpec spec = cluster.spec();
+    SiteFit sites = new SiteFit(cluster.view().sites());
     Policy.Builder changes = Policy.newBuilder();
     if (copies != null && code != null) {
       throw new UsageException(
@@ -63,10 +66,11 @@ public final class StorageOptions {
                 .formatted(copies, copies, spec.nodes()),
             "--copies " + spec.nodes());
       }
+      sites.require(Redundancy.copies(copies));
       changes.setData(1).setParity(copies - 1);
     }
     if (code != null) {
-      Redundancy parsed = code(code, spec);
+      Redundancy parsed = code(code, spec, sites);
       changes.setData(parsed.data()).setParity(parsed.parity());
     }
     if (compress || noCompress) {
@@ -81,7 +85,7 @@ public final class StorageOptions {
     return changes.build();
   }
 
-  private static Redundancy code(String text, ClusterSpec spec) {
+  private static Redundancy code(String text, ClusterSpec spec, SiteFit sites) {
     Matcher numbers = CODE.matcher(text);
     int data = numbers.matches() ? Integer.parseInt(numbers.group(1)) : 0;
     int parity = data == 0 ? 0 : Integer.parseInt(numbers.group(2));
@@ -96,6 +100,7 @@ public final class StorageOptions {
       throw new UsageException(
           "erasure coding needs the topology raft", "reset; up raft --nodes " + (data + parity));
     }
+    sites.require(new Redundancy(data, parity));
     if (data + parity > spec.nodes()) {
       throw new UsageException(
           "%s+%s needs %s nodes, one for each fragment, and the cluster has %s"

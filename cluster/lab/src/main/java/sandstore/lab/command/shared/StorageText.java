@@ -20,6 +20,8 @@ public final class StorageText {
     return policy.redundancy().describe(spec.replicas())
         + (policy.compress() ? ", compressed" : "")
         + (policy.chunkSize() == 0 ? "" : ", chunks of " + Quantities.bytes(policy.chunkSize()))
+        + (policy.async() ? ", asynchronous" : "")
+        + (policy.dedup() ? ", equal files once" : "")
         + (policy.versions() == 0
             ? ""
             : ", keeps " + Quantities.count(policy.versions(), "older version", "older versions"));
@@ -49,6 +51,8 @@ public final class StorageText {
     fields.put("code", redundancy.isCoded() ? redundancy.describe(0) : "");
     fields.put("copies", redundancy.isCoded() ? 0 : redundancy.nodes(spec.replicas()));
     fields.put("compress", policy.compress());
+    fields.put("async", policy.async());
+    fields.put("dedup", policy.dedup());
     fields.put("versions", policy.versions());
     fields.put("chunkSize", policy.chunkSize() == 0 ? spec.chunkSize() : policy.chunkSize());
     return fields;

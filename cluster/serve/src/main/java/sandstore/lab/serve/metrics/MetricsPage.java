@@ -21,6 +21,7 @@ import sandstore.lab.condition.StatusDocument;
 import sandstore.lab.figures.ProcessMeter;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SiteState;
 import sandstore.proto.Metric;
 import sandstore.proto.MetricTag;
 import sandstore.proto.MetricsResponse;
@@ -76,7 +77,37 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
           "Chunks with too few replicas, as the leader counts.",
           chunks.doubleValue());
     }
+    if (!view.sites().isEmpty()) {
+      addSites(view.siteState(), led, page);
+    }
     return led;
+  }
+
+  private static void addSites(SiteState sites, boolean led, MetricFamilies page) {
+    if (led) {
+      page.gauge(
+          "site_lag_chunks", "Chunks that a second site lacks.", (double) sites.lag().getChunks());
+      page.gauge(
+          "site_lag_bytes", "Bytes that a second site lacks.", (double) sites.lag().getBytes());
+      page.gauge(
+          "site_lag_seconds",
+          "Age of the oldest write that a second site lacks.",
+          (double) sites.lag().getSeconds());
+    }
+    for (String from : sites.map().names()) {
+      sites.map().names().stream()
+          .filter(to -> !to.equals(from))
+          .forEach(
+              to ->
+                  page.counter(
+                      "site_chunk_bytes",
+                      "Chunk bytes from one site to another.",
+                      (double) sites.bytes(from, to),
+                      "from",
+                      from,
+                      "to",
+                      to));
+    }
   }
 
   private static @Nullable MetricsResponse await(@Nullable Future<MetricsResponse> answer)

@@ -158,10 +158,12 @@ record FileResource(
         exchange.header("content-range").isEmpty(),
         "PUT stores a whole file, and takes no Content-Range");
     FileInfo info;
+    boolean newFolder = false;
     if (exchange.rawPath().endsWith("/")) {
       Preconditions.checkArgument(
           exchange.length() == 0 && !isConditional(),
           "a path that ends with / makes a folder, without a body or a condition");
+      newFolder = isMissing();
       info = store.makeFolder(path, true, CALL);
     } else {
       info =
@@ -171,8 +173,20 @@ record FileResource(
     }
     RestApi.send(
         exchange,
-        info.getVersion() == 1 ? 201 : 200,
+        newFolder || info.getVersion() == 1 ? 201 : 200,
         new Reply.Result("file", fields(info), List.of()));
+  }
+
+  private boolean isMissing() throws InterruptedException {
+    try {
+      store.stat(path, CALL);
+      return false;
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_FOUND) {
+        throw e;
+      }
+      return true;
+    }
   }
 
   private boolean isConditional() {

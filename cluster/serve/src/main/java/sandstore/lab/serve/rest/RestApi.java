@@ -86,7 +86,17 @@ public final class RestApi {
       }
       return;
     }
-    switch (exchange.method() + " " + path) {
+    String method = exchange.onlyReads() ? "GET" : exchange.method();
+    String allowed = path.equals("/api/run") ? "POST" : "GET, HEAD";
+    if (path.matches("/api(/(run|view|events|openapi\\.json)?)?") && !allowed.startsWith(method)) {
+      refuse(exchange.set("allow", allowed), 405, path + " has only " + allowed);
+      return;
+    }
+    if (path.equals("/api/events") && exchange.method().equals("HEAD")) {
+      exchange.set("content-type", "text/event-stream").begin(200, -1);
+      return;
+    }
+    switch (method + " " + path) {
       case "POST /api/run" -> new RemoteLine(lab, exchange).run(readOnly);
       case "GET /api/view" -> {
         lab.cluster().ifPresent(Cluster::keepLive);

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.chaos.model;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.command.shared.SiteFit;
+import sandstore.wire.SiteMap;
+import sandstore.wire.chunk.Redundancy;
+
+/**
+ * The policies that random steps may use.
+ *
+ * @param code one that the cluster can hold
+ */
+public record ModelFeatures(Optional<Redundancy> code, boolean dedup, boolean async) {
+  /** Those of format 4, with or without the code 3+2. */
+  public static ModelFeatures ofFormat4(boolean codes) {
+    return new ModelFeatures(
+        codes ? Optional.of(new Redundancy(3, 2)) : Optional.empty(), false, false);
+  }
+
+  /** All that a cluster allows. */
+  public static ModelFeatures of(Cluster cluster) {
+    SiteMap sites = cluster.view().sites();
+    boolean raft = cluster.spec().isRaft();
+    return new ModelFeatures(
+        Stream.of(new Redundancy(3, 2), new Redundancy(2, 2))
+            .filter(
+                code ->
+                    raft
+                        && cluster.nodes().size() >= code.nodes(0)
+                        && new SiteFit(sites).holds(code))
+            .findFirst(),
+        raft,
+        !sites.isEmpty());
+  }
+}

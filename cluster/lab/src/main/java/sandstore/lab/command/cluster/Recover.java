@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.cluster;
+
+import com.google.auto.service.AutoService;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.cluster.ForcedRecovery;
+import sandstore.lab.cluster.RecoveryPlan;
+import sandstore.lab.cluster.RecoveryState;
+import sandstore.lab.command.shared.NodeText;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.wire.NodeId;
+
+/** Shows a {@link RecoveryPlan}, and carries it out. */
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Command(
+    name = "recover",
+    headerHeading = "Cluster",
+    description = "Goes on without a majority that is lost for good. It can lose writes.",
+    footer = {
+      "The running nodes are the survivors, so first start each node that can start. Without",
+      "--force, the command only says what would be lost. With it, the best log of the survivors",
+      "becomes the log of all. The other nodes can only return as new members; their folders stay.",
+      "The chunks of lost files look like orphans, so garbage collection waits for --confirm.",
+      "",
+      "  recover",
+      "  recover --force",
+      "  recover --confirm",
+      "  up --survivors; recover"
+    })
+public final class Recover implements LabCommand {
+  private static final int MAX_NAMED = 8;
+
+  @Option(names = "--force", description = "do it, and accept the loss")
+  private boolean force;
+
+  @Option(names = "--confirm", description = "afterwards: switch garbage collection on again")
+  private boolean confirm;
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    if (context.lab().cluster().isEmpty() && !confirm) {
+      throw new UsageException(
+          "no cluster is up", "up --survivors starts the nodes that still have data");
+    }
+    RecoveryState recovery = context.cluster().recovery();
+    if (confirm) {
+      confirm(context, recovery);
+      return;
+    }
+    RecoveryPlan plan = new ForcedRecovery(context.cluster()).plan();
+    List<String> text = describe(plan);
+    if (!force) {
+      List<NodeId> intact = recovery.withData(plan.lost());
+      if (!intact.isEmpty()) {
+        text.add("there is still data of " + NodeText.joined(intact) + ": try start first");
+      }
+      text.add("nothing was changed; recover --force does it");
+    }
+    context.result("recovery", fields(plan), text);
+    if (force) {
+      Path copy = new ForcedRecovery(context.cluster()).force(plan, context::note);
+      context.result(
+          "recover",
+          Map.of("voters", NodeText.names(context.view().voters()), "copy", copy.toString()),
+          Style.GOOD.of("recovered: ") + context.cluster().membershipChanges().quorumText(),
+          "the old metadata is in the lab's home, in " + recovery.home().root().relativize(copy),
+          "start "
+              + String.join(" ", NodeText.names(plan.lost()))
+              + " adds new, empty members"
+              + (plan.survivors().size() < context.cluster().spec().minReplicas()
+                  ? "; a put needs two nodes"
+                  : ""),
+          Style.WARN.of("garbage collection is off") + " until recover --confirm");
+    }
+  }
+
+  private void confirm(CommandContext context, RecoveryState recovery)
+      throws InterruptedException, IOException {
+    if (force) {
+      throw new UsageException(
+          "--confirm comes after --force, in a line of its own", "look at the files in between");
+    }
+    if (!recovery.isUnconfirmed()) {
+      throw new UsageException("no recovery waits for a confirmation");
+    }
+    recovery.confirm();
+    context.result(
+        "recover",
+        Map.of("confirmed", true),
+        "garbage collection is on again; it will delete the orphans");
+  }
+
+  private static List<String> describe(RecoveryPlan plan) {
+    long unreadable = plan.log().getExposed().getUnavailableFiles();
+    List<String> text = new ArrayList<>();
+    text.add(
+        "survivors: "
+            + NodeText.joined(plan.survivors())
+            + "; given up: "
+            + NodeText.joined(plan.lost()));
+    text.add(
+        Style.GOOD.of("kept: ")
+            + "the log of %s up to entry %s, with %s"
+                .formatted(
+                    plan.source(),
+                    plan.log().getLastIndex(),
+                    Quantities.count(plan.log().getFiles(), "file", "files")));
+    if (unreadable > 0) {
+      text.add(
+          Style.BAD.of("unreadable: ")
+              + "the survivors lack chunks of "
+              + named(plan.unreadable(), unreadable));
+    }
+    if (plan.lostEntries() > 0) {
+      text.add(
+          Style.BAD.of("lost: ")
+              + Quantities.count(plan.lostEntries(), "committed entry", "committed entries")
+              + " that the lab saw"
+              + (plan.lostPaths().isEmpty()
+                  ? ""
+                  : ", with changes of " + named(plan.lostPaths(), plan.lostPaths().size())));
+    }
+    text.add(
+        Style.WARN.of("may be lost: ")
+            + "each write that "
+            + plan.source()
+            + " has missed, even with an OK");
+    text.add(Style.WARN.of("may appear: ") + "writes in that log whose outcome was unknown");
+    return text;
+  }
+
+  private static String named(List<String> paths, long all) {
+    return Style.sanitize(paths.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")))
+        + (all > MAX_NAMED ? " and " + (all - MAX_NAMED) + " more" : "");
+  }
+
+  private static Map<String, Object> fields(RecoveryPlan plan) {
+    return Map.of(
+        "source",
+        plan.source().name(),
+        "survivors",
+        NodeText.names(plan.survivors()),
+        "lost",
+        NodeText.names(plan.lost()),
+        "lastIndex",
+        plan.log().getLastIndex(),
+        "files",
+        plan.log().getFiles(),
+        "unreadableFiles",
+        plan.log().getExposed().getUnavailableFiles(),
+        "unreadable",
+        plan.unreadable(),
+        "lostEntries",
+        plan.lostEntries(),
+        "lostPaths",
+        plan.lostPaths());
+  }
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.cluster;
+
+import com.google.auto.service.AutoService;
+import com.google.common.collect.ImmutableMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.SiteLayout;
+import sandstore.lab.command.shared.CallOptions;
+import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.command.shared.SiteReport;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.SiteText;
+import sandstore.proto.Consistency;
+import sandstore.proto.ExposedResponse;
+import sandstore.proto.Sites;
+import sandstore.wire.NodeId;
+
+/** Shows and changes the sites of a cluster. */
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
+@Command(
+    name = "sites",
+    headerHeading = "Cluster",
+    description =
+        "Shows the sites, their lag and the unavailable files; moves clients, changes links.",
+    footer = {
+      "Distances are no faults: heal leaves them, and the home keeps them. The leader returns to",
+      "the home site when a voter there has been caught up for 10 s. After elect or transfer it",
+      "stays until the next election, or until you name the home again.",
+      "",
+      "  sites",
+      "  sites /photos",
+      "  sites --client site2",
+      "  sites --rtt 100ms --bandwidth 2MiB"
+    })
+public final class SitesCommand implements LabCommand {
+  @Parameters(
+      paramLabel = "REMOTE",
+      arity = "0..1",
+      description = "name only the files in this folder")
+  private String remote = "/";
+
+  @Option(names = "--client", paramLabel = "SITE", description = "move the lab's client there")
+  private @Nullable String client;
+
+  @Option(names = "--s3", paramLabel = "SITE", description = "move the S3 server there")
+  private @Nullable String s3;
+
+  @Option(names = "--home", paramLabel = "SITE", description = "the leader returns there")
+  private @Nullable String home;
+
+  @Mixin private LinkOptions links = new LinkOptions();
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    SiteLayout before = cluster.spec().sites();
+    if (before.isEmpty()) {
+      throw new UsageException(
+          "this cluster has no sites", "a new one can have them: up raft --sites 2+2+1");
+    }
+    String path = RemoteFiles.path(context.remote(remote));
+    Sites.Builder settings = links.applyTo(before).settings().toBuilder();
+    Optional.ofNullable(client).ifPresent(site -> settings.putSiteOf(NodeId.CLIENT.name(), site));
+    Optional.ofNullable(s3).ifPresent(site -> settings.putSiteOf(NodeId.S3.name(), site));
+    Optional.ofNullable(home).ifPresent(settings::setHome);
+    if (!path.equals("/")) {
+      var unused = cluster.client().stat(path, new CallOptions().call(context, 0, true));
+    }
+    if (!before.with(settings).equals(before)) {
+      cluster.setSites(before.with(settings));
+    }
+    if (home != null) {
+      cluster.faults().keepLeader(0);
+    }
+    show(context, path, before.with(settings).equals(before));
+  }
+
+  private static void show(CommandContext context, String path, boolean withLosses) {
+    ClusterView view = context.view();
+    Sites sites = view.sites().proto();
+    List<String> text = new ArrayList<>(SiteReport.layout(view));
+    if (withLosses) {
+      text.addAll(SiteText.losses(view.sites(), view.voters()));
+    }
+    Map<String, Object> fields =
+        new LinkedHashMap<>(
+            ImmutableMap.of(
+                "sites",
+                List.copyOf(sites.getNamesList()),
+                "home",
+                sites.getHome(),
+                "witness",
+                sites.getWitness(),
+                "siteOf",
+                new TreeMap<>(sites.getSiteOfMap()),
+                "rttMillis",
+                List.copyOf(sites.getRttMillisList()),
+                "bytesPerSecond",
+                sites.getBytesPerSecond(),
+                "crossedBytes",
+                view.siteState().bytes()));
+    SiteReport.ask(context.cluster(), path, Consistency.STALE)
+        .ifPresentOrElse(
+            found -> {
+              text.add(SiteText.lag(found.getLag()) + SiteText.bandwidth(view.sites()));
+              text.addAll(lagging(found));
+              text.addAll(SiteReport.unavailable(found, Integer.MAX_VALUE));
+              fields.putAll(SiteReport.fields(found));
+            },
+            () -> text.add("lag: not known, because no node answers"));
+    context.result("sites", fields, text);
+  }
+
+  private static List<String> lagging(ExposedResponse found) {
+    List<String> paths =
+        found.getFilesList().stream()
+            .filter(file -> !file.getUnavailable())
+            .limit(SiteReport.FEW_FILES)
+            .map(file -> Style.sanitize(file.getPath()))
+            .toList();
+    long more = found.getLaggingFiles() - paths.size();
+    return paths.isEmpty()
+        ? List.of()
+        : List.of(
+            "not yet in a second site: "
+                + String.join(", ", paths)
+                + (more > 0 ? " and " + more + " more" : ""));
+  }
+}

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import sandstore.client.Call;
+import sandstore.client.Progress;
+import sandstore.client.StoreClient;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.UnrecordedClient;
+import sandstore.lab.view.SafetySetting;
+import sandstore.proto.LoadMeasured;
+import sandstore.wire.StoreException;
+import sandstore.wire.transport.DaemonThreads;
+
+/**
+ * Users who each save a small file every few seconds, and retry until that succeeds. Each second
+ * becomes one event. Thread-safe.
+ */
+final class RetryingUsers implements AutoCloseable {
+  static final int COUNT = 24;
+  static final String FOLDER = "/users";
+
+  private static final long MEAN_PAUSE_MILLIS = 5_000;
+  private static final long FIRST_BACKOFF_MILLIS = 2_000;
+  private static final long MAX_BACKOFF_MILLIS = 8_000;
+
+  /** An attempt that is refused at once would otherwise take a whole processor. */
+  private static final long MIN_PAUSE_MILLIS = 20;
+
+  private static final Call ATTEMPT = new Call(Optional.empty(), Duration.ofSeconds(1), false);
+
+  private final Cluster cluster;
+  private final AtomicInteger attempts = new AtomicInteger();
+  private final AtomicInteger succeeded = new AtomicInteger();
+  private final Set<String> retrying = ConcurrentHashMap.newKeySet();
+  private @Nullable Runnable stop;
+
+  RetryingUsers(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  synchronized boolean running() {
+    return stop != null;
+  }
+
+  /** Does nothing if the users already run. */
+  synchronized void start() throws InterruptedException {
+    if (running()) {
+      return;
+    }
+    cluster.client().makeFolder(FOLDER, true, Call.DEFAULT);
+    retrying.clear();
+    attempts.set(0);
+    succeeded.set(0);
+    UnrecordedClient connection = cluster.openClient("users");
+    ExecutorService threads = Executors.newFixedThreadPool(COUNT + 1, new DaemonThreads("user"));
+    stop =
+        () -> {
+          threads.shutdownNow();
+          connection.close();
+        };
+    threads.execute(this::measure);
+    IntStream.rangeClosed(1, COUNT)
+        .forEach(user -> threads.execute(() -> work(connection.client(), user, threads)));
+  }
+
+  private void work(StoreClient client, int user, ExecutorService threads) {
+    Random random = new Random(user);
+    String path = FOLDER + "/user" + user;
+    try {
+      Thread.sleep(MEAN_PAUSE_MILLIS * (user - 1) / COUNT);
+      while (!threads.isShutdown()) {
+        for (long backoff = FIRST_BACKOFF_MILLIS;
+            !save(client, path) && !threads.isShutdown();
+            backoff = Math.min(2 * backoff, MAX_BACKOFF_MILLIS)) {
+          retrying.add(path);
+          boolean atOnce = SafetySetting.off(cluster.view()).contains(SafetySetting.BACKOFF);
+          Thread.sleep(atOnce ? MIN_PAUSE_MILLIS : random.nextLong(backoff));
+        }
+        retrying.remove(path);
+        Thread.sleep(MEAN_PAUSE_MILLIS / 2 + random.nextLong(MEAN_PAUSE_MILLIS));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean save(StoreClient client, String path) throws InterruptedException {
+    byte[] bytes = (path + " at " + Instant.now() + "\n").getBytes(UTF_8);
+    attempts.incrementAndGet();
+    try {
+      client.put(new ByteArrayInputStream(bytes), bytes.length, path, null, ATTEMPT, Progress.NONE);
+      succeeded.incrementAndGet();
+      return true;
+    } catch (StoreException e) {
+
+      return false;
+    }
+  }
+
+  private void measure() {
+    int steadySeconds = 0;
+    try {
+      while (!Thread.currentThread().isInterrupted()) {
+        long faults = cluster.view().faultVersion();
+        TimeUnit.SECONDS.sleep(1);
+        steadySeconds = faults == cluster.view().faultVersion() ? steadySeconds + 1 : 0;
+        cluster.reportLoad(
+            LoadMeasured.newBuilder()
+                .setAttempts(attempts.getAndSet(0))
+                .setOk(succeeded.getAndSet(0))
+                .setRetrying(retrying.size())
+                .setSteadySeconds(steadySeconds)
+                .build());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (stop != null) {
+      stop.run();
+      stop = null;
+    }
+  }
+}

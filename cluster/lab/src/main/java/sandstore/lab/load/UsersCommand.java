@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.load;
+
+import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.proto.LoadMeasured;
+
+/** Starts, stops and shows {@link RetryingUsers}. */
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.WRITES_FILES)
+@Command(
+    name = "users",
+    headerHeading = "Proving",
+    description = "Runs users who time out and retry, and shows their last seconds.",
+    footer = {
+      "Each of 24 users overwrites its file /users/userN about every 5 s. A user gives up after",
+      "1 s, and tries again after a random pause of up to 2, 4, then 8 s. After unsafe backoff off,",
+      "it tries again at once. check does not see these writes.",
+      "",
+      "  users start",
+      "  disk all limit 2; users",
+      "  users stop"
+    })
+public final class UsersCommand implements LabCommand {
+  private static final int SECONDS_SHOWN = 10;
+  private static final int MAX_BAR = 40;
+
+  static final class Actions implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of("start", "stop", "status").iterator();
+    }
+  }
+
+  @Parameters(
+      paramLabel = "ACTION",
+      arity = "0..1",
+      completionCandidates = Actions.class,
+      description = "start, stop, or status (the default)")
+  private String action = "status";
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    RetryingUsers users = context.cluster().resource(RetryingUsers.class, RetryingUsers::new);
+    switch (action) {
+      case "start" -> users.start();
+      case "stop" -> users.close();
+      case "status" -> {}
+      default ->
+          throw new UsageException(
+              "users does not know " + Style.sanitize(action),
+              "users start, users stop or users status");
+    }
+    List<LoadMeasured> seconds =
+        users.running() && action.equals("status") ? lastSeconds(context.cluster()) : List.of();
+    List<String> text = new ArrayList<>();
+    text.add(
+        users.running()
+            ? "%s users save files in %s".formatted(RetryingUsers.COUNT, RetryingUsers.FOLDER)
+            : "no users run; users start starts them");
+    if (!seconds.isEmpty()) {
+      text.add(Style.DIM.of("s ago  attempts  ok  retrying  (# ok, . other attempts)"));
+    }
+    for (int i = 0; i < seconds.size(); i++) {
+      text.add(row(seconds.size() - i, seconds.get(i)));
+    }
+    var fields =
+        seconds.stream()
+            .map(
+                s ->
+                    Map.of(
+                        "attempts", s.getAttempts(), "ok", s.getOk(), "retrying", s.getRetrying()));
+    context.result("users", Map.of("running", users.running(), "seconds", fields.toList()), text);
+  }
+
+  private static List<LoadMeasured> lastSeconds(Cluster cluster) {
+    long since = System.nanoTime() - TimeUnit.SECONDS.toNanos(SECONDS_SHOWN);
+    return cluster.events().after(0, Integer.MAX_VALUE).stream()
+        .filter(e -> e.event().hasLoadMeasured() && e.receivedNanos() - since > 0)
+        .map(e -> e.event().getLoadMeasured())
+        .toList();
+  }
+
+  private static String row(int ago, LoadMeasured second) {
+    int others = Math.max(0, Math.min(MAX_BAR, second.getAttempts()) - second.getOk());
+    return "%5s  %8s  %2s  %8s  "
+            .formatted(ago, second.getAttempts(), second.getOk(), second.getRetrying())
+        + Style.GOOD.of("#".repeat(second.getOk()))
+        + Style.BAD.of(".".repeat(others));
+  }
+}

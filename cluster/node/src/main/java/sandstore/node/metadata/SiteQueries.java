@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.metadata;
+
+import java.util.function.Predicate;
+import sandstore.node.metadata.Inode.FileVersion;
+import sandstore.proto.ExposedRequest;
+import sandstore.proto.ExposedResponse;
+import sandstore.proto.Lag;
+import sandstore.wire.SiteGroups;
+
+/** Says what the loss of a site would cost, or has cost. It changes nothing. */
+public record SiteQueries(Namespace namespace, SiteGroups sites) {
+  /** Three such lists of the longest paths fit into one message. */
+  private static final int MAX_LISTED = 200;
+
+  /** Counts the lag without a visit to any chunk. The time is that of the wall clock. */
+  public Lag lag(long nowMillis) {
+    ReplicaCounts counts = namespace.replicaCounts();
+    var ages = namespace.lagging.ages();
+    return Lag.newBuilder()
+        .setChunks(counts.chunks(list -> list.lags(sites)))
+        .setBytes(counts.chunkBytes(list -> list.lags(sites)))
+        .setSeconds(ages.isEmpty() ? 0 : Math.max(0, nowMillis - ages.firstKey()) / 1000)
+        .build();
+  }
+
+  /**
+   * Finds the files that lag or cannot be read. If the store has such a chunk, this visits all
+   * files below the path.
+   */
+  public ExposedResponse.Builder exposed(ExposedRequest request, long nowMillis) {
+    CheckedPath path = CheckedPath.parse(request.getPath());
+    Inode top = path.isRoot() ? namespace.visibleRoot() : namespace.tree.require(path);
+    Predicate<ReplicaList> unreadable =
+        list ->
+            list.count(node -> request.getAliveList().contains(node.name()))
+                < list.redundancy().needed();
+    ExposedResponse.Builder answer = ExposedResponse.newBuilder().setLag(lag(nowMillis));
+    if (answer.getLag().getChunks() + namespace.replicaCounts().chunks(unreadable) > 0) {
+      FolderTree.forEachPath(path, top, (at, file) -> add(answer, at, file, unreadable));
+    }
+    return answer;
+  }
+
+  private void add(
+      ExposedResponse.Builder answer,
+      CheckedPath path,
+      FileVersion file,
+      Predicate<ReplicaList> unreadable) {
+    boolean unavailable = hasChunk(file, unreadable);
+    if (!unavailable && !hasChunk(file, list -> list.lags(sites))) {
+      return;
+    }
+    FileVersion safe = namespace.lagging.safe(file.id());
+    long safeVersion = safe == null || hasChunk(safe, unreadable) ? 0 : safe.version();
+    long ofItsKind;
+    if (unavailable) {
+      answer
+          .setUnavailableFiles(answer.getUnavailableFiles() + 1)
+          .setRestorableFiles(answer.getRestorableFiles() + Long.signum(safeVersion));
+      ofItsKind =
+          safeVersion == 0
+              ? answer.getUnavailableFiles() - answer.getRestorableFiles()
+              : answer.getRestorableFiles();
+    } else {
+      ofItsKind = answer.getLaggingFiles() + 1;
+      answer.setLaggingFiles(ofItsKind);
+    }
+    if (ofItsKind <= MAX_LISTED) {
+      answer
+          .addFilesBuilder()
+          .setPath(path.toString())
+          .setVersion(file.version())
+          .setUnavailable(unavailable)
+          .setSafeVersion(safeVersion);
+    }
+  }
+
+  private boolean hasChunk(FileVersion file, Predicate<ReplicaList> which) {
+    return file.chunks().stream()
+        .map(namespace.chunks::current)
+        .map(ReplicaList::of)
+        .anyMatch(which);
+  }
+}

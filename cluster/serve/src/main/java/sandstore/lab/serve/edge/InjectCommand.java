@@ -1,0 +1,261 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.serve.edge;
+
+import com.google.auto.service.AutoService;
+import com.google.common.base.Strings;
+import com.google.common.collect.Iterables;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.gateway.s3.S3Handler;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.command.network.FaultReply;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.NodeFault;
+import sandstore.lab.view.RequestRuleText;
+import sandstore.proto.NodeRule;
+import sandstore.proto.RequestRule;
+import sandstore.wire.NodeId;
+
+/** Adds a fault of S3 requests, or lists them. */
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
+@Command(
+    name = "inject",
+    headerHeading = "Network",
+    description = "Makes requests to the S3 server fail, to test your own program.",
+    footer = {
+      "500, 503        the error InternalError or SlowDown; the store does not see the request",
+      "delay TIME      the request waits first",
+      "bandwidth SIZE  each body moves at most so many bytes a second",
+      "reset           the connection closes; the store does not see the request",
+      "truncate        the connection closes in the middle of the upload or the download",
+      "drop-answer     the store does the work, and then the connection closes",
+      "no-retry-cache  the server treats each retry as a new request",
+      "timeout TIME    a stuck store gives 503 after this time, instead of 20 s",
+      "Without FAULT, it lists the rules and their hits. heal s3 removes them.",
+      "",
+      "  inject 503 --rate 20%",
+      "  inject drop-answer --op PutObject --count 1",
+      "  inject delay 2s --key 'demo/logs/*' --after 10",
+      "  inject no-retry-cache"
+    })
+public final class InjectCommand implements LabCommand {
+  private static final List<String> WITH_AMOUNT = List.of("delay", "bandwidth", "timeout");
+  private static final int MAX_RULES = 50;
+  private static final int MAX_PATTERN = 300;
+  private static final long MAX_MILLIS = 600_000;
+
+  static final class Faults implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of(
+              "500",
+              "503",
+              "delay",
+              "bandwidth",
+              "reset",
+              "truncate",
+              "drop-answer",
+              "no-retry-cache",
+              "timeout")
+          .iterator();
+    }
+  }
+
+  static final class Operations implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return S3Handler.operations().iterator();
+    }
+  }
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "FAULT",
+      completionCandidates = Faults.class,
+      description = "see below")
+  private String fault = "";
+
+  @Parameters(index = "1", arity = "0..1", paramLabel = "AMOUNT", description = "its time or size")
+  private String amount = "";
+
+  @Option(
+      names = "--op",
+      paramLabel = "NAME",
+      split = ",",
+      completionCandidates = Operations.class,
+      description = "only these operations, such as PutObject")
+  private List<String> operations = List.of();
+
+  @Option(
+      names = "--key",
+      paramLabel = "PATTERN",
+      description = "only this BUCKET/KEY; * stands for any text")
+  private @Nullable String key;
+
+  @Option(
+      names = "--after",
+      paramLabel = "N",
+      converter = Quantities.AsCount.class,
+      description = "let so many pass first")
+  private int after;
+
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      converter = Quantities.AsCount.class,
+      description = "hit at most so many")
+  private int count;
+
+  @Option(names = "--rate", paramLabel = "PERCENT", description = "hit this share, at random")
+  private @Nullable String rate;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "for --rate (1, or the seed of lab run)")
+  private @Nullable Long seed;
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    if (!fault.isEmpty() && !Iterables.contains(new Faults(), fault)) {
+      throw new UsageException(
+          "there is no fault " + Style.sanitize(fault),
+          "there are " + String.join(", ", new Faults()));
+    }
+    if (WITH_AMOUNT.contains(fault) == amount.isEmpty()) {
+      throw new UsageException(
+          fault + (amount.isEmpty() ? " needs an amount" : " takes no amount"),
+          "like this: inject delay 2s --count 3");
+    }
+    boolean selects =
+        !operations.isEmpty()
+            || key != null
+            || after > 0
+            || count > 0
+            || rate != null
+            || seed != null;
+    if (selects && List.of("", "no-retry-cache", "timeout").contains(fault)) {
+      throw new UsageException(
+          fault.isEmpty()
+              ? "FAULT is missing"
+              : fault + " applies to all requests, and takes no option",
+          "help inject");
+    }
+    if (fault.isEmpty()) {
+      list(context);
+      return;
+    }
+    NodeRule change = change(context.cluster()).build();
+    new FaultReply(context, "inject")
+        .changeNodes(
+            List.of(NodeId.S3),
+            rule -> rule.mergeFrom(change),
+            "injected: " + NodeFault.effects(change));
+    if (context.lab().server().get() == null) {
+      context.note("the S3 server is off; serve s3 starts it");
+    }
+  }
+
+  private NodeRule.Builder change(Cluster cluster) {
+    NodeRule.Builder change = NodeRule.newBuilder();
+    if (cluster.s3().rule().getRequestRulesCount() >= MAX_RULES) {
+      throw new UsageException("there are " + MAX_RULES + " rules already", "heal s3 removes them");
+    }
+    return switch (fault) {
+      case "no-retry-cache" -> change.setNoRetryCache(true);
+      case "timeout" -> change.setTimeoutMillis(millis());
+      default ->
+          change.addRequestRules(RuleCounters.of(cluster).add(withEffect(selection()), seed));
+    };
+  }
+
+  private RequestRule.Builder selection() {
+    String pattern = Strings.nullToEmpty(key).replaceFirst("^(s3://|/)", "");
+    if (pattern.length() > MAX_PATTERN) {
+      throw new UsageException("a pattern has at most " + MAX_PATTERN + " characters");
+    }
+    return RequestRule.newBuilder()
+        .addAllOperations(operations.stream().map(InjectCommand::operation).toList())
+        .setKey(pattern)
+        .setAfter(after)
+        .setCount(count)
+        .setRate(rate == null ? 1 : share(rate));
+  }
+
+  private static double share(String typed) {
+    if (!typed.matches("(100|[1-9][0-9]?)%")) {
+      throw new UsageException("a rate is 1% to 100%", "like this: inject 503 --rate 20%");
+    }
+    return Quantities.percent(List.of(typed));
+  }
+
+  private static String operation(String typed) {
+    return S3Handler.operations().stream()
+        .filter(typed.replaceFirst("(?i)V2$", "")::equalsIgnoreCase)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "the server has no operation " + Style.sanitize(typed),
+                    "it has " + String.join(", ", S3Handler.operations())));
+  }
+
+  private RequestRule.Builder withEffect(RequestRule.Builder rule) {
+    return switch (fault) {
+      case "delay" -> rule.setEffect(RequestRule.Effect.DELAY).setAmount(millis());
+      case "bandwidth" -> rule.setEffect(RequestRule.Effect.BANDWIDTH).setAmount(bytesPerSecond());
+      case "reset" -> rule.setEffect(RequestRule.Effect.RESET);
+      case "truncate" -> rule.setEffect(RequestRule.Effect.TRUNCATE);
+      case "drop-answer" -> rule.setEffect(RequestRule.Effect.DROP_ANSWER);
+      default -> rule.setEffect(RequestRule.Effect.ERROR).setAmount(Long.parseLong(fault));
+    };
+  }
+
+  private int millis() {
+    long millis = Quantities.duration(amount).toMillis();
+    if (millis < 1 || millis > MAX_MILLIS) {
+      throw new UsageException("the time is 1ms to 10m");
+    }
+    return (int) millis;
+  }
+
+  private long bytesPerSecond() {
+    long bytes = Quantities.size(amount.replaceFirst("/s$", ""));
+    if (bytes < 1024) {
+      throw new UsageException("a bandwidth is 1KiB or more");
+    }
+    return bytes;
+  }
+
+  private static void list(CommandContext context) {
+    NodeRule all = context.cluster().s3().rule();
+    List<String> text = new ArrayList<>();
+    List<Map<String, Object>> rules = new ArrayList<>();
+    for (RequestRule rule : all.getRequestRulesList()) {
+      long hits = RuleCounters.of(context.cluster()).hitsSoFar(rule);
+      text.add(RequestRuleText.of(rule) + ": " + Quantities.count(hits, "hit", "hits"));
+      rules.add(Map.of("rule", RequestRuleText.of(rule), "hits", hits));
+    }
+    NodeRule settings = all.toBuilder().clearRequestRules().build();
+    if (NodeFault.doesSomething(settings)) {
+      text.add(NodeFault.describe(settings));
+    }
+    context.result(
+        "injected",
+        Map.of("rules", rules),
+        text.isEmpty() ? List.of("the S3 server has no injected faults") : text);
+  }
+}

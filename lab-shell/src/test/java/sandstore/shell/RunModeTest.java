@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import sandstore.RequiredTool;
+
+/** {@code lab run} with real programs. */
+@Tag("slow")
+class RunModeTest {
+  @TempDir private Path folder;
+
+  @Test
+  void itReportsAHiddenWriteAndKeepsTheEvidence() throws Exception {
+    RequiredTool.check(
+        new ProcessBuilder("sh", "-c", "curl --help all | grep -q aws-sigv4").start().waitFor()
+            == 0,
+        "curl is not installed");
+    Files.writeString(
+        folder.resolve("f.lab"),
+        "up basic\nmkdir /demo\ninject drop-answer --count 1\nwait files > 9 within 5m\nkill node1\n");
+    String put =
+        "curl -s --noproxy '*' --aws-sigv4 aws:amz:us-east-1:s3 -u $AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY -H x-amz-content-sha256:UNSIGNED-PAYLOAD -T f.lab $AWS_ENDPOINT_URL/demo/k";
+    LabProcess.Answer answer =
+        new LabProcess(folder)
+            .run(
+                "run",
+                "--script",
+                "f.lab",
+                "--",
+                "sh",
+                "-c",
+                put + " || " + put + "; echo $SANDSTORE_LAB_HOME; exit 9");
+
+    assertThat(answer.status()).isEqualTo(9);
+    assertThat(answer.err())
+        .contains(
+            "2 requests: 1 met an injected fault, 1 failed, 1 retry",
+            "1 write took effect",
+            "r1 PutObject demo/k",
+            "not played from f.lab:4");
+    assertThat(Path.of(answer.out().strip())).doesNotExist();
+    Path kept = folder.resolve(answer.err().replaceFirst("(?s).*(sandstore-run-[0-9]+).*", "$1"));
+    assertThat(kept.resolve("requests.log"))
+        .content()
+        .contains("it took effect; injected: a dropped answer");
+    assertThat(kept.resolve("replay.html")).isNotEmptyFile();
+  }
+
+  @Test
+  void aSignalEndsTheProgramAndRemovesTheCluster() throws Exception {
+    Files.writeString(folder.resolve("f.lab"), "up basic");
+    try (LabProcess.Running lab =
+        new LabProcess(folder)
+            .start(
+                "run",
+                "--script",
+                "f.lab",
+                "--",
+                "sh",
+                "-c",
+                "echo $SANDSTORE_LAB_HOME; exec sleep 600")) {
+      await().atMost(Duration.ofMinutes(2)).until(() -> lab.out().endsWith("\n"));
+      ProcessHandle process = ProcessHandle.of(lab.pid()).orElseThrow();
+      List<ProcessHandle> children = process.children().toList();
+      process.destroy();
+      assertThat(Path.of(lab.ends().out().strip())).doesNotExist();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
+    }
+  }
+
+  @Test
+  void aWrongScriptStartsNothing() throws Exception {
+    Files.writeString(folder.resolve("f.lab"), "wait files > 0\nkil leader");
+    LabProcess.Answer answer =
+        new LabProcess(folder).run("run", "--script", "f.lab", "--", "touch", "ran");
+    assertThat(answer)
+        .isEqualTo(
+            new LabProcess.Answer(
+                2, "", "lab: f.lab:2: there is no command kil; the command was not started\n"));
+  }
+}

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lessons.exercise;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import sandstore.lab.CommandContext;
+import sandstore.lab.Lab;
+import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Reply;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.wire.transport.DaemonThreads;
+
+/**
+ * Plays the scenarios of an exercise with one version of its rule. Each has a cluster and a home of
+ * its own.
+ */
+record ExerciseRun(CommandContext context, Exercise exercise) {
+  private static final String MAY_FAIL = "? ";
+
+  /** Returns why the rule fails; empty if it passes. */
+  Optional<String> judge(String source) throws IOException, InterruptedException {
+    LabSettings like = context.lab().settings();
+    RuleCompiler compiler = RuleCompiler.beside(like.java());
+    Path folder =
+        Files.createTempDirectory(Files.createDirectories(LabHome.trials(like.home())), "exercise")
+            .toAbsolutePath();
+    try {
+      if (folder.toString().contains(File.pathSeparator)) {
+        throw new UsageException(
+            "Java loads no class from a path with a colon; nothing was run",
+            "use another home: lab --home DIR");
+      }
+      Path classes = Files.createDirectory(folder.resolve("classes"));
+      List<String> errors = compiler.compile(exercise, source, classes);
+      if (!errors.isEmpty()) {
+        context.result("compile", Map.of("errors", errors), errors);
+        return Optional.of(exercise.fileName() + " does not compile; no cluster was started");
+      }
+      for (Exercise.Scenario scenario : exercise.scenarios()) {
+        Path home = Files.createTempDirectory(folder, "home");
+        try (Lab lab =
+            new LocalLab(
+                new LabSettings(
+                    home,
+                    like.java(),
+                    like.classPath(),
+                    withRule(like.nodeFlags(), classes),
+                    folder))) {
+          Optional<String> problem = play(lab, scenario);
+          if (problem.isPresent()) {
+            return problem;
+          }
+        }
+      }
+      return Optional.empty();
+    } finally {
+      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
+  }
+
+  /**
+   * Puts the classes before the product's. The archive of classes must go, because it has the
+   * product's rule.
+   */
+  private static List<String> withRule(List<String> flags, Path classes) {
+    return Stream.concat(
+            Stream.of("-Xbootclasspath/a:" + classes),
+            flags.stream().filter(flag -> !flag.startsWith("-XX:SharedArchiveFile")))
+        .toList();
+  }
+
+  private Optional<String> play(Lab lab, Exercise.Scenario scenario) throws InterruptedException {
+    context.result(
+        "scenario",
+        Map.of("title", scenario.title()),
+        Style.GOOD.of("── ") + Style.STRONG.of(scenario.title()));
+    Optional<String> stopped = type(lab, scenario.script().lines().toList());
+    List<Reply> picture = new ArrayList<>();
+    CommandResult verdict = run(lab, "check", picture::add);
+    if (verdict.status() == 1) {
+      picture.forEach(context::reply);
+      return Optional.of("with this rule, a client got an impossible answer");
+    }
+    return stopped.or(
+        () ->
+            Optional.of("the checker gave no verdict: " + verdict.message())
+                .filter(text -> verdict.status() != 0));
+  }
+
+  private Optional<String> type(Lab lab, List<String> lines) throws InterruptedException {
+    for (String written : lines) {
+      boolean mayFail = written.startsWith(MAY_FAIL);
+      String line = mayFail ? written.substring(MAY_FAIL.length()) : written;
+      CommandResult result = run(lab, line, reply -> {});
+      if (!line.startsWith("wait ")) {
+        context.result(
+            "typed",
+            Map.of("line", line, "outcome", result.outcome()),
+            "  "
+                + line
+                + "  "
+                + (result.status() == 0 ? Style.DIM : Style.WARN).of(result.outcome()));
+      }
+      if (result.status() != 0 && !mayFail) {
+        return Optional.of(
+            "the store must also serve, but `" + line + "` did not succeed: " + result.message());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Uses another thread, because a command would report Ctrl-C as its own failure. */
+  private static CommandResult run(Lab lab, String line, Consumer<Reply> replies)
+      throws InterruptedException {
+    FutureTask<CommandResult> result = new FutureTask<>(() -> lab.run(line, replies));
+    Thread command = new DaemonThreads("exercise").newThread(result);
+    command.start();
+    try {
+      command.join();
+    } finally {
+      command.interrupt();
+      Uninterruptibles.joinUninterruptibly(command);
+    }
+    return Objects.requireNonNull(Futures.getUnchecked(result));
+  }
+}
