@@ -27,7 +27,7 @@ import sandstore.lessons.script.Lesson;
 @Execution(ExecutionMode.CONCURRENT) // most of the time of a wrong path it waits
 @Tag("slow")
 class LessonsOnRealProcessesTest {
-  private static final int NODES_AT_ONCE = 12;
+  private static final int NODES_AT_ONCE = 9;
 
   @TempDir static Path scratch;
 

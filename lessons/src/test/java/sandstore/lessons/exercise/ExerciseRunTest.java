@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.exercise;
 
+import org.junit.jupiter.api.parallel.Isolated;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +28,8 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lessons.Learner;
 
-/** Nodes run the learner's rule. */
+/** Nodes run the learner's rule. They start without an archive, so no lesson runs beside them. */
+@Isolated
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class ExerciseRunTest {

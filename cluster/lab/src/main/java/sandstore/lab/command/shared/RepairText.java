@@ -1,5 +1,9 @@
 package sandstore.lab.command.shared;
 
+import sandstore.wire.DefiniteFailure;
+import sandstore.proto.Failure;
+import com.google.common.base.Stopwatch;
+import java.util.concurrent.TimeUnit;
 import com.google.common.collect.ImmutableMap;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,15 +26,34 @@ import sandstore.wire.settings.TopologyKind;
 public final class RepairText {
   private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(200);
 
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(10);
+
   private RepairText() {}
 
-  /** Sends a request to the leader, which decides where copies go. */
-  public static BeginResponse begin(CommandContext context, BeginRequest.Builder request) {
-    var current = context.view().leader();
-    NodeView leader =
-        current.orElseThrow(
-            () -> new UsageException("there is no leader now", "wait leader != ''"));
-    return context.cluster().calls().startRepair(leader.id(), request.build());
+  /**
+   * Sends a request to the leader, which decides where copies go. During an election, it waits up to
+   * 10 s for the next leader.
+   */
+  public static BeginResponse begin(CommandContext context, BeginRequest.Builder request)
+      throws InterruptedException {
+    Stopwatch waited = Stopwatch.createStarted();
+    while (true) {
+      boolean last = waited.elapsed().compareTo(LEADER_WAIT) > 0;
+      NodeView leader = context.view().leader().orElse(null);
+      try {
+        if (leader != null) {
+          return context.cluster().calls().startRepair(leader.id(), request.build());
+        }
+        if (last) {
+          throw new UsageException("there is no leader now", "wait leader != ''");
+        }
+      } catch (DefiniteFailure e) {
+        if (last || (e.code() != Failure.Code.NO_LEADER && e.code() != Failure.Code.NOT_LEADER)) {
+          throw e;
+        }
+      }
+      TimeUnit.MILLISECONDS.sleep(PROGRESS_INTERVAL.toMillis());
+    }
   }
 
   /** {@code repair: 40 of 64 chunks, 320 MiB of 512 MiB, 95 MiB/s, 2 s left}. */
