@@ -41,6 +41,7 @@
     <!-- what runs -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <cel.version>0.14.0</cel.version>
+    <commons-io.version>2.20.0</commons-io.version>
     <commonmark.version>0.32.0</commonmark.version>
     <disruptor.version>4.0.0</disruptor.version>
     <error-prone-annotations.version>2.52.0</error-prone-annotations.version>
@@ -55,6 +56,7 @@
     <lanterna.version>3.1.5</lanterna.version>
     <logback.version>1.6.6</logback.version>
     <mcp.version>2.2.0</mcp.version>
+    <mime4j.version>0.8.15</mime4j.version>
     <metrics.version>4.2.40</metrics.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
@@ -366,6 +368,18 @@
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
+      </dependency>
+      <!-- reads the HTML forms that browsers send to S3 -->
+      <dependency>
+        <groupId>org.apache.james</groupId>
+        <artifactId>apache-mime4j-core</artifactId>
+        <version>${mime4j.version}</version>
+      </dependency>
+      <!-- JRaft and Mime4J ask for different versions -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <!-- compresses the blocks of chunks -->
       <dependency>

@@ -19,5 +19,14 @@
       <groupId>org.sandstore</groupId>
       <artifactId>sandstore-client</artifactId>
     </dependency>
+    <!-- uploads from forms: their parts, and their policy in JSON -->
+    <dependency>
+      <groupId>org.apache.james</groupId>
+      <artifactId>apache-mime4j-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -163,7 +163,7 @@ class ReleasedHomesTest {
                 .filter(line -> line.startsWith("  version "))
                 .map(line -> line.substring(10, 11)))
         .containsExactly("3", "1", "2", "4", "3", "1");
-    assertThat(properties).content().contains("format=4");
+    assertThat(properties).content().contains("format=6");
 
     for (String line : lines("56c78128/files.sha256")) {
       String[] sumAndName = line.split(" +", 2);

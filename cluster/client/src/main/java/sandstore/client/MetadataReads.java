@@ -115,16 +115,18 @@ record MetadataReads(RetryLoop loop) {
 
   ManifestResponse manifest(ManifestRequest file, CallContext call) throws InterruptedException {
     ManifestRequest request =
-        file.toBuilder().setConsistency(call.consistency()).setAllForms(true).build();
+        file.toBuilder()
+            .setConsistency(call.consistency())
+            .setAllForms(true)
+            .setKnowsShifts(true)
+            .build();
     ManifestResponse response = loop.read(FileServiceGrpc.getManifestMethod(), request, call);
     call.trace().saw(response.getStamp());
     if (!response.getManifest().hasPacked()) {
       return response;
     }
-    Manifest manifest = response.getManifest();
-    FileInfo info = manifest.getInfo();
-    var chunks = new PackedChunkList(manifest.getPacked(), info.getChunkSize(), info.getLength());
-    Manifest.Builder unpacked = Manifest.newBuilder().setInfo(info).addAllChunks(chunks);
-    return response.toBuilder().setManifest(unpacked).build();
+    return response.toBuilder()
+        .setManifest(PackedChunkList.unpacked(response.getManifest()))
+        .build();
   }
 }

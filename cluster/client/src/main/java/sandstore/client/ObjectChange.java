@@ -1,16 +1,23 @@
 package sandstore.client;
 
+import com.google.common.base.Preconditions;
+import com.google.common.base.Strings;
+import com.google.protobuf.ByteString;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Attribute;
 import sandstore.proto.CommitFile;
 import sandstore.proto.FileInfo;
+import sandstore.proto.JoinFiles;
 import sandstore.proto.Manifest;
 import sandstore.proto.Operation;
 import sandstore.proto.Policy;
 import sandstore.proto.ProposeResponse;
 import sandstore.proto.Remove;
+import sandstore.proto.RemoveObjects;
 import sandstore.proto.RemoveVersions;
+import sandstore.proto.SetBucketAttribute;
 import sandstore.proto.SetPolicy;
 import sandstore.wire.chunk.StoragePolicy;
 
@@ -35,14 +42,62 @@ public final class ObjectChange {
    */
   public static ObjectChange put(
       CommitFile upload, Map<String, String> attributes, @Nullable Long ifEtag) {
-    CommitFile.Builder commit = upload.toBuilder();
-    attributes.forEach(
-        (name, value) ->
-            commit.addAttributes(Attribute.newBuilder().setName(name).setValue(value)));
+    CommitFile.Builder commit = upload.toBuilder().addAllAttributes(listed(attributes));
     if (ifEtag != null) {
       commit.setIfEtag(ifEtag);
     }
     return new ObjectChange(Operation.newBuilder().setCommitFile(commit));
+  }
+
+  /**
+   * Like {@link #put}, but the bytes travel with the commit; see {@link ObjectClient#takesSmall}.
+   * It fails with BAD_REQUEST if the leader does not store them. Then upload them.
+   */
+  public static ObjectChange putSmall(
+      ObjectName name, byte[] bytes, byte[] sha256, Map<String, String> attributes) {
+    var commit =
+        CommitFile.newBuilder()
+            .setPath(name.path())
+            .setBucketDepth(name.bucketDepth())
+            .setLength(bytes.length)
+            .setSha256(ByteString.copyFrom(sha256));
+    return put(commit.setData(ByteString.copyFrom(bytes)).build(), attributes, null);
+  }
+
+  private static List<Attribute> listed(Map<String, String> attributes) {
+    return attributes.entrySet().stream()
+        .map(a -> Attribute.newBuilder().setName(a.getKey()).setValue(a.getValue()).build())
+        .toList();
+  }
+
+  /**
+   * Makes an object of the chunks of other files, without moving a byte. It needs format 6 of the
+   * home. It fails with UNSUPPORTED if the chunks do not fit, and with VERSION_GONE if a source is
+   * no longer kept.
+   *
+   * @param sources one or more, each with its path and its etag
+   * @param ifEtag as in {@link #put}
+   */
+  public static ObjectChange join(
+      ObjectName name,
+      List<FileInfo> sources,
+      Map<String, String> attributes,
+      @Nullable Long ifEtag) {
+    String prefix =
+        sources.stream().map(FileInfo::getPath).reduce(Strings::commonPrefix).orElse("");
+    var join =
+        JoinFiles.newBuilder()
+            .setPath(name.path())
+            .setBucketDepth(name.bucketDepth())
+            .setPrefix(prefix)
+            .addAllAttributes(listed(attributes));
+    for (FileInfo source : sources) {
+      join.addSourcesBuilder()
+          .setPath(source.getPath().substring(prefix.length()))
+          .setEtag(source.getEtag());
+    }
+    return new ObjectChange(
+        Operation.newBuilder().setJoinFiles(ifEtag == null ? join : join.setIfEtag(ifEtag)));
   }
 
   /**
@@ -89,6 +144,61 @@ public final class ObjectChange {
     return new ObjectChange(Operation.newBuilder().setRemoveVersions(remove.setId(id)));
   }
 
+  /** Like {@link #remove}, but a bucket with versions also marks an absent object as deleted. */
+  public static ObjectChange removeOrMark(ObjectName name) {
+    var remove = Remove.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
+    return new ObjectChange(Operation.newBuilder().setRemove(remove.setMarksAbsent(true)));
+  }
+
+  /**
+   * Like {@link #removeVersion}, for S3's version {@code null}. It needs format 6 of the home, and
+   * fails with BAD_REQUEST if the store does not know which version that is.
+   */
+  public static ObjectChange removeNullVersion(ObjectName name) {
+    var remove =
+        RemoveVersions.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
+    return new ObjectChange(Operation.newBuilder().setRemoveVersions(remove.setNullVersion(true)));
+  }
+
+  /**
+   * Puts up to 1,000 removals of objects or versions into one change, for {@link
+   * ObjectClient#sendAll}. It needs format 6 of the home.
+   *
+   * @throws IllegalArgumentException if one of them is no removal
+   */
+  public static ObjectChange together(List<ObjectChange> removals) {
+    RemoveObjects.Builder all = RemoveObjects.newBuilder();
+    for (ObjectChange removal : removals) {
+      Operation one = removal.operation;
+      Preconditions.checkArgument(one.hasRemove() || one.hasRemoveVersions(), "not a removal");
+      if (one.hasRemove()) {
+        all.addRemovalsBuilder().setRemove(one.getRemove());
+      } else {
+        all.addRemovalsBuilder().setRemoveVersions(one.getRemoveVersions());
+      }
+    }
+    return new ObjectChange(Operation.newBuilder().setRemoveObjects(all));
+  }
+
+  /** Sets an attribute of a bucket; an empty value removes it. It needs format 6 of the home. */
+  public static ObjectChange setBucketAttribute(String bucket, String name, String value) {
+    var attribute = Attribute.newBuilder().setName(name).setValue(value);
+    return new ObjectChange(
+        Operation.newBuilder()
+            .setSetBucketAttribute(
+                SetBucketAttribute.newBuilder().setPath(bucket).setAttribute(attribute)));
+  }
+
+  /**
+   * Like {@link #keepVersions}, but each write of an object replaces its version {@code null}. It
+   * needs format 6 of the home.
+   */
+  public static ObjectChange suspendVersions(String bucket, int count) {
+    Operation.Builder keep = keepVersions(bucket, count).operation.toBuilder();
+    keep.getSetPolicyBuilder().setSuspend(true);
+    return new ObjectChange(keep);
+  }
+
   /** Sets how many older versions a bucket keeps of each object. It needs format 4 of the home. */
   public static ObjectChange keepVersions(String bucket, int count) {
     var set =
@@ -115,6 +225,11 @@ public final class ObjectChange {
             .setPath(bucket)
             .setBucketDepth(new ObjectName(bucket, "").bucketDepth());
     return new ObjectChange(Operation.newBuilder().setRemove(remove));
+  }
+
+  /** The length of the file that it commits. */
+  long length() {
+    return operation.getCommitFile().getLength();
   }
 
   ProposeResponse send(MetadataUpdates updates, CallContext call) throws InterruptedException {

@@ -8,15 +8,24 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.CommitFile;
+import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
+import sandstore.proto.ManifestResponse;
 import sandstore.proto.MetadataServiceGrpc;
+import sandstore.proto.OperationResult;
 import sandstore.proto.Policy;
 import sandstore.proto.ProposeResponse;
+import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.StatRequest;
+import sandstore.proto.StatResponse;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.StoragePolicy;
 
 /**
@@ -63,6 +72,40 @@ public final class ObjectClient {
         .getManifest();
   }
 
+  /**
+   * Whether an object of this length may travel with its commit. Not with sites, and not while the
+   * lab holds messages: the user then wants to see each step.
+   */
+  public boolean takesSmall(long length) {
+    return length > 0
+        && length <= ChunkRefs.SMALL_BYTES
+        && client.channels().sites().isEmpty()
+        && !client.channels().hasHolds();
+  }
+
+  /**
+   * Like {@link #open(ObjectName)}. The manifest of a small object can bring its verified bytes.
+   */
+  public Manifest openToRead(ObjectName name) throws InterruptedException {
+    var request =
+        ManifestRequest.newBuilder()
+            .setPath(name.path())
+            .setBucketDepth(name.bucketDepth())
+            .setWithData(takesSmall(1));
+    ManifestResponse answer = new MetadataReads(client.loop()).manifest(request.build(), call());
+    Manifest manifest = answer.getManifest();
+    ByteString data = manifest.getData();
+    if (data.isEmpty()) {
+      return manifest;
+    }
+    if (data.size() != manifest.getInfo().getLength()
+        || Crc32c.of(data.asReadOnlyByteBuffer()) != manifest.getChunks(0).getCrc32C()) {
+      return manifest.toBuilder().clearData().build();
+    }
+    trace.transferred(data.size(), List.of(new NodeId(answer.getStamp().getNode())));
+    return manifest;
+  }
+
   /** Like {@link #open(ObjectName)}, for the current or older version that has this etag. */
   public Manifest open(ObjectName name, long etag) throws InterruptedException {
     var request =
@@ -70,6 +113,39 @@ public final class ObjectClient {
     return new MetadataReads(client.loop())
         .manifest(request.setEtag(etag).build(), call())
         .getManifest();
+  }
+
+  /** Like {@link #open(ObjectName)}, for what S3 calls the version {@code null}. */
+  public Manifest openNullVersion(ObjectName name) throws InterruptedException {
+    var request =
+        ManifestRequest.newBuilder().setPath(name.path()).setBucketDepth(name.bucketDepth());
+    return new MetadataReads(client.loop())
+        .manifest(request.setNullVersion(true).build(), call())
+        .getManifest();
+  }
+
+  /** Returns the settings of a bucket, and the policy that applies to it. */
+  public StatResponse bucket(String bucket) throws InterruptedException {
+    try {
+      StatResponse answer = new MetadataReads(client.loop()).stat(bucket, call());
+      if (answer.getInfo().getFolder()) {
+        return answer;
+      }
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_FOUND) {
+        throw e;
+      }
+    }
+    throw new DefiniteFailure(Failure.Code.NOT_A_FOLDER, "no such bucket: " + bucket);
+  }
+
+  /** Returns the form in which a put would store this object. */
+  public StoragePolicy form(ObjectName name) throws InterruptedException {
+    return StoragePolicy.of(
+            new MetadataReads(client.loop())
+                .beforePut(name.path(), name.bucketDepth(), 0, call())
+                .getPolicy())
+        .withoutVersions();
   }
 
   /** Returns how many older versions a bucket keeps of each object. */
@@ -90,7 +166,10 @@ public final class ObjectClient {
    * StoreException}.
    */
   public InputStream stream(Manifest version, Range range) {
-    return new VersionStream(client, call(), version, range);
+    ByteString data = version.getData();
+    return data.isEmpty()
+        ? new VersionStream(client, call(), version, range)
+        : data.substring((int) range.from(data.size()), (int) range.to(data.size())).newInput();
   }
 
   /**
@@ -111,6 +190,12 @@ public final class ObjectClient {
    */
   public CommitFile upload(ObjectName name, InputStream from, long length)
       throws InterruptedException {
+    return upload(name, from, length, Policy.getDefaultInstance());
+  }
+
+  /** Like {@link #upload(ObjectName, InputStream, long)}, with changes to the folder's policy. */
+  public CommitFile upload(ObjectName name, InputStream from, long length, Policy changes)
+      throws InterruptedException {
     ChunkedUpload.Stored stored;
     if (length == 0) {
       ChunkedUpload.requireEmpty(from);
@@ -119,7 +204,7 @@ public final class ObjectClient {
               List.of(), 0, 0, ByteString.copyFrom(Sha256.begin().digest()), StoragePolicy.DEFAULT);
     } else {
       stored =
-          new ChunkedUpload(client, call(), name.path(), Policy.getDefaultInstance())
+          new ChunkedUpload(client, call(), name.path(), changes)
               .store(from, length, 0, 0, Progress.NONE);
     }
     return ObjectChange.commitOf(name, stored).build();
@@ -137,9 +222,26 @@ public final class ObjectClient {
   public FileInfo send(ObjectChange change) throws InterruptedException {
     ProposeResponse applied = change.send(updates, call());
     FileInfo file = applied.getResult().getFile();
+    if (applied.hasWritten()) {
+      List<ReplicaOutcome> replicas = applied.getWritten().getReplicasList();
+      replicas.forEach(client.latencies()::recordWrite);
+      trace.transferred(
+          change.length(),
+          replicas.stream()
+              .filter(ReplicaOutcome::getStored)
+              .map(r -> new NodeId(r.getNode()))
+              .toList());
+    }
     // After a retry, the reply has the index of the retry. The etag is that of the first entry.
     trace.committed(file.getEtag() == 0 ? applied.getIndex() : file.getEtag());
     return file;
+  }
+
+  /** Like {@link #send}, for {@link ObjectChange#together}. Returns the result of each removal. */
+  public List<OperationResult> sendAll(ObjectChange removals) throws InterruptedException {
+    ProposeResponse applied = removals.send(updates, call());
+    trace.committed(applied.getIndex());
+    return applied.getResult().getEach().getResultsList();
   }
 
   /** Returns one page of keys, with one call of the store. */

@@ -60,7 +60,9 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
       Duration limit = call.oneNode() ? call.deadline().remaining() : attemptLimit;
       Attempt attempt = new Attempt();
       try {
-        A answer = attempt.send(channels.to(node), method, request, call.deadline(), limit);
+        A answer =
+            attempt.send(
+                channels.to(node), method, marked(request, history), call.deadline(), limit);
         if (answer instanceof ProposeResponse) {
           finder.setLeader(node); // only the leader accepts a proposal
         }
@@ -96,6 +98,16 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
       }
     }
     throw history.timedOut(call.deadline().timeoutText());
+  }
+
+  /** Marks a commit that brings its bytes, if an earlier attempt may have arrived. */
+  @SuppressWarnings("unchecked") // the result has the class of the request
+  private static <Q> Q marked(Q request, AttemptHistory history) {
+    return history.mayHaveHappened()
+            && request instanceof ProposeRequest propose
+            && !propose.getOperation().getCommitFile().getData().isEmpty()
+        ? (Q) propose.toBuilder().setRepeated(true).build()
+        : request;
   }
 
   private void backOff(CallContext call, AttemptHistory history) throws InterruptedException {

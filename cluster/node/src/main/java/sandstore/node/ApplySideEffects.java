@@ -1,7 +1,8 @@
 package sandstore.node;
 
-import com.google.common.collect.Lists;
+import com.google.common.collect.Iterables;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -43,6 +44,11 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
   /** New chunks wait while a group goes to the trash, so a group is small. */
   private static final int CHUNKS_PER_FORCE = 32;
 
+  /** Under many overwrites, the chunks of this time share one force. */
+  private static final long TRASH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final List<List<ChunkId>> queued = new ArrayList<>(); // guards itself and nextTrashNanos
+  private long nextTrashNanos = System.nanoTime();
   private final NodeId self;
   private final EventReporter reporter;
   private final ChunkStore chunks;
@@ -71,9 +77,7 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
   public void accept(Effect effect) {
     reporter.report(event(effect)); // before the events of the chunks
     if (effect instanceof Effect.Garbage garbage) {
-      for (List<ChunkId> ids : Lists.partition(garbage.chunks(), CHUNKS_PER_FORCE)) {
-        janitor.execute(() -> trash(ids));
-      }
+      queue(garbage.chunks());
     } else if (effect instanceof Effect.Placed placed) {
       ChunkKey chunk = ChunkKey.of(placed.chunk());
       List<NodeId> nodes =
@@ -100,6 +104,7 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
           .setEtag(e.file().getEtag())
           .setVersion(e.file().getVersion())
           .addAllUploads(e.uploads())
+          .addAllShifts(e.shifts())
           .setOrigin(e.origin());
       if (e.file().hasPolicy()) {
         event.getFileCommittedBuilder().setPolicy(e.file().getPolicy());
@@ -159,6 +164,27 @@ final class ApplySideEffects implements Consumer<Effect>, AutoCloseable {
       event.getDrainingSetBuilder().setIndex(e.index()).setNode(e.node().name()).setOn(e.on());
     }
     return event;
+  }
+
+  private void queue(List<ChunkId> garbage) {
+    synchronized (queued) {
+      if (queued.isEmpty()) {
+        var unused =
+            janitor.schedule(
+                this::trashQueued, nextTrashNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      }
+      queued.add(garbage);
+    }
+  }
+
+  private void trashQueued() {
+    List<List<ChunkId>> taken;
+    synchronized (queued) {
+      taken = List.copyOf(queued);
+      queued.clear();
+      nextTrashNanos = System.nanoTime() + TRASH_PAUSE_NANOS;
+    }
+    Iterables.partition(Iterables.concat(taken), CHUNKS_PER_FORCE).forEach(this::trash);
   }
 
   /** A restart applies old entries again, so only the current namespace decides. */

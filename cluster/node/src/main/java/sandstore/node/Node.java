@@ -182,7 +182,8 @@ public final class Node implements AutoCloseable {
     CallMeter meter = new CallMeter();
     List<BindableService> services =
         List.of(
-            new FileEndpoint(settings, access, membership, slowWriters, placement, channels),
+            new FileEndpoint(
+                settings, access, membership, slowWriters, placement, channels, chunks),
             new MetadataEndpoint(access),
             new ChunkEndpoint(self, chunks, channels, dataListener),
             new RepairEndpoint(

@@ -17,6 +17,7 @@ import sandstore.lab.chaos.model.RandomSteps;
 import sandstore.proto.ChunkId;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * Steps that run on the model and on a state machine in memory.
@@ -32,7 +33,11 @@ record ModelSequence(List<ModelStep> steps, int format) {
         new RandomSteps(
             seed,
             NamespaceTarget.BUCKET,
-            new ModelFeatures(Optional.of(new Redundancy(3, 2)), newest, newest && seed % 2 == 0));
+            new ModelFeatures(
+                Optional.of(new Redundancy(3, 2)),
+                newest,
+                newest && seed % 2 == 0,
+                format >= ObjectKeys.BUCKET_FORMAT));
     return new ModelSequence(Stream.generate(random::next).limit(LENGTH).toList(), format);
   }
 

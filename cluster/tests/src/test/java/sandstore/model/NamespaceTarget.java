@@ -22,11 +22,13 @@ import sandstore.lab.chaos.model.ModelTarget;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.NamespaceCodec;
 import sandstore.node.metadata.ReplicaList;
+import sandstore.proto.Attribute;
 import sandstore.proto.ChunkId;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
 import sandstore.proto.FileHistory;
 import sandstore.proto.FileInfo;
+import sandstore.proto.JoinFiles;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.ListedObject;
@@ -36,9 +38,13 @@ import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.Operation;
 import sandstore.proto.Places;
+import sandstore.proto.Policy;
 import sandstore.proto.Remove;
+import sandstore.proto.RemoveObjects;
 import sandstore.proto.RemoveVersions;
 import sandstore.proto.ReplaceReplicas;
+import sandstore.proto.SetBucketAttribute;
+import sandstore.proto.SetPolicy;
 import sandstore.proto.VersionsRequest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.SiteGroups;
@@ -47,6 +53,7 @@ import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.PackedChunkList;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * A node's state machine in memory. It sends the entries of a client, and keeps chunks in a map.
@@ -79,6 +86,16 @@ final class NamespaceTarget implements ModelTarget {
   @Override
   public boolean alwaysShares() {
     return sites.isEmpty();
+  }
+
+  @Override
+  public boolean hasBucketFormat() {
+    return format >= ObjectKeys.BUCKET_FORMAT;
+  }
+
+  @Override
+  public boolean splitsUploads() {
+    return true;
   }
 
   boolean lags() {
@@ -161,17 +178,97 @@ final class NamespaceTarget implements ModelTarget {
       case PUT, S3_PUT -> put(path, step.kind().isS3() ? 1 : 0, bytes);
       case APPEND -> append(path, bytes);
       case CONVERT -> convert(path);
-      case S3_DELETE ->
-          delete(
-              Operation.newBuilder()
-                  .setRemove(Remove.newBuilder().setPath(path).setBucketDepth(1)));
+      case S3_DELETE -> delete(Operation.newBuilder().setRemove(removal(path)));
       case S3_DELETE_VERSION ->
           delete(
               Operation.newBuilder()
                   .setRemoveVersions(
-                      RemoveVersions.newBuilder().setPath(path).setBucketDepth(1).setId(id)));
+                      RemoveVersions.newBuilder()
+                          .setPath(path)
+                          .setBucketDepth(1)
+                          .setId(id)
+                          .setNullVersion(id == 0)));
+      case S3_DELETE_TWO -> {
+        var both = RemoveObjects.newBuilder();
+        List.of(path, step.to()).forEach(key -> both.addRemovalsBuilder().setRemove(removal(key)));
+        yield apply(Operation.newBuilder().setRemoveObjects(both));
+      }
+      case S3_COPY -> copy(path, step.to());
+      case S3_UPLOAD -> upload(path, bytes);
+      case S3_SUSPEND -> {
+        int kept = namespace.policy(path).versions();
+        var policy = Policy.newBuilder().setVersions(kept == 0 ? StoragePolicy.MAX_VERSIONS : kept);
+        yield apply(
+            Operation.newBuilder()
+                .setSetPolicy(
+                    SetPolicy.newBuilder().setPath(path).setChanges(policy).setSuspend(true)));
+      }
+      case S3_TAG -> {
+        var tag =
+            Attribute.newBuilder().setName("tags").setValue("<Value>" + step.number() + "</Value>");
+        yield apply(
+            Operation.newBuilder()
+                .setSetBucketAttribute(
+                    SetBucketAttribute.newBuilder().setPath(path).setAttribute(tag)));
+      }
       default -> apply(step.operation());
     };
+  }
+
+  private static Remove.Builder removal(String path) {
+    return Remove.newBuilder().setPath(path).setBucketDepth(1).setMarksAbsent(true);
+  }
+
+  private FileInfo copy(String from, String to) {
+    Manifest source;
+    try {
+      source = unpacked(namespace.manifest(namespace.resolve(from, 1)));
+    } catch (DefiniteFailure e) {
+      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "NoSuchKey", e);
+    }
+    if (from.equals(to)) {
+      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "a copy onto itself");
+    }
+    return join(to, "", List.of(source.getInfo()), read(source));
+  }
+
+  /** Stores one part for each chunk, in the form of the object. */
+  private FileInfo upload(String path, ModelBytes bytes) {
+    String folder = ObjectKeys.UPLOADS + BUCKET;
+    apply(
+        Operation.newBuilder()
+            .setMakeFolder(MakeFolder.newBuilder().setPath(folder).setParents(true)));
+    StoragePolicy form = namespace.policy(path).withoutVersions();
+    int size = form.chunkSize() == 0 ? CHUNK_SIZE : form.chunkSize();
+    List<FileInfo> parts = new ArrayList<>();
+    for (int at = 0; at == 0 || at < bytes.length(); at += size) {
+      FileInfo part =
+          commit(CommitFile.newBuilder().setPath(folder + "/" + at), bytes.slice(at, size), form);
+      parts.add(part.toBuilder().setPath("/" + at).build());
+    }
+    catchUp();
+    try {
+      return join(path, folder, parts, bytes);
+    } finally {
+      apply(
+          Operation.newBuilder().setRemove(Remove.newBuilder().setPath(folder).setRecursive(true)));
+    }
+  }
+
+  /** Stores the bytes again if the chunks do not fit, as the S3 server does. */
+  private FileInfo join(String path, String prefix, List<FileInfo> sources, ModelBytes bytes) {
+    var unused = namespace.beforePut(path, 1, bytes.length());
+    var join = JoinFiles.newBuilder().setPath(path).setBucketDepth(1).setPrefix(prefix);
+    sources.forEach(
+        source -> join.addSourcesBuilder().setPath(source.getPath()).setEtag(source.getEtag()));
+    try {
+      return apply(Operation.newBuilder().setJoinFiles(join));
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.UNSUPPORTED) {
+        throw e;
+      }
+      return put(path, 1, bytes);
+    }
   }
 
   private FileInfo delete(Operation.Builder entry) {
@@ -287,16 +384,7 @@ final class NamespaceTarget implements ModelTarget {
   }
 
   private static Manifest unpacked(Manifest manifest) {
-    FileInfo info = manifest.getInfo();
-    return Manifest.newBuilder()
-        .setInfo(info)
-        .addAllChunks(
-            PackedChunkList.plainOrPacked(
-                manifest.getChunksList(),
-                manifest.getPacked(),
-                info.getChunkSize(),
-                info.getLength()))
-        .build();
+    return PackedChunkList.unpacked(manifest);
   }
 
   @Override
@@ -330,13 +418,15 @@ final class NamespaceTarget implements ModelTarget {
         int first = all.size();
         for (ListedVersion version : object.getVersionsList()) {
           if (version.getRemovedIndex() != 0) {
-            all.add(new Listed(key, version.getRemovedIndex(), true, all.size() == first, 0));
+            all.add(
+                new Listed(
+                    key, id(object, version.getRemovedIndex()), true, all.size() == first, 0));
           }
           if (version.hasInfo()) {
             all.add(
                 new Listed(
                     key,
-                    version.getInfo().getEtag(),
+                    id(object, version.getInfo().getEtag()),
                     false,
                     version.getCurrent(),
                     version.getInfo().getLength()));
@@ -345,6 +435,10 @@ final class NamespaceTarget implements ModelTarget {
       }
     } while (page.getMore());
     return all;
+  }
+
+  private long id(ListedObject object, long number) {
+    return hasBucketFormat() && number == object.getNullId() ? 0 : number;
   }
 
   @Override

@@ -116,6 +116,11 @@ public final class Channels implements AutoCloseable {
     return gate.rules().sites();
   }
 
+  /** Whether the lab may hold a message of any kind. */
+  public boolean hasHolds() {
+    return !gate.holds().rules().isEmpty();
+  }
+
   public LinkBandwidth bandwidth() {
     return gate.bandwidth;
   }

@@ -4,6 +4,7 @@ import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * caller must present a certificate of the same authority. To use the name of a node or of the lab,
  * it needs the certificate for that name. The token is still required.
  *
- * <p>This is the JDK's TLS. Netty's TLS would unpack a library into the temporary folder at each
- * start.
+ * <p>Nodes run without the JVM's second compiler, and only that one uses the processor's AES
+ * instructions. So this is BoringSSL, which comes with gRPC. It unpacks a library into the
+ * temporary folder; where that fails, the JDK's TLS runs, and large files are ten times slower.
  */
 public final class Tls {
   /** For loopback. */
@@ -61,7 +63,8 @@ public final class Tls {
   private static SslContext build(SslContextBuilder builder, TlsCredentials credentials)
       throws IOException {
     builder.trustManager(credentials.authority().toFile()).protocols(VERSION);
-    return GrpcSslContexts.configure(builder, SslProvider.JDK).build();
+    SslProvider provider = OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
+    return GrpcSslContexts.configure(builder, provider).build();
   }
 
   /** Whether TLS is on. If so, no data may use a plain connection. */

@@ -29,10 +29,7 @@ record Credential(
 
   static Credential of(Exchange exchange, Map<String, String> query, Instant now) {
     String header = exchange.header("authorization");
-    S3Error.INVALID_REQUEST.unless(
-        !header.startsWith("AWS ") && !query.containsKey("AWSAccessKeyId"),
-        "Signature version 2 is not supported. Please use AWS4-HMAC-SHA256."
-            + " For aws 1.x, run: aws configure set default.s3.signature_version s3v4");
+    refuseVersion2(header.startsWith("AWS ") || query.containsKey("AWSAccessKeyId"));
     if (query.containsKey("X-Amz-Algorithm")) {
       S3Error.INVALID_ARGUMENT.unless(
           header.isEmpty(), "Sign the header or the address, not both.");
@@ -76,6 +73,35 @@ record Credential(
     malformed.unless(!signature.isEmpty(), "The signature is missing.");
     return new Credential(
         credential.group(1), credential.group(2), time, signed, signature, presigned);
+  }
+
+  private static void refuseVersion2(boolean used) {
+    S3Error.INVALID_REQUEST.unless(
+        !used,
+        "Signature version 2 is not supported. Please use AWS4-HMAC-SHA256."
+            + " For aws 1.x, run: aws configure set default.s3.signature_version s3v4");
+  }
+
+  /** Reads the fields of a form. Its policy says how long it is valid. */
+  static Credential inForm(Map<String, String> fields) {
+    refuseVersion2(fields.containsKey("awsaccesskeyid"));
+    S3Error.ACCESS_DENIED.unless(
+        fields.containsKey("policy") || fields.containsKey("x-amz-signature"),
+        "The form is not signed. It needs a policy and its signature.");
+    S3Error.INVALID_ARGUMENT.unless(
+        SignatureV4.ALGORITHM.equals(fields.get("x-amz-algorithm"))
+            && fields
+                .keySet()
+                .containsAll(
+                    List.of("policy", "x-amz-credential", "x-amz-date", "x-amz-signature")),
+        "A form needs policy, x-amz-credential, x-amz-date, x-amz-signature, and x-amz-algorithm AWS4-HMAC-SHA256.");
+    return of(
+        Map.of(
+            "X-Amz-Credential", fields.getOrDefault("x-amz-credential", ""),
+            "X-Amz-SignedHeaders", "host",
+            "X-Amz-Signature", fields.getOrDefault("x-amz-signature", "")),
+        time(fields.getOrDefault("x-amz-date", "")),
+        true);
   }
 
   private static Credential inQuery(Map<String, String> query, Instant now) {

@@ -49,7 +49,7 @@ public final class Payload extends BulkInput {
     in = decoded(request, trailers);
     length =
         in == request.body
-            ? exchange.length()
+            ? request.length
             : Objects.requireNonNullElse(
                 Longs.tryParse(exchange.header("x-amz-decoded-content-length")), -1L);
     S3Error.INVALID_DIGEST.unless(

@@ -118,6 +118,11 @@ public final class SignatureV4 {
         "", hash(String.join("\n", method, target, lines, String.join(";", signed), payloadHash)));
   }
 
+  /** Signs the policy of a form, as it is sent. */
+  String ofPolicy(String base64) {
+    return mac.hashBytes(bytes(base64)).toString();
+  }
+
   String ofChunk(String previous, byte[] sha256) {
     return sign("-PAYLOAD", previous + "\n" + EMPTY_HASH + "\n" + HexFormat.of().formatHex(sha256));
   }

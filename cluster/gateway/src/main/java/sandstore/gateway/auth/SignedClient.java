@@ -1,5 +1,9 @@
 package sandstore.gateway.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,6 +71,21 @@ public record SignedClient(String address, AccessKey key, Optional<SSLContext> t
     try (InputStream in = request.getInputStream()) {
       return copy(in, to, request.getContentLengthLong(), progress);
     }
+  }
+
+  /**
+   * Sends a body, and returns that of the answer.
+   *
+   * @throws S3Exception also for an error that follows an early status 200
+   */
+  public static byte[] exchange(HttpURLConnection request, byte[] body) throws IOException {
+    send(request, new ByteArrayInputStream(body), body.length, done -> {});
+    ByteArrayOutputStream answer = new ByteArrayOutputStream();
+    receive(request, answer, done -> {});
+    if (answer.toString(UTF_8).matches("(?s)<\\?xml[^>]*>\\s*<Error>.*")) {
+      throw S3Exception.parse(500, answer.toByteArray());
+    }
+    return answer.toByteArray();
   }
 
   private static long copy(InputStream from, OutputStream to, long length, LongConsumer progress)

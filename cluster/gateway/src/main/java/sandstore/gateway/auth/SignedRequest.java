@@ -25,6 +25,10 @@ public final class SignedRequest {
   final Map<String, String> declared = new TreeMap<>();
 
   InputStream body;
+
+  /** The announced bytes of {@link #body}; -1 if unknown. */
+  final long length;
+
   String contentHash = "";
   private final AccessKey key;
   private final String canonicalTarget;
@@ -39,18 +43,14 @@ public final class SignedRequest {
       throws IOException {
     this.exchange = exchange;
     credential = Credential.of(exchange, query, now);
-    key =
-        keys.stream()
-            .filter(k -> k.id().equals(credential.keyId()))
-            .findFirst()
-            .orElseThrow(
-                () -> S3Error.INVALID_ACCESS_KEY_ID.because("This lab has no such access key."));
+    key = find(keys, credential);
     signer = new SignatureV4(key.secret(), credential.time(), credential.scope());
     canonicalTarget =
         UriText.encodePath(UriText.decode(exchange.rawPath()))
             + "\n"
             + SignatureV4.canonicalQuery(query);
     body = exchange.body();
+    length = exchange.length();
     query.forEach((name, value) -> declared.put(name.toLowerCase(Locale.ROOT), value));
     // The SDK for JavaScript presigns every put with the checksum of an empty body.
     declared.remove("x-amz-checksum-crc32", "AAAAAA==");
@@ -73,6 +73,41 @@ public final class SignedRequest {
         throw S3Error.ACCESS_DENIED.because("The header " + name + " is not signed.");
       }
     }
+  }
+
+  /**
+   * Verifies the signature and the policy of a form. The file is then the body.
+   *
+   * @param fields with the bucket, and with the file's name in the key
+   * @throws sandstore.gateway.protocol.S3Exception with the reason for the refusal
+   */
+  public SignedRequest(
+      Exchange exchange,
+      Map<String, String> fields,
+      InputStream file,
+      List<AccessKey> keys,
+      Instant now) {
+    this.exchange = exchange;
+    credential = Credential.inForm(fields);
+    key = find(keys, credential);
+    signer = new SignatureV4(key.secret(), credential.time(), credential.scope());
+    S3Error.SIGNATURE_DOES_NOT_MATCH.unless(
+        SignatureV4.same(
+            signer.ofPolicy(fields.getOrDefault("policy", "")), credential.signature()),
+        "The signature is wrong. Check the secret key.");
+    body = new FormPolicy(fields, now).limit(file);
+    length = -1;
+    canonicalTarget = "";
+    payloadHash = SignatureV4.UNSIGNED;
+    declared.putAll(fields);
+  }
+
+  private static AccessKey find(List<AccessKey> keys, Credential credential) {
+    return keys.stream()
+        .filter(k -> k.id().equals(credential.keyId()))
+        .findFirst()
+        .orElseThrow(
+            () -> S3Error.INVALID_ACCESS_KEY_ID.because("This lab has no such access key."));
   }
 
   /** Some clients sign the target as they send it, and not its canonical form. */

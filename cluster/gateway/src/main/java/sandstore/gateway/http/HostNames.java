@@ -26,9 +26,11 @@ public record HostNames(String scheme, List<String> names, int port) {
    * request must be refused. The port may differ, because containers map ports.
    */
   public Optional<String> subdomain(Exchange exchange) {
-    if (!hasOwnOrigin(exchange)) {
-      return Optional.empty();
-    }
+    return hasOwnOrigin(exchange) ? subdomainForAnyOrigin(exchange) : Optional.empty();
+  }
+
+  /** Like {@link #subdomain}, but the caller must judge the origin. */
+  public Optional<String> subdomainForAnyOrigin(Exchange exchange) {
     String host = withoutPort(exchange.header("host").toLowerCase(Locale.ROOT));
     if (names.contains(host)) {
       return Optional.of("");
@@ -44,7 +46,7 @@ public record HostNames(String scheme, List<String> names, int port) {
    * the address that the browser called. {@code Host} shows that; if a proxy has replaced it,
    * {@code Sec-Fetch-Site} does. A page can set neither.
    */
-  private boolean hasOwnOrigin(Exchange exchange) {
+  public boolean hasOwnOrigin(Exchange exchange) {
     String origin = exchange.header("origin").toLowerCase(Locale.ROOT);
     if (origin.isEmpty() || names.stream().map(this::address).anyMatch(origin::equals)) {
       return true;

@@ -1,6 +1,7 @@
 package sandstore.gateway.protocol;
 
 import com.google.common.primitives.Longs;
+import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -8,11 +9,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
+import sandstore.wire.checksum.CrcPolynomial;
 
 /** The checksums that a client can send, by their names in S3. */
 public enum ChecksumAlgorithm {
@@ -26,6 +29,12 @@ public enum ChecksumAlgorithm {
 
   /** For an object whose client names none. */
   public static final ChecksumAlgorithm DEFAULT = CRC64NVME;
+
+  private static final Map<ChecksumAlgorithm, CrcPolynomial> POLYNOMIALS =
+      Map.of(
+          CRC32, new CrcPolynomial(0xEDB8_8320L, Integer.SIZE),
+          CRC32C, CrcPolynomial.CASTAGNOLI,
+          CRC64NVME, new CrcPolynomial(Crc64Nvme.POLYNOMIAL, Long.SIZE));
 
   private static final String PREFIX = "x-amz-checksum-";
   private static final Map<String, ChecksumAlgorithm> BY_NAME =
@@ -80,6 +89,26 @@ public enum ChecksumAlgorithm {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("this Java has no " + this, e);
     }
+  }
+
+  /** Whether {@link #join} works. */
+  public boolean isCrc() {
+    return POLYNOMIALS.containsKey(this);
+  }
+
+  /**
+   * Returns the CRC of two parts, one after the other, from their own CRCs.
+   *
+   * @param secondLength in bytes
+   */
+  public byte[] join(byte[] first, byte[] second, long secondLength) {
+    CrcPolynomial polynomial = Objects.requireNonNull(POLYNOMIALS.get(this), "no CRC");
+    long joined =
+        polynomial.join(
+            new BigInteger(1, first).longValue(),
+            new BigInteger(1, second).longValue(),
+            secondLength);
+    return Arrays.copyOfRange(Longs.toByteArray(joined), Long.BYTES - first.length, Long.BYTES);
   }
 
   /** Ends a digest, and returns it as headers have it. */

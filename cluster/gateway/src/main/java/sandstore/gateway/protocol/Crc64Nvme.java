@@ -10,7 +10,7 @@ import java.util.zip.Checksum;
  * step, because each object without another checksum gets this one.
  */
 final class Crc64Nvme implements Checksum {
-  private static final long POLYNOMIAL = Long.reverse(0xAD93_D235_94C9_3659L);
+  static final long POLYNOMIAL = Long.reverse(0xAD93_D235_94C9_3659L);
 
   private static final int STEP = 2 * Long.BYTES;
   private static final VarHandle WORDS =

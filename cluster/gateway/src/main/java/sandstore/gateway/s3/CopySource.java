@@ -1,6 +1,8 @@
 package sandstore.gateway.s3;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.security.DigestInputStream;
 import java.util.HexFormat;
 import java.util.Map;
@@ -16,6 +18,7 @@ import sandstore.gateway.protocol.XmlWriter;
 import sandstore.proto.CommitFile;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
+import sandstore.proto.Policy;
 
 /**
  * The version that a copy reads.
@@ -37,14 +40,17 @@ record CopySource(ObjectName name, Manifest version, boolean current) {
     S3Error.INVALID_ARGUMENT.unless(!source.key().isEmpty(), "The source must be BUCKET/KEY.");
     String id = source.parameter("versionId");
     Manifest version = ObjectVersions.open(request, source.object(), id);
-    ObjectVersions.header(version.getInfo())
+    ObjectVersions.header(version.getInfo(), id)
         .values()
         .forEach(v -> request.exchange.set(HEADER + "-version-id", v));
     int status =
         ObjectMetadata.validators(version.getInfo())
             .status(name -> request.header(HEADER + "-" + name));
     S3Error.PRECONDITION_FAILED.unless(status == 200, "The condition on the source is false.");
-    return new CopySource(source.object(), version, id.isEmpty() || id.equals(ObjectVersions.NULL));
+    return new CopySource(
+        source.object(),
+        version,
+        id.isEmpty() || (id.equals(ObjectVersions.NULL) && !version.getInfo().getVersioned()));
   }
 
   /** The bytes that a header names; all for "". */
@@ -68,37 +74,69 @@ record CopySource(ObjectName name, Manifest version, boolean current) {
       S3Request request,
       Range range,
       ObjectName to,
+      Policy form,
       Optional<ChecksumAlgorithm> algorithm,
       Map<String, String> attributes)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
+    return read(
+        request,
+        range,
+        algorithm,
+        attributes,
+        bytes -> request.copy(to, bytes, range.length(), form));
+  }
+
+  /** Like {@link #upload}, but it only reads the bytes. */
+  void computeChecksums(
+      S3Request request, ChecksumAlgorithm algorithm, Map<String, String> attributes)
+      throws IOException, InterruptedException {
+    var unused =
+        read(
+            request,
+            range(""),
+            Optional.of(algorithm),
+            attributes,
+            bytes -> bytes.transferTo(OutputStream.nullOutputStream()));
+  }
+
+  private interface Reader<R> {
+    R readAll(InputStream bytes) throws IOException, InterruptedException;
+  }
+
+  private <R> R read(
+      S3Request request,
+      Range range,
+      Optional<ChecksumAlgorithm> algorithm,
+      Map<String, String> attributes,
+      Reader<R> reader)
+      throws IOException, InterruptedException {
     if (range.length() >= LARGE_BYTES) {
-      request.sender.keepAlive();
+      request.keepAlive();
     }
     var md5 =
         new DigestInputStream(
             request.objects.stream(version, range), ChecksumAlgorithm.MD5.begin());
     var bytes = algorithm.map(a -> new DigestInputStream(md5, a.begin())).orElse(md5);
-    CommitFile upload = request.copy(to, bytes, range.length());
+    R result = reader.readAll(bytes);
     attributes.put(
         ObjectMetadata.ETAG, '"' + HexFormat.of().formatHex(md5.getMessageDigest().digest()) + '"');
     algorithm.ifPresent(
         a -> attributes.put(a.header(), ChecksumAlgorithm.base64(bytes.getMessageDigest())));
-    return upload;
+    return result;
   }
 
   /** Commits a copy, and describes it in a document with this root. */
   static S3Response commit(S3Request request, ObjectChange change, String root)
       throws IOException, InterruptedException {
-    return request.commit(
-        r -> {
-          FileInfo info = r.objects.send(change);
-          XmlWriter xml =
-              XmlWriter.of(root)
-                  .addTime("LastModified", info.getModifiedMillis())
-                  .add("ETag", ObjectMetadata.etag(info));
-          return S3Response.of(
-              ObjectMetadata.addChecksum(xml, ObjectMetadata.of(info)),
-              ObjectVersions.header(info));
-        });
+    return request.commit(r -> result(r.objects.send(change), root));
+  }
+
+  static S3Response result(FileInfo copy, String root) {
+    XmlWriter xml =
+        XmlWriter.of(root)
+            .addTime("LastModified", copy.getModifiedMillis())
+            .add("ETag", ObjectMetadata.etag(copy));
+    return S3Response.of(
+        ObjectMetadata.addChecksum(xml, ObjectMetadata.of(copy)), ObjectVersions.header(copy));
   }
 }

@@ -17,16 +17,12 @@ final class MissingFeatures {
       Map.of(
           "policy",
           "NoSuchBucketPolicy",
-          "cors",
-          "NoSuchCORSConfiguration",
           "lifecycle",
           "NoSuchLifecycleConfiguration",
           "encryption",
           "ServerSideEncryptionConfigurationNotFoundError",
           "object-lock",
           "ObjectLockConfigurationNotFoundError",
-          "tagging",
-          "NoSuchTagSet",
           "website",
           "NoSuchWebsiteConfiguration",
           "replication",
@@ -90,12 +86,8 @@ final class MissingFeatures {
       throw new S3Exception(404, code, "This store has no such setting.");
     }
     S3Error.METHOD_NOT_ALLOWED.unless(
-        !subresource.isEmpty() || request.exchange.method().equals("POST"),
-        "This method does not apply to this address.");
-    throw missing(
-        subresource.isEmpty()
-            ? "uploads from forms"
-            : request.exchange.method() + " ?" + UriText.encode(subresource));
+        !subresource.isEmpty(), "This method does not apply to this address.");
+    throw missing(request.exchange.method() + " ?" + UriText.encode(subresource));
   }
 
   static S3Exception missing(String what) {

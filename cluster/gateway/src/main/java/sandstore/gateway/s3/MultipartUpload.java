@@ -3,6 +3,8 @@ package sandstore.gateway.s3;
 import com.google.common.base.Strings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import sandstore.proto.CommitFile;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
+import sandstore.proto.Policy;
 import sandstore.wire.DefiniteFailure;
 
 /**
@@ -34,6 +37,9 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
   static final String DESCRIPTION = "upload";
   private static final String PART = "part-";
   static final String ALGORITHM = "x-amz-checksum-algorithm";
+
+  /** The default checksum of a part whose upload names none. Clients do not see it. */
+  static final String DEFAULT_CHECKSUM = "crc64nvme";
 
   static S3Response create(S3Request request) throws IOException, InterruptedException {
     S3Target target = request.target;
@@ -148,7 +154,8 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
             .setPrefix(PART)
             .setAfter(part(Math.min(after, MAX_PARTS)).key())
             .setLimit(limit);
-    return request.objects.list(query.addAllAttributes(ObjectMetadata.LISTED).build());
+    return request.objects.list(
+        query.addAllAttributes(ObjectMetadata.LISTED).addAttributes(DEFAULT_CHECKSUM).build());
   }
 
   S3Response putPart() throws IOException, InterruptedException {
@@ -156,10 +163,22 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
     S3Error.INVALID_REQUEST.unless(
         algorithm().isEmpty() || algorithm().equals(payload.algorithm()),
         "The upload began with another checksum algorithm.");
+    MessageDigest digest = ChecksumAlgorithm.DEFAULT.begin();
+    InputStream bytes = algorithm().isEmpty() ? new DigestInputStream(payload, digest) : payload;
     CommitFile upload =
-        request.objects.upload(part(partNumber(request.target)), payload, payload.length());
+        request.objects.upload(part(partNumber(request.target)), bytes, payload.length(), form());
     Map<String, String> sums = payload.verify(upload.getSha256().toByteArray());
-    return withParts(r -> r.commit(ObjectChange.put(upload, sums, null), S3Response.of(200, sums)));
+    Map<String, String> stored = new TreeMap<>(sums);
+    if (algorithm().isEmpty()) {
+      stored.put(DEFAULT_CHECKSUM, ChecksumAlgorithm.base64(digest));
+    }
+    return withParts(
+        r -> r.commit(ObjectChange.put(upload, stored, null), S3Response.of(200, sums)));
+  }
+
+  /** A part has the form of the future object, so that the object can share its chunks. */
+  private Policy form() throws InterruptedException {
+    return request.objects.form(request.target.object()).toProto();
   }
 
   S3Response copyPart() throws IOException, InterruptedException {
@@ -167,7 +186,16 @@ record MultipartUpload(S3Request request, String folder, Map<String, String> att
     Range range = source.range(request.header("x-amz-copy-source-range"));
     Map<String, String> sums = new TreeMap<>();
     CommitFile upload =
-        source.upload(request, range, part(partNumber(request.target)), algorithm(), sums);
+        source.upload(
+            request,
+            range,
+            part(partNumber(request.target)),
+            form(),
+            algorithm().or(() -> Optional.of(ChecksumAlgorithm.DEFAULT)),
+            sums);
+    if (algorithm().isEmpty()) {
+      sums.put(DEFAULT_CHECKSUM, sums.remove(ChecksumAlgorithm.DEFAULT.header()));
+    }
     return withParts(
         r -> CopySource.commit(r, ObjectChange.put(upload, sums, null), "CopyPartResult"));
   }

@@ -20,11 +20,12 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.chunk.ChunkRefs;
 
 /** Reads objects. The headers and all bytes of an answer are from one version. */
 final class ObjectReads {
   private static final int TRIES = 5;
-  private static final int SMALL_BYTES = 64 << 10;
+  private static final int SMALL_BYTES = ChunkRefs.SMALL_BYTES;
 
   private ObjectReads() {}
 
@@ -52,7 +53,7 @@ final class ObjectReads {
     int condition = validators.status(request::header);
     S3Error.PRECONDITION_FAILED.unless(condition != 412, "The condition is false.");
     Map<String, String> headers = validators.headers();
-    headers.putAll(ObjectVersions.header(info));
+    headers.putAll(ObjectVersions.header(info, request));
     if (condition == 304) {
       headers.putAll(
           Maps.filterKeys(ObjectMetadata.of(info), Set.of("cache-control", "expires")::contains));
@@ -207,7 +208,7 @@ final class ObjectReads {
       }
     }
     Map<String, String> headers = ObjectMetadata.validators(info).headers();
-    headers.putAll(ObjectVersions.header(info));
+    headers.putAll(ObjectVersions.header(info, request));
     return condition == 304 ? S3Response.of(304, headers) : S3Response.of(xml, headers);
   }
 }

@@ -1,9 +1,11 @@
 package sandstore.gateway.s3;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.ObjectChange;
@@ -12,7 +14,9 @@ import sandstore.gateway.auth.Payload;
 import sandstore.gateway.protocol.ChecksumAlgorithm;
 import sandstore.gateway.protocol.S3Error;
 import sandstore.proto.CommitFile;
+import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
+import sandstore.proto.Policy;
 
 /** Puts and copies whole objects. */
 final class ObjectWrites {
@@ -25,19 +29,55 @@ final class ObjectWrites {
         !request.target.query().containsKey("partNumber"), "A part needs an uploadId.");
     Map<String, String> attributes = ObjectMetadata.requested(request);
     attributes.putAll(ObjectTags.requested(request));
-    Payload payload = payload(request, Optional.of(ChecksumAlgorithm.DEFAULT));
+    return store(request, payload(request, Optional.of(ChecksumAlgorithm.DEFAULT)), attributes);
+  }
+
+  /** Stores the body as the object, and adds its ETag and checksum to the attributes. */
+  static S3Response store(S3Request request, Payload payload, Map<String, String> attributes)
+      throws IOException, InterruptedException {
+    if (request.objects.takesSmall(payload.length()) && !WriteConditions.arePresent(request)) {
+      return storeSmall(request, payload, attributes);
+    }
     Long ifEtag = checkTarget(request, payload.length());
     CommitFile upload = request.objects.upload(request.target.object(), payload, payload.length());
-    Map<String, String> sums = payload.verify(upload.getSha256().toByteArray());
+    Map<String, String> sums = verify(payload, upload.getSha256().toByteArray(), attributes);
+    ObjectChange change = ObjectChange.put(upload, attributes, ifEtag);
+    return request.commit(r -> stored(r.objects.send(change), sums));
+  }
+
+  /** Sends the bytes with the commit. If the leader does not store them, it uploads them. */
+  private static S3Response storeSmall(
+      S3Request request, Payload payload, Map<String, String> attributes)
+      throws IOException, InterruptedException {
+    ObjectName name = request.target.object();
+    byte[] bytes = payload.readNBytes((int) payload.length() + 1); // to its end, for the trailer
+    byte[] sha256 = ChecksumAlgorithm.SHA256.begin().digest(bytes);
+    Map<String, String> sums = verify(payload, sha256, attributes);
+    return Shortcut.commit(
+        request,
+        ObjectChange.putSmall(name, bytes, sha256, attributes),
+        Set.of(Failure.Code.BAD_REQUEST),
+        (r, object) -> stored(object, sums),
+        r -> {
+          var unused = checkTarget(r, bytes.length);
+          CommitFile upload = r.objects.upload(name, new ByteArrayInputStream(bytes), bytes.length);
+          ObjectChange change = ObjectChange.put(upload, attributes, null);
+          return r.commit(same -> stored(same.objects.send(change), sums));
+        });
+  }
+
+  private static Map<String, String> verify(
+      Payload payload, byte[] sha256, Map<String, String> attributes) {
+    Map<String, String> sums = payload.verify(sha256);
     sums.put(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT);
     attributes.putAll(sums);
-    ObjectChange change = ObjectChange.put(upload, attributes, ifEtag);
-    return request.commit(
-        r -> {
-          Map<String, String> headers = new TreeMap<>(sums);
-          headers.putAll(ObjectVersions.header(r.objects.send(change)));
-          return S3Response.of(200, headers);
-        });
+    return sums;
+  }
+
+  private static S3Response stored(FileInfo object, Map<String, String> sums) {
+    Map<String, String> headers = new TreeMap<>(sums);
+    headers.putAll(ObjectVersions.header(object));
+    return S3Response.of(200, headers);
   }
 
   /** The body of an object or a part. */
@@ -102,12 +142,43 @@ final class ObjectWrites {
           ObjectChange.setAttributes(name, source.version(), attributes, true),
           "CopyObjectResult");
     }
-    attributes.keySet().removeIf(a -> !ObjectMetadata.isHeader(a) && !ObjectTags.isTag(a));
-    attributes.put(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT);
-    var checksum = Optional.of(algorithm.orElse(ChecksumAlgorithm.DEFAULT));
-    CommitFile upload = source.upload(request, source.range(""), name, checksum, attributes);
+    S3Request.Action withBytes =
+        r -> copyBytes(r, source, algorithm.orElse(ChecksumAlgorithm.DEFAULT), attributes, ifEtag);
+    if (before.isEmpty() || !algorithm.equals(before)) {
+      keepOnlyMetadata(attributes);
+      source.computeChecksums(request, algorithm.orElse(ChecksumAlgorithm.DEFAULT), attributes);
+    } // otherwise they stay those of the source, also if it was uploaded in parts
+    attributes.remove(ObjectMetadata.COMPLETION);
+    return Shortcut.join(
+        request,
+        ObjectChange.join(name, List.of(info), attributes, ifEtag),
+        (r, copy) -> CopySource.result(copy, "CopyObjectResult"),
+        withBytes);
+  }
+
+  private static S3Response copyBytes(
+      S3Request request,
+      CopySource source,
+      ChecksumAlgorithm algorithm,
+      Map<String, String> attributes,
+      @Nullable Long ifEtag)
+      throws IOException, InterruptedException {
+    keepOnlyMetadata(attributes);
+    CommitFile upload =
+        source.upload(
+            request,
+            source.range(""),
+            request.target.object(),
+            Policy.getDefaultInstance(),
+            Optional.of(algorithm),
+            attributes);
     return CopySource.commit(
         request, ObjectChange.put(upload, attributes, ifEtag), "CopyObjectResult");
+  }
+
+  private static void keepOnlyMetadata(Map<String, String> attributes) {
+    attributes.keySet().removeIf(a -> !ObjectMetadata.isHeader(a) && !ObjectTags.isTag(a));
+    attributes.put(ObjectMetadata.CHECKSUM_TYPE, ObjectMetadata.FULL_OBJECT);
   }
 
   private static boolean replaces(S3Request request, String directive) {

@@ -15,6 +15,8 @@ import sandstore.gateway.protocol.XmlWriter;
  * the client keeps waiting; an error then stands in the body.
  */
 final class ResponseSender {
+  private static final int LATE_SECONDS = 20;
+
   private final Exchange exchange;
   private final ScheduledExecutorService timer;
   private @Nullable Future<?> ticks;
@@ -26,10 +28,15 @@ final class ResponseSender {
     this.timer = timer;
   }
 
-  /** Sends a space each second from now on. The body of the request must have been read. */
-  synchronized void keepAlive() {
+  /**
+   * Sends a space each second. The body of the request must have been read.
+   *
+   * @param late whether the first space waits for 20 s; clients wait 30 s or more
+   */
+  synchronized void keepAlive(boolean late) {
     if (ticks == null) {
-      ticks = timer.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+      ticks =
+          timer.scheduleWithFixedDelay(this::tick, late ? LATE_SECONDS : 1, 1, TimeUnit.SECONDS);
     }
   }
 

@@ -87,7 +87,7 @@ final class RetryCache {
       throws IOException, InterruptedException {
     if (!lock.tryLock()) {
       if (request.takesLong) {
-        request.sender.keepAlive();
+        request.sender.keepAlive(true);
       }
       lock.lockInterruptibly();
     }

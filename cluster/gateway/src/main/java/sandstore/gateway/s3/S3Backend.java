@@ -16,8 +16,10 @@ public interface S3Backend {
   /** Makes the cluster accept changes of objects in this bucket. */
   void beforeWrite(String bucket) throws InterruptedException;
 
-  /** Makes the cluster accept policies and older versions. */
-  void allowVersions() throws InterruptedException;
+  /**
+   * Makes the cluster accept versions, shared chunks, lists of removals and settings of buckets.
+   */
+  void allowAll() throws InterruptedException;
 
   /** Called when a request arrives. */
   default RequestFaults begin(String id, Exchange exchange) {

@@ -5,6 +5,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -76,19 +77,25 @@ public final class S3Handler implements AutoCloseable {
     exchange.send(error.status(), XmlWriter.TYPE, S3Response.of(error, "").body());
   }
 
+  /** Answers a request. If it has an origin, that counts as foreign. */
+  public void handle(Exchange exchange, String subdomain) throws IOException {
+    handle(exchange, subdomain, !exchange.header("origin").isEmpty());
+  }
+
   /**
    * Answers one request.
    *
    * @param subdomain the bucket in the host name; empty for path style
+   * @param foreign whether it comes from a page of another origin, and so needs a CORS rule
    */
-  public void handle(Exchange exchange, String subdomain) throws IOException {
+  public void handle(Exchange exchange, String subdomain, boolean foreign) throws IOException {
     long began = System.nanoTime();
     String id = RequestIds.next();
     var event =
         RequestServed.newBuilder()
             .setId(id)
             .setOperation("Request")
-            .setWrites(!exchange.onlyReads());
+            .setWrites(!exchange.onlyReads() && !CrossOrigin.isPreflight(exchange));
     RequestFaults faults = backend.begin(id, exchange);
     exchange.setFaults(faults);
     exchange.set("x-amz-request-id", id);
@@ -99,7 +106,8 @@ public final class S3Handler implements AutoCloseable {
     ResponseSender sender = new ResponseSender(exchange, timer);
     S3Response response;
     try {
-      response = answer(exchange, subdomain, sender, faults, event);
+      S3Target target = S3Target.parse(subdomain, exchange.rawPath(), exchange.rawQuery());
+      response = answer(exchange, target, foreign, sender, faults, event);
     } catch (IOException | InterruptedException | RuntimeException e) {
       S3Exception error = translate(e, event);
       event.setError(error.code()).setUnknown(!error.isDefinite());
@@ -141,33 +149,55 @@ public final class S3Handler implements AutoCloseable {
 
   private S3Response answer(
       Exchange exchange,
-      String subdomain,
+      S3Target address,
+      boolean foreign,
       ResponseSender sender,
       RequestFaults faults,
       RequestServed.Builder event)
       throws IOException, InterruptedException {
-    S3Target target = S3Target.parse(subdomain, exchange.rawPath(), exchange.rawQuery());
-    event.setKey(
-        ShortText.within(
-            MAX_KEY_IN_EVENT,
-            target.bucket() + (target.key().isEmpty() ? "" : "/" + target.key()),
-            ShortText::utf8));
-    S3Routes.Route route = routes.find(exchange, target);
-    event.setOperation(route.name());
-    SignedRequest signed = new SignedRequest(exchange, target.query(), keys, Instant.now());
+    S3Routes.Route route = routes.find(exchange, address);
+    describe(event.setOperation(route.name()), address);
+    if (CrossOrigin.isPreflight(exchange) || !exchange.header("origin").isEmpty()) {
+      CrossOrigin.admit(exchange, address, backend.client().objects(faults.timeout()), foreign);
+    }
+    if (CrossOrigin.isPreflight(exchange)) {
+      faults.beforeRequest(route.name(), address.name());
+      return S3Response.OK;
+    }
+    FormUpload form =
+        route.name().equals(FormUpload.OPERATION)
+            ? FormUpload.read(exchange, address.bucket())
+            : null;
+    S3Target target = form == null ? address : new S3Target(address.bucket(), form.key(), Map.of());
+    describe(event, target);
+    SignedRequest signed =
+        form == null
+            ? new SignedRequest(exchange, target.query(), keys, Instant.now())
+            : new SignedRequest(exchange, form.fields(), form.file(), keys, Instant.now());
     exchange.trustSender();
-    faults.beforeRequest(
-        route.name(), target.bucket() + (target.key().isEmpty() ? "" : "/" + target.key()));
+    faults.beforeRequest(route.name(), target.name());
     S3Error.ACCESS_DENIED.unless(
         exchange.onlyReads() || !signed.key().readOnly(), "This key may only read.");
     S3Request request =
-        new S3Request(exchange, target, signed, backend.client(), sender, copies, faults.timeout());
+        new S3Request(exchange, target, signed, backend, sender, copies, faults.timeout());
+    if (form != null) {
+      form.applyTo(request);
+    }
+    return run(request, route, faults.usesRetryCache() && form == null, event);
+  }
+
+  private static void describe(RequestServed.Builder event, S3Target target) {
+    event.setKey(ShortText.within(MAX_KEY_IN_EVENT, target.name(), ShortText::utf8));
+  }
+
+  private S3Response run(
+      S3Request request, S3Routes.Route route, boolean usesRetryCache, RequestServed.Builder event)
+      throws IOException, InterruptedException {
+    Exchange exchange = request.exchange;
+    S3Target target = request.target;
     MissingFeatures.refuseOptions(request);
     if (!exchange.onlyReads()) {
       backend.beforeWrite(target.bucket());
-    }
-    if (route.name().equals(S3Routes.ENABLE_VERSIONS)) {
-      backend.allowVersions();
     }
     S3Error.SLOW_DOWN.unless(
         running.getQueueLength() < 2 * MAX_RUNNING
@@ -177,7 +207,7 @@ public final class S3Handler implements AutoCloseable {
       String invocation = exchange.header("amz-sdk-invocation-id");
       // The list of parts identifies a completion, also without an invocation id.
       if (invocation.isEmpty()
-          || !faults.usesRetryCache()
+          || !usesRetryCache
           || exchange.onlyReads()
           || route.name().equals("CompleteMultipartUpload")) {
         return route.action().run(request);
@@ -185,7 +215,7 @@ public final class S3Handler implements AutoCloseable {
       String id =
           String.join(
               "\n",
-              signed.key().id(),
+              request.signed.key().id(),
               invocation,
               route.name(),
               target.bucket(),

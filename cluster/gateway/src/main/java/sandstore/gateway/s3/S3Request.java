@@ -20,6 +20,7 @@ import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.XmlElement;
 import sandstore.proto.CommitFile;
 import sandstore.proto.ListObjectsRequest;
+import sandstore.proto.Policy;
 
 /** An authenticated request, and what its operation needs. */
 final class S3Request {
@@ -32,6 +33,7 @@ final class S3Request {
   final Exchange exchange;
   final S3Target target;
   final SignedRequest signed;
+  final S3Backend backend;
   final StoreClient store;
   final ObjectClient objects;
   final Call call;
@@ -54,14 +56,15 @@ final class S3Request {
       Exchange exchange,
       S3Target target,
       SignedRequest signed,
-      StoreClient store,
+      S3Backend backend,
       ResponseSender sender,
       CopyLimit copies,
       Duration timeout) {
     this.exchange = exchange;
     this.target = target;
     this.signed = signed;
-    this.store = store;
+    this.backend = backend;
+    this.store = backend.client();
     this.objects = store.objects(timeout);
     this.call = new Call(Optional.empty(), timeout, false);
     this.sender = sender;
@@ -106,8 +109,17 @@ final class S3Request {
   }
 
   /** Uploads bytes that come from the store. It may wait for other copies. */
-  CommitFile copy(ObjectName to, InputStream from, long length) throws InterruptedException {
-    return copies.run(length, () -> objects.upload(to, from, length));
+  CommitFile copy(ObjectName to, InputStream from, long length, Policy form)
+      throws InterruptedException {
+    return copies.run(length, () -> objects.upload(to, from, length, form));
+  }
+
+  /**
+   * Keeps the client waiting during a long copy. The early answer has no version id, so a bucket
+   * with versions begins it as late as clients allow.
+   */
+  void keepAlive() throws InterruptedException {
+    sender.keepAlive(ObjectVersions.areKept(this, target.folder()));
   }
 
   void requireBucket() throws InterruptedException {

@@ -3,6 +3,7 @@ package sandstore.gateway.s3;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import sandstore.gateway.http.Exchange;
@@ -18,8 +19,6 @@ final class S3Routes {
           "(?i)x-.*|response-.*|max-.*|.*marker|prefix|delimiter|encoding-type|list-type|fetch-owner"
               + "|continuation-token|start-after|bucket-region|partNumber|versionId");
 
-  static final String ENABLE_VERSIONS = "PutBucketVersioning";
-
   record Route(String name, S3Request.Action action) {}
 
   private final Map<String, Route> routes = new HashMap<>();
@@ -31,7 +30,7 @@ final class S3Routes {
     add("DELETE bucket", "DeleteBucket", Buckets::delete);
     add("GET bucket?location", "GetBucketLocation", r -> Buckets.empty(r, "LocationConstraint"));
     add("GET bucket?versioning", "GetBucketVersioning", ObjectVersions::status);
-    add("PUT bucket?versioning", ENABLE_VERSIONS, ObjectVersions::configure);
+    add("PUT bucket?versioning", "PutBucketVersioning", ObjectVersions::configure);
     add("GET bucket?logging", "GetBucketLogging", r -> Buckets.empty(r, "BucketLoggingStatus"));
     add(
         "GET bucket?notification",
@@ -43,6 +42,14 @@ final class S3Routes {
         r -> Buckets.empty(r, "AccelerateConfiguration"));
     add("GET bucket?acl", "GetBucketAcl", MissingFeatures::acl);
     add("PUT bucket?acl", "PutBucketAcl", MissingFeatures::putAcl);
+    add("GET bucket?cors", "GetBucketCors", BucketDocument.CORS::get);
+    add("PUT bucket?cors", "PutBucketCors", BucketDocument.CORS::put);
+    add("DELETE bucket?cors", "DeleteBucketCors", BucketDocument.CORS::delete);
+    add("GET bucket?tagging", "GetBucketTagging", BucketDocument.TAGS::get);
+    add("PUT bucket?tagging", "PutBucketTagging", BucketDocument.TAGS::put);
+    add("DELETE bucket?tagging", "DeleteBucketTagging", BucketDocument.TAGS::delete);
+    add("POST bucket", FormUpload.OPERATION, FormUpload::put);
+    add("OPTIONS", "Preflight", r -> S3Response.OK);
     add("GET bucket", "ListObjects", KeyListings::objects);
     add("GET bucket?versions", "ListObjectVersions", VersionListings::list);
     add("GET bucket?uploads", "ListMultipartUploads", UploadListings::uploads);
@@ -83,6 +90,9 @@ final class S3Routes {
   }
 
   Route find(Exchange exchange, S3Target target) {
+    if (CrossOrigin.isPreflight(exchange)) {
+      return Objects.requireNonNull(routes.get("OPTIONS"));
+    }
     String method = exchange.method();
     boolean copy =
         method.equals("PUT")

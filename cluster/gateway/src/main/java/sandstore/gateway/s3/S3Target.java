@@ -39,6 +39,11 @@ record S3Target(String bucket, String key, Map<String, String> query) {
         && ObjectKeys.encode(name).equals(name);
   }
 
+  /** The bucket, and the key if there is one. */
+  String name() {
+    return key.isEmpty() ? bucket : bucket + "/" + key;
+  }
+
   String folder() {
     return "/" + bucket;
   }

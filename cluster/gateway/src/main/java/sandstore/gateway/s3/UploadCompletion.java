@@ -1,14 +1,12 @@
 package sandstore.gateway.s3;
 
 import com.google.common.primitives.Ints;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
@@ -18,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sandstore.client.ObjectChange;
 import sandstore.client.Range;
 import sandstore.gateway.auth.Payload;
@@ -31,10 +30,11 @@ import sandstore.proto.CommitFile;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.Manifest;
+import sandstore.proto.Policy;
 
 /**
- * Makes one object of the parts of an upload. It copies the bytes, because all chunks of a file but
- * the last have the same size, and parts need not.
+ * Makes one object of the parts of an upload. The object shares their chunks. It needs a copy of
+ * their bytes if they are not whole chunks, or if their checksums do not give that of the object.
  */
 final class UploadCompletion {
   private static final long MIN_PART_BYTES = 5 << 20;
@@ -134,9 +134,23 @@ final class UploadCompletion {
         '"' + HexFormat.of().formatHex(md5.digest()) + "-" + parts.size() + '"');
     attributes.put(ObjectMetadata.PARTS, PartSizes.encode(sizes));
     attributes.put(ObjectMetadata.COMPLETION, id);
-    request.sender.keepAlive();
-    ObjectChange change = ObjectChange.put(copy(upload, length, attributes), attributes, ifEtag);
-    return request.commit(r -> finish(r, r.objects.send(change)));
+    UploadChecksum checksum = new UploadChecksum(request, upload, listed, parts);
+    S3Request.Action withBytes =
+        r -> upload.withParts(same -> copy(r, upload, checksum, length, attributes, ifEtag));
+    if (!checksum.addFromParts(attributes)) {
+      return withBytes.run(request);
+    }
+    List<FileInfo> sources =
+        parts.entrySet().stream()
+            .map(
+                part ->
+                    part.getValue().toBuilder().setPath(upload.part(part.getKey()).path()).build())
+            .toList();
+    return Shortcut.join(
+        request,
+        ObjectChange.join(request.target.object(), sources, attributes, ifEtag),
+        UploadCompletion::finish,
+        withBytes);
   }
 
   private void findParts(MultipartUpload upload) throws InterruptedException {
@@ -166,56 +180,30 @@ final class UploadCompletion {
                         .contains(listed.textOf(a.element())));
   }
 
-  /** Uploads the joined parts, verifies their checksum, and adds it to the attributes. */
-  private CommitFile copy(MultipartUpload upload, long length, Map<String, String> attributes)
-      throws InterruptedException {
-    var sent = ChecksumAlgorithm.in(request.headers);
-    var algorithm = upload.algorithm().or(() -> sent).orElse(ChecksumAlgorithm.DEFAULT);
-    String type = upload.checksumType();
-    S3Error.BAD_DIGEST.unless(
-        sent.orElse(algorithm) == algorithm
-            && List.of("", type).contains(request.header(ObjectMetadata.CHECKSUM_TYPE)),
-        "The upload began with another kind of checksum.");
-    boolean composite = type.equals(ObjectMetadata.COMPOSITE);
-    MessageDigest digest = algorithm.begin();
+  /** Uploads the joined parts again, and commits them. */
+  private S3Response copy(
+      S3Request attempt,
+      MultipartUpload upload,
+      UploadChecksum checksum,
+      long length,
+      Map<String, String> attributes,
+      @Nullable Long ifEtag)
+      throws IOException, InterruptedException {
+    attempt.keepAlive();
+    boolean known = attributes.containsKey(ObjectMetadata.CHECKSUM_TYPE);
+    MessageDigest digest = checksum.algorithm.begin();
     InputStream joined = new JoinedParts(upload);
-    if (composite) {
-      S3Error.INVALID_PART_ORDER.unless(
-          listed.lastKey() == listed.size(),
-          "With a composite checksum, the parts have the numbers 1, 2, 3 without a gap.");
-      byte[] checksums = checksumsOfParts(algorithm);
-      digest.update(checksums);
-      PartChecksums.keep(checksums, attributes);
-    } else {
-      joined = new DigestInputStream(joined, digest);
+    CommitFile copy =
+        attempt.copy(
+            request.target.object(),
+            known ? joined : new DigestInputStream(joined, digest),
+            length,
+            Policy.getDefaultInstance());
+    if (!known) {
+      checksum.add(digest.digest(), attributes);
     }
-    CommitFile copy = request.copy(request.target.object(), joined, length);
-    String bare = ChecksumAlgorithm.base64(digest);
-    String value = composite ? bare + "-" + parts.size() : bare;
-    S3Error.BAD_DIGEST.unless(
-        List.of("", bare, value).contains(request.header(algorithm.header())),
-        "The parts do not match the checksum. No object was stored.");
-    attributes.put(algorithm.header(), value);
-    attributes.put(ObjectMetadata.CHECKSUM_TYPE, type);
-    return copy;
-  }
-
-  /** The checksums of all parts, one after the other. */
-  private byte[] checksumsOfParts(ChecksumAlgorithm algorithm) {
-    ByteArrayOutputStream checksums = new ByteArrayOutputStream();
-    listed.forEach(
-        (number, part) -> {
-          String checksum = part.textOf(algorithm.element()); // findParts has compared it
-          S3Error.INVALID_REQUEST.unless(
-              !checksum.isEmpty(),
-              "The upload began with "
-                  + algorithm
-                  + ". List that checksum for part "
-                  + number
-                  + ".");
-          checksums.writeBytes(Base64.getDecoder().decode(checksum));
-        });
-    return checksums.toByteArray();
+    ObjectChange change = ObjectChange.put(copy, attributes, ifEtag);
+    return attempt.commit(r -> finish(r, r.objects.send(change)));
   }
 
   private static S3Response finish(S3Request request, FileInfo object) throws InterruptedException {

@@ -2,6 +2,7 @@
 package sandstore.gateway.s3;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,20 +17,25 @@ import sandstore.proto.ListedVersion;
 /** Lists versions and delete markers. A page of S3 can end between two versions of a key. */
 final class VersionListings {
   private final S3Request request;
-  private final boolean kept;
+
   private final List<Entry> entries = new ArrayList<>();
 
   /**
    * A version, a delete marker, or a group of keys.
    *
+   * @param number the etag, or the index of the removal
    * @param version null for a group
    */
   private record Entry(
-      String key, String id, boolean latest, boolean marker, @Nullable ListedVersion version) {}
+      String key,
+      String id,
+      long number,
+      boolean latest,
+      boolean marker,
+      @Nullable ListedVersion version) {}
 
-  private VersionListings(S3Request request) throws InterruptedException {
+  private VersionListings(S3Request request) {
     this.request = request;
-    kept = ObjectVersions.areKept(request, request.target.folder());
   }
 
   static S3Response list(S3Request request) throws InterruptedException {
@@ -48,9 +54,7 @@ final class VersionListings {
             .setBucket(target.folder())
             .setVersions(true)
             .addAllAttributes(ObjectMetadata.LISTED);
-    if (!id.isEmpty()
-        && !id.equals(ObjectVersions.NULL)
-        && key.startsWith(target.parameter("prefix"))) {
+    if (!id.isEmpty() && key.startsWith(target.parameter("prefix"))) {
       request.objects.list(query.setPrefix(key).setLimit(1).build()).getObjectsList().stream()
           .filter(o -> o.getKey().equals(key))
           .forEach(this::add);
@@ -82,45 +86,39 @@ final class VersionListings {
     return S3Response.of(xml);
   }
 
-  /** A client may have deleted the version that it names. Ids grow, so the older ones follow. */
+  /**
+   * A client may have deleted the version that it names. Ids grow, so the older ones follow. The
+   * place of a deleted version {@code null} is unknown, so all others of its key follow.
+   */
   private void skipThrough(String id) {
-    long number = ObjectVersions.parse(id);
-    int at = entries.stream().map(Entry::id).toList().indexOf(id);
+    boolean isNull = id.equals(ObjectVersions.NULL);
+    long number = isNull ? Long.MAX_VALUE : ObjectVersions.parse(id);
+    int at = Iterables.indexOf(entries, entry -> entry.id().equals(id) || entry.number() == number);
     entries.subList(0, at + 1).clear();
-    entries.removeIf(
-        entry ->
-            at < 0
-                && !entry.id().equals(ObjectVersions.NULL)
-                && Long.parseLong(entry.id()) > number);
+    entries.removeIf(entry -> at < 0 && entry.number() > number);
   }
 
   private void add(ListedObject object) {
     if (object.getVersionsCount() == 0) {
-      entries.add(new Entry(object.getKey(), "", false, false, null));
+      entries.add(new Entry(object.getKey(), "", 0, false, false, null));
     }
     int first = entries.size();
     for (ListedVersion version : object.getVersionsList()) {
       if (version.getRemovedIndex() != 0) {
         entries.add(
-            new Entry(
-                object.getKey(),
-                Long.toString(version.getRemovedIndex()),
-                entries.size() == first,
-                true,
-                version));
+            entry(object, version.getRemovedIndex(), entries.size() == first, true, version));
       }
-      if (!version.hasInfo()) {
-        continue;
+      if (version.hasInfo()) {
+        entries.add(
+            entry(object, version.getInfo().getEtag(), version.getCurrent(), false, version));
       }
-      boolean plain = !kept && version.getCurrent() && object.getVersionsCount() == 1;
-      entries.add(
-          new Entry(
-              object.getKey(),
-              plain ? ObjectVersions.NULL : Long.toString(version.getInfo().getEtag()),
-              version.getCurrent(),
-              false,
-              version));
     }
+  }
+
+  private static Entry entry(
+      ListedObject object, long number, boolean latest, boolean marker, ListedVersion version) {
+    String id = ObjectVersions.id(number, number == object.getNullId());
+    return new Entry(object.getKey(), id, number, latest, marker, version);
   }
 
   private void write(Entry entry, XmlWriter xml) {

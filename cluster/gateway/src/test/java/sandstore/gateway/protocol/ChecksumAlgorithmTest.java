@@ -3,6 +3,7 @@ package sandstore.gateway.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,19 @@ final class ChecksumAlgorithmTest {
       Crc64Nvme many = new Crc64Nvme();
       many.update(bytes, 1, length);
       assertThat(many.getValue()).isEqualTo(single.getValue());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CRC32", "CRC32C", "CRC64NVME"})
+  void theCrcsOfTwoPartsGiveThatOfTheWhole(ChecksumAlgorithm algorithm) {
+    byte[] bytes = new byte[70_001];
+    new Random(1).nextBytes(bytes);
+    for (int cut : new int[] {0, 1, 4_096, 70_000, bytes.length}) {
+      byte[] first = algorithm.begin().digest(Arrays.copyOf(bytes, cut));
+      byte[] second = algorithm.begin().digest(Arrays.copyOfRange(bytes, cut, bytes.length));
+      assertThat(algorithm.join(first, second, bytes.length - cut))
+          .isEqualTo(algorithm.begin().digest(bytes));
     }
   }
 }

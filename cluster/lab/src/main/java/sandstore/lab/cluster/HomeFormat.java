@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.cluster;
 
+import sandstore.wire.object.ObjectKeys;
+
 /**
  * The format of a home. It rises just before the first operation that an older version of the lab
  * would apply wrongly. That version then refuses to open the home.
@@ -11,11 +13,15 @@ public record HomeFormat(ClusterStateFile stateFile, FaultPublisher faults) {
     return stateFile.format() >= format;
   }
 
-  /** Forces the number to disk, and then lets the nodes accept the operations of this format. */
+  /**
+   * Forces the number to disk, and then lets the nodes accept the operations of this format. No
+   * release opens a format above 3, so such a home gets the newest one at once.
+   */
   public void require(int format) throws InterruptedException {
-    if (faults.config().getFormat() < format) {
-      stateFile.raiseFormat(format);
-      faults.setFormat(format);
+    int wanted = format > ObjectKeys.FORMAT ? StoredCluster.NEWEST_FORMAT : format;
+    if (faults.config().getFormat() < wanted) {
+      stateFile.raiseFormat(wanted);
+      faults.setFormat(wanted);
     }
   }
 }

@@ -13,7 +13,6 @@ import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
-import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
 
 /**
@@ -81,10 +80,10 @@ public final class S3Access {
     }
   }
 
-  /** Gives the home format 4. Then the nodes accept policies and versions. */
-  public void allowVersions() throws InterruptedException {
+  /** Gives the home format 6. Then the nodes accept all operations of S3. */
+  public synchronized void allowAll() throws InterruptedException {
     if (!closed) {
-      format.require(StoragePolicy.FORMAT);
+      format.require(ObjectKeys.BUCKET_FORMAT);
     }
   }
 

@@ -15,7 +15,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
 import sandstore.wire.chunk.PlacementName;
-import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * The content of {@code cluster.properties}: the cluster that the folders of a home belong to. It
@@ -30,7 +30,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
   private static final int MAX_BYTES = 1 << 20;
 
   /** The newest format that this version can open. */
-  private static final int NEWEST_FORMAT = 5;
+  static final int NEWEST_FORMAT = ObjectKeys.BUCKET_FORMAT;
 
   public static StoredCluster fresh(ClusterSpec spec) {
     byte[] id = new byte[8];
@@ -39,7 +39,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
         "c" + HexFormat.of().formatHex(id),
         spec,
         NodeList.of(spec),
-        spec.sites().isEmpty() ? 1 : StoragePolicy.SITES_AND_DEDUP_FORMAT);
+        spec.sites().isEmpty() ? 1 : NEWEST_FORMAT);
   }
 
   /**
@@ -128,9 +128,14 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
     LabHome.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Raises format 3 to 4, because the rules of format 3 can lose versions. Other formats stay. */
+  /**
+   * Gives a home that can hold versions the newest rules, because those of format 3 can lose
+   * versions. Formats 1 and 2 stay.
+   */
   public StoredCluster upgraded() {
-    return format == 3 ? new StoredCluster(cluster, spec, nodeList, 4) : this;
+    return format > ObjectKeys.FORMAT && format < NEWEST_FORMAT
+        ? new StoredCluster(cluster, spec, nodeList, NEWEST_FORMAT)
+        : this;
   }
 
   public StoredCluster withSpec(ClusterSpec newSpec) {

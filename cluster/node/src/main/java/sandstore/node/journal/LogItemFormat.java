@@ -84,6 +84,8 @@ public final class LogItemFormat {
           case SET_QUOTA -> o.getSetQuota().getPath();
           case SET_POLICY -> o.getSetPolicy().getPath();
           case COPY_FILE -> o.getCopyFile().getFrom() + " " + o.getCopyFile().getTo();
+          case JOIN_FILES -> o.getJoinFiles().getPath();
+          case SET_BUCKET_ATTRIBUTE -> o.getSetBucketAttribute().getPath();
           case RESTORE -> o.getRestore().getPath();
           case REMOVE_VERSIONS -> o.getRemoveVersions().getPath();
           case RENAME -> o.getRename().getFrom() + " " + o.getRename().getTo();

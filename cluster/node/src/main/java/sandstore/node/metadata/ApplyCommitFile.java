@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
@@ -39,6 +40,9 @@ final class ApplyCommitFile {
 
   static OperationResult apply(NamespaceDraft draft, CommitFile request) {
     CheckedPath path = target(draft, request.getPath(), request.getBucketDepth());
+    if (request.getBucketDepth() != 0 && !request.getKeepModified() && !request.getConvert()) {
+      NullVersion.replaceIfSuspended(draft, path);
+    }
     FileVersion before = current(draft, path);
     if (request.hasIfEtag()) {
       checkEtag(request.getIfEtag(), before, path);
@@ -55,8 +59,8 @@ final class ApplyCommitFile {
             sha256(request),
             request.getOnlyShared()
                 ? List.of()
-                : withoutLostReplicas(draft, request, chunks(request)),
-            attributes(request),
+                : withoutLostReplicas(draft, request, chunks(request, before)),
+            attributes(request.getAttributesList()),
             StoragePolicy.of(request.getPolicy()).withoutVersions());
     if (request.getConvert()) {
       after = converted(request, before, after);
@@ -91,7 +95,8 @@ final class ApplyCommitFile {
   private static boolean hasSameChunks(FileVersion before, FileVersion after) {
     return before.length() == after.length()
         && before.sha256().equals(after.sha256())
-        && after.chunks().stream().allMatch(chunk -> before.has(chunk.name()));
+        && IntStream.range(0, after.chunks().size())
+            .allMatch(i -> before.has(i, after.chunks().get(i).name()));
   }
 
   /** The old version with the new chunks. */
@@ -156,15 +161,16 @@ final class ApplyCommitFile {
         : ObjectLocation.of(draft.tree, path, bucketDepth).makeParents(draft);
   }
 
-  private static List<Attribute> attributes(CommitFile request) {
+  /** Returns the attributes of a file, unless they are too large. */
+  static List<Attribute> attributes(List<Attribute> attributes) {
     long bytes = 0;
-    for (Attribute attribute : request.getAttributesList()) {
+    for (Attribute attribute : attributes) {
       bytes += 2 + attribute.getSerializedSize();
     }
     if (bytes > MAX_ATTRIBUTE_BYTES) {
       throw badRequest("the attributes of a file have at most " + MAX_ATTRIBUTE_BYTES + " bytes");
     }
-    return request.getAttributesList();
+    return attributes;
   }
 
   /** The file that a write to this path replaces; null if there is none. */
@@ -199,7 +205,7 @@ final class ApplyCommitFile {
   }
 
   /** Checks that all chunks but the last are full, and that their lengths add up. */
-  private static List<PlacedChunk> chunks(CommitFile request) {
+  private static List<PlacedChunk> chunks(CommitFile request, @Nullable FileVersion before) {
     int chunkSize = request.getChunkSize();
     List<ChunkRef> refs =
         PackedChunkList.plainOrPacked(
@@ -218,7 +224,8 @@ final class ApplyCommitFile {
     for (ChunkRef ref : refs) {
       PlacedChunk chunk = PlacedChunk.of(ref);
       int position = chunks.size();
-      if (chunk.name().index() != position) {
+      if (chunk.name().index() != position
+          && (before == null || !before.has(position, chunk.name()))) {
         throw badRequest(
             "the chunk at position " + position + " has index " + chunk.name().index());
       }

@@ -35,6 +35,14 @@ final class ApplyRemove {
     ObjectLocation object =
         ObjectLocation.of(draft.tree, request.getPath(), request.getBucketDepth());
     boolean bucket = object.path().depth() == object.bucketDepth();
+    if (!bucket) {
+      NullVersion.replaceIfSuspended(draft, object.path());
+      if (marksAbsent(draft, request, object)) {
+        new FileReplacement(draft).markAbsent(VersionTable.key(object.path()));
+        draft.reportReleased();
+        return marker(draft, object);
+      }
+    }
     CheckedPath path = bucket ? object.path() : object.existingFile(draft.tree);
     Inode inode = draft.tree.require(path);
     if (bucket && (inode.files() > 0 || !draft.versions.filesWithin(path).isEmpty())) {
@@ -46,8 +54,22 @@ final class ApplyRemove {
     if (draft.versions.isEmpty() || draft.versions.removedIndex(path) != draft.index) {
       return Results.DONE;
     }
+    return marker(draft, object);
+  }
+
+  private static boolean marksAbsent(NamespaceDraft draft, Remove request, ObjectLocation object) {
+    return request.getMarksAbsent()
+        && draft.hasBucketFormat
+        && draft.tree.policy(object.path().prefix(1)).versions() > 0
+        && FileReplacement.limit(object.path(), draft.tree.policy(object.path())) > 0
+        && !(draft.tree.find(object.file(draft.tree)) instanceof Inode.FileVersion);
+  }
+
+  private static OperationResult marker(NamespaceDraft draft, ObjectLocation object) {
+    boolean isNull = NullVersion.isWithoutId(draft.tree.bucket(object.path()), draft.index);
     return OperationResult.newBuilder()
-        .setFile(FileInfo.newBuilder().setEtag(draft.index).setVersioned(true))
+        .setFile(
+            FileInfo.newBuilder().setEtag(draft.index).setVersioned(true).setNullVersion(isNull))
         .build();
   }
 

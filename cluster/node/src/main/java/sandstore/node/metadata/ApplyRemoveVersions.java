@@ -8,6 +8,7 @@ import java.util.Set;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
 import sandstore.proto.OperationResult;
 import sandstore.proto.Origin;
 import sandstore.proto.RemoveVersions;
@@ -19,13 +20,23 @@ final class ApplyRemoveVersions {
 
   static OperationResult apply(NamespaceDraft draft, RemoveVersions request) {
     CheckedPath path = CheckedPath.parse(request.getPath());
-    if (request.getId() == 0) {
+    long id =
+        request.getNullVersion()
+            ? new NullVersion(draft.tree, draft.versions, path).forDeletion()
+            : request.getId();
+    boolean marker =
+        id != 0
+            && draft.versions.of(VersionTable.key(path)).stream()
+                .anyMatch(v -> v.removedIndex() == id);
+    if (id == 0) {
       removeAll(draft, path, request);
     } else {
-      removeOne(draft, path, request);
+      removeOne(draft, path, request.toBuilder().setId(id).build());
     }
     draft.reportReleased();
-    return Results.DONE;
+    return marker && draft.hasBucketFormat && request.getBucketDepth() != 0
+        ? OperationResult.newBuilder().setFile(FileInfo.newBuilder().setVersioned(true)).build()
+        : Results.DONE;
   }
 
   private static void removeAll(NamespaceDraft draft, CheckedPath path, RemoveVersions request) {
@@ -106,14 +117,17 @@ final class ApplyRemoveVersions {
     }
   }
 
-  /** Deletes a version or a delete marker. The other of the two stays. */
-  private static void removeOlder(
+  /** Deletes a version or a delete marker from the list. The other of the two stays. */
+  static void removeOlder(
       NamespaceDraft draft, List<OlderVersion> older, long id, CheckedPath path) {
     for (int i = 0; i < older.size(); i++) {
       OlderVersion version = older.get(i);
       if (version.removedIndex() == id) {
         if (version.hasContent()) {
           older.set(i, version.removed(0, 0));
+          if (draft.hasBucketFormat) {
+            OlderVersion.mergeMarkers(older);
+          }
         } else {
           older.remove(i);
         }

@@ -35,7 +35,7 @@ final class ApplyRestore {
     if (request.getSafe()) {
       return OperationResult.newBuilder().setFile(restoreSafe(draft, path)).build();
     }
-    List<OlderVersion> older = draft.versions.of(VersionTable.key(path));
+    List<OlderVersion> older = draft.restorable(VersionTable.key(path));
     var removed = draft.versions.folders().get(path.toString());
     Inode there = draft.tree.find(path);
     boolean folder =
@@ -128,7 +128,7 @@ final class ApplyRestore {
       keys.sort(Comparator.comparingInt(key -> -CharMatcher.is('/').countIn(key)));
     }
     for (String key : keys) {
-      OlderVersion newest = draft.versions.of(key).get(0);
+      OlderVersion newest = draft.restorable(key).get(0);
       if (newest.isRemovedFile()
           && (index < 0 || newest.removedIndex() == index)
           && VersionTable.current(draft.tree, key) == null
@@ -158,6 +158,7 @@ final class ApplyRestore {
           folder.withPolicy(
               (own == null ? old : own).with(Policy.newBuilder().setVersions(versions).build()));
     }
+    folder = folder.hasBucket() ? folder : folder.withBucket(removed.bucket());
     draft.tree =
         draft.tree.limited(
             path, folder.limits().isNone() ? folder.limited(removed.limits()) : folder);
@@ -196,7 +197,9 @@ final class ApplyRestore {
             at,
             old == null
                 ? made
-                : made.limited(old.folder().limits()).withPolicy(old.folder().policy()));
+                : made.limited(old.folder().limits())
+                    .withPolicy(old.folder().policy())
+                    .withBucket(old.folder().bucket()));
       }
     }
   }

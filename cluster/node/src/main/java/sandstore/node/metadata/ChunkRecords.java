@@ -63,7 +63,7 @@ record ChunkRecords(
       return manifest.setPacked(PlacedChunks.pack(current(file.chunks()), file.length())).build();
     }
     for (PlacedChunk chunk : current(file.chunks())) {
-      int plain = file.plainLength(chunk.name().index());
+      int plain = file.plainLength(manifest.getChunksCount());
       ChunkRef ref = chunk.toProto();
       manifest.addChunks(plain == chunk.length() ? ref : ref.toBuilder().setPlain(plain).build());
     }
@@ -90,9 +90,8 @@ record ChunkRecords(
   ChunkRecords claim(FileVersion file, @Nullable FileVersion before) {
     ChunkRecords claimed = this;
     List<PlacedChunk> earlier = before == null ? List.of() : before.chunks();
-    for (PlacedChunk chunk : file.chunks()) {
-      // A chunk's index is its position: it was kept in its place or not at all.
-      int at = chunk.name().index();
+    for (int at = 0; at < file.chunks().size(); at++) {
+      PlacedChunk chunk = file.chunks().get(at); // a kept chunk keeps its position
       PlacedChunk kept = at < earlier.size() ? earlier.get(at) : null;
       if (kept != null && kept.name().equals(chunk.name())) {
         if (!kept.sameBytes(chunk)

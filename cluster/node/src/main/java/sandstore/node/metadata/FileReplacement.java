@@ -33,11 +33,13 @@ record FileReplacement(NamespaceDraft draft) {
     draft.chunks = draft.chunks.claim(after, before);
     new SiteRules(draft).replace(before, after);
     int limit = before != null && mayKeep ? limit(path, draft.tree.policy(path.parent())) : 0;
-    for (PlacedChunk chunk : before == null ? List.<PlacedChunk>of() : before.chunks()) {
-      if (limit > 0 && after.has(chunk.name())) {
-        draft.chunks = draft.chunks.share(chunk.name());
-      } else if (limit == 0 && !after.has(chunk.name())) {
-        draft.release(chunk.name());
+    List<PlacedChunk> earlier = before == null ? List.of() : before.chunks();
+    for (int i = 0; i < earlier.size(); i++) {
+      ChunkName name = earlier.get(i).name();
+      if (limit > 0 && after.has(i, name)) {
+        draft.chunks = draft.chunks.share(name);
+      } else if (limit == 0 && !after.has(i, name)) {
+        draft.release(name);
       }
     }
     draft.put(path, after);
@@ -111,6 +113,17 @@ record FileReplacement(NamespaceDraft draft) {
     }
   }
 
+  /** Puts a delete marker on a key that has no current version. */
+  void markAbsent(String key) {
+    List<OlderVersion> older = new ArrayList<>(draft.versions.of(key));
+    if (older.isEmpty() || older.get(0).removedIndex() != draft.index) {
+      long number = older.isEmpty() ? 0 : older.get(0).file().version();
+      older.add(0, OlderVersion.marker(number, draft.index, draft.nowMillis));
+      OlderVersion.mergeMarkers(older);
+      store(key, older);
+    }
+  }
+
   /** The parts of unfinished uploads have no versions. */
   static int limit(CheckedPath path, StoragePolicy policy) {
     return path.names().get(0).equals(UPLOADS) ? 0 : policy.versions();
@@ -119,6 +132,14 @@ record FileReplacement(NamespaceDraft draft) {
   private void keep(CheckedPath path, OlderVersion newest, int limit) {
     String key = VersionTable.key(path);
     List<OlderVersion> all = new ArrayList<>(draft.versions.of(key));
+    if (newest.file().etag() == draft.replacedEtag) {
+      draft.release(newest.file());
+      if (newest.removedIndex() != 0) {
+        all.add(0, OlderVersion.marker(newest.file().version(), draft.index, draft.nowMillis));
+      }
+      store(key, all);
+      return;
+    }
     all.add(0, newest);
     List<OlderVersion> readable = all.stream().filter(OlderVersion::hasContent).toList();
     if (readable.size() > limit) {
@@ -151,7 +172,7 @@ record FileReplacement(NamespaceDraft draft) {
   /** Makes the newest older version current again, as it was. Its folder must exist. */
   FileVersion revive(CheckedPath path) {
     String key = VersionTable.key(path);
-    List<OlderVersion> older = draft.versions.of(key);
+    List<OlderVersion> older = draft.restorable(key);
     FileVersion file = older.get(0).file();
     // A rename may have taken the file's id to another path.
     FileVersion revived =

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
+import sandstore.proto.BucketSettings;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
@@ -148,9 +149,19 @@ record FolderTree(Folder root, long folders, long hash, ContentIndex contents) {
   /** Describes a file or folder at this path. For a file, it says whether its versions are kept. */
   FileInfo described(CheckedPath path, Inode inode) {
     FileInfo info = inode.info(path.toString());
-    return inode instanceof FileVersion && policy(path.parent()).versions() > 0
-        ? info.toBuilder().setVersioned(true).build()
+    return inode instanceof FileVersion file && policy(path.parent()).versions() > 0
+        ? info.toBuilder()
+            .setVersioned(true)
+            .setNullVersion(NullVersion.isWithoutId(bucket(path), file.etag()))
+            .build()
         : info;
+  }
+
+  /** The settings of the top-level folder of a path, which need not exist. */
+  BucketSettings bucket(CheckedPath path) {
+    return !path.isRoot() && root.entries().get(path.names().get(0)) instanceof Folder folder
+        ? folder.bucket()
+        : BucketSettings.getDefaultInstance();
   }
 
   /** Like {@link #require}, for a file. */
@@ -239,7 +250,7 @@ record FolderTree(Folder root, long folders, long hash, ContentIndex contents) {
         copy(root, path, 0, parent.without(path.name())), folders, hash - old, contents);
   }
 
-  /** Replaces a folder by one that differs only in its quota or policy. */
+  /** Replaces a folder by one that differs only in its settings. */
   FolderTree limited(CheckedPath path, Folder limited) {
     long change = StateHash.folder(limited) - StateHash.folder(requireFolder(path));
     Folder next = path.isRoot() ? limited : copy(root, path.inside(), 0, limited);

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Attribute;
+import sandstore.proto.BucketSettings;
 import sandstore.proto.FileInfo;
 import sandstore.proto.SnapshotFolder;
 import sandstore.proto.StoredFile;
@@ -31,6 +32,7 @@ sealed interface Inode {
    * @param files the files in its subtree; derived, like {@code bytes}, and not hashed
    * @param limits its quota
    * @param policy its own; null if that of its parent applies
+   * @param bucket counts only for a top-level folder
    */
   record Folder(
       long id,
@@ -39,17 +41,27 @@ sealed interface Inode {
       long files,
       long bytes,
       FolderLimits limits,
-      @Nullable StoragePolicy policy)
+      @Nullable StoragePolicy policy,
+      BucketSettings bucket)
       implements Inode {
     static Folder empty(long id, long madeMillis) {
-      return new Folder(id, madeMillis, FolderEntries.EMPTY, 0, 0, FolderLimits.NONE, null);
+      return new Folder(
+          id,
+          madeMillis,
+          FolderEntries.EMPTY,
+          0,
+          0,
+          FolderLimits.NONE,
+          null,
+          BucketSettings.getDefaultInstance());
     }
 
     /** An empty folder with the settings of a snapshot's record. */
     static Folder of(SnapshotFolder record) {
       return empty(record.getId(), record.getMadeMillis())
           .limited(FolderLimits.of(record.getQuota()))
-          .withPolicy(record.hasPolicy() ? StoragePolicy.of(record.getPolicy()) : null);
+          .withPolicy(record.hasPolicy() ? StoragePolicy.of(record.getPolicy()) : null)
+          .withBucket(record.getBucket());
     }
 
     /** Reverses {@link #of}. */
@@ -59,16 +71,27 @@ sealed interface Inode {
       if (!limits.isNone()) {
         record.setQuota(limits.toProto());
       }
+      if (hasBucket()) {
+        record.setBucket(bucket);
+      }
       return policy == null ? record : record.setPolicy(policy.toProto());
     }
 
     /** The same folder without its entries. */
     Folder emptied() {
-      return new Folder(id, madeMillis, FolderEntries.EMPTY, 0, 0, limits, policy);
+      return new Folder(id, madeMillis, FolderEntries.EMPTY, 0, 0, limits, policy, bucket);
     }
 
     Folder withPolicy(@Nullable StoragePolicy other) {
-      return new Folder(id, madeMillis, entries, files, bytes, limits, other);
+      return new Folder(id, madeMillis, entries, files, bytes, limits, other, bucket);
+    }
+
+    Folder withBucket(BucketSettings other) {
+      return new Folder(id, madeMillis, entries, files, bytes, limits, policy, other);
+    }
+
+    boolean hasBucket() {
+      return bucket.getSerializedSize() > 0;
     }
 
     Folder with(String name, Inode child) {
@@ -92,11 +115,12 @@ sealed interface Inode {
           files - (removed == null ? 0 : removed.files()) + (added == null ? 0 : added.files()),
           bytes - (removed == null ? 0 : removed.bytes()) + (added == null ? 0 : added.bytes()),
           limits,
-          policy);
+          policy,
+          bucket);
     }
 
     Folder limited(FolderLimits other) {
-      return new Folder(id, madeMillis, entries, files, bytes, other, policy);
+      return new Folder(id, madeMillis, entries, files, bytes, other, policy, bucket);
     }
 
     @Override
@@ -115,6 +139,9 @@ sealed interface Inode {
       if (policy != null) {
         info.setPolicy(policy.toProto());
       }
+      if (hasBucket()) {
+        info.setBucket(bucket);
+      }
       return info.build();
     }
   }
@@ -128,7 +155,7 @@ sealed interface Inode {
    * @param length bytes
    * @param chunkSize bytes of every chunk but the last
    * @param sha256 32 bytes or none
-   * @param chunks the one at position i has index i
+   * @param chunks the one at position i has index i, unless the file was joined from parts
    * @param policy by which its chunks were stored
    */
   record FileVersion(
@@ -176,9 +203,9 @@ sealed interface Inode {
       return (int) Math.min(chunkSize, length - (long) index * chunkSize);
     }
 
-    /** A chunk's index is its position, so a file has it there or not at all. */
-    boolean has(ChunkName name) {
-      return name.index() < chunks.size() && chunks.get(name.index()).name().equals(name);
+    /** Whether the chunk at this position has this name. The position may be past the end. */
+    boolean has(int position, ChunkName name) {
+      return position < chunks.size() && chunks.get(position).name().equals(name);
     }
 
     /** A {@link StoredFile}: some hundred bytes for a file of one chunk. */

@@ -80,8 +80,15 @@ public final class Namespace {
 
   /** Something that happened to the namespace, for events and for the chunk store. */
   public sealed interface Effect {
-    /** A file version became visible. {@code uploads} are the distinct uploads of its chunks. */
-    record Committed(FileInfo file, long index, List<String> uploads, Origin origin)
+    /**
+     * A file version became visible.
+     *
+     * @param uploads the distinct uploads of its chunks
+     * @param shifts for each upload, the position of its chunks minus their index; empty if all are
+     *     0
+     */
+    record Committed(
+        FileInfo file, long index, List<String> uploads, List<Integer> shifts, Origin origin)
         implements Effect {}
 
     /** A subtree with this many files was removed. */
@@ -187,7 +194,10 @@ public final class Namespace {
     ObjectLocation object = ObjectLocation.of(tree, path, bucketDepth);
     long removedIndex = versions.isEmpty() ? 0 : versions.removedIndex(object.path());
     if (removedIndex != 0 && tree.find(object.file(tree)) == null) {
-      throw VersionQueries.removed("no such object: " + path, removedIndex);
+      throw VersionQueries.removed(
+          "no such object: " + path,
+          removedIndex,
+          NullVersion.isWithoutId(tree.bucket(object.path()), removedIndex));
     }
     return object.existingFile(tree).toString();
   }
@@ -212,6 +222,9 @@ public final class Namespace {
         new NamespaceDraft(
             tree, versions, chunks, members, nextInode, lastIndex + 1, lastAtMillis, false);
     CheckedPath parsed = ApplyCommitFile.target(draft, path, bucketDepth);
+    if (bucketDepth != 0) {
+      NullVersion.replaceIfSuspended(draft, parsed);
+    }
     FileVersion before = ApplyCommitFile.dryRun(draft, parsed, length);
     return before == null ? FileInfo.getDefaultInstance() : before.info(parsed.toString());
   }
@@ -243,7 +256,11 @@ public final class Namespace {
     while (entries.hasNext() && infos.size() < most) {
       var entry = entries.next();
       FileInfo info = entry.getValue().info(path.child(entry.getKey()));
-      infos.add(info.toBuilder().clearAttributes().build()); // a page must fit into a message
+      infos.add(
+          info.toBuilder()
+              .clearAttributes()
+              .clearBucket()
+              .build()); // a page must fit into a message
     }
     return infos;
   }

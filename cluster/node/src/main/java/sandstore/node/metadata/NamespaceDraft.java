@@ -1,12 +1,15 @@
 package sandstore.node.metadata;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.node.metadata.Inode.Folder;
 import sandstore.proto.ChunkId;
@@ -33,8 +36,8 @@ final class NamespaceDraft {
   final boolean legacy;
 
   final List<Namespace.Effect> effects = new ArrayList<>();
-  private final FolderTree before;
-  private final VersionTable versionsBefore;
+  private FolderTree before;
+  private VersionTable versionsBefore;
   private final List<ChunkName> garbage = new ArrayList<>();
   private final Set<ChunkName> stillOwned = new HashSet<>();
   VersionTable versions;
@@ -45,6 +48,12 @@ final class NamespaceDraft {
 
   /** As the entry names them. */
   SiteGroups sites = SiteGroups.NONE;
+
+  /** Whether the entry has format 6 or later. */
+  boolean hasBucketFormat;
+
+  /** The etag of a current version that is not kept when it leaves the tree; 0 for none. */
+  long replacedEtag;
 
   private long nextInode;
 
@@ -71,7 +80,48 @@ final class NamespaceDraft {
 
   /** A draft for a dry run. Its changes do not reach this one. */
   NamespaceDraft scratch() {
-    return new NamespaceDraft(tree, versions, chunks, members, nextInode, index, nowMillis, legacy);
+    NamespaceDraft scratch = next();
+    scratch.before = before;
+    scratch.versionsBefore = versionsBefore;
+    scratch.replacedEtag = replacedEtag;
+    return scratch;
+  }
+
+  /** A draft for one step of this entry. Only {@link #adopt} keeps its changes. */
+  NamespaceDraft next() {
+    var next =
+        new NamespaceDraft(tree, versions, chunks, members, nextInode, index, nowMillis, legacy);
+    next.lagging = lagging;
+    next.sites = sites;
+    next.hasBucketFormat = hasBucketFormat;
+    return next;
+  }
+
+  void adopt(NamespaceDraft step) {
+    tree = step.tree;
+    versions = step.versions;
+    chunks = step.chunks;
+    lagging = step.lagging;
+    nextInode = step.nextInode;
+    effects.addAll(step.effects);
+  }
+
+  /** The older versions of a key as a restore sees them: without the stacked markers on top. */
+  List<OlderVersion> restorable(String key) {
+    List<OlderVersion> older = versions.of(key);
+    int top = 0;
+    while (hasBucketFormat
+        && top + 1 < older.size()
+        && older.get(top).isStackedOn(older.get(top + 1))) {
+      top++;
+    }
+    return older.subList(top, older.size());
+  }
+
+  /** The first of {@link #restorable} for each key at or below a path. */
+  Stream<OlderVersion> newestWithin(CheckedPath path) {
+    return Streams.stream(VersionTable.within(versions.files(), path, ""))
+        .map(key -> restorable(key).get(0));
   }
 
   long newInode() {
@@ -170,14 +220,20 @@ final class NamespaceDraft {
   /** Reports that a file has a new current version, or new chunks. */
   FileInfo reportCommitted(CheckedPath path, FileVersion file, Origin origin) {
     FileInfo info = tree.described(path, file);
-    Set<Long> uploads = new LinkedHashSet<>();
-    file.chunks().forEach(chunk -> uploads.add(chunk.name().upload()));
-    List<String> names =
-        uploads.stream()
-            .limit(PackedChunkList.MAX_UNPACKED)
-            .map(HexFormat.of()::toHexDigits)
-            .toList();
-    effects.add(new Namespace.Effect.Committed(info, index, names, origin));
+    Map<Long, Integer> shifts = new LinkedHashMap<>();
+    for (int i = 0; i < file.chunks().size() && shifts.size() < PackedChunkList.MAX_UNPACKED; i++) {
+      ChunkName name = file.chunks().get(i).name();
+      shifts.putIfAbsent(name.upload(), i - name.index());
+    }
+    effects.add(
+        new Namespace.Effect.Committed(
+            info,
+            index,
+            shifts.keySet().stream().map(HexFormat.of()::toHexDigits).toList(),
+            shifts.values().stream().allMatch(shift -> shift == 0)
+                ? List.of()
+                : List.copyOf(shifts.values()),
+            origin));
     return info;
   }
 

@@ -34,7 +34,7 @@ final class ObjectListing {
   ListObjectsResponse in(FolderTree tree, VersionTable versions) {
     walk(ObjectLocation.requireBucket(tree, CheckedPath.parse(request.getBucket())), "");
     return request.getVersions()
-        ? new VersionMerge(request, versions)
+        ? new VersionMerge(request, tree, versions)
             .into(page.build(), Math.min(request.getLimit(), MAX_KEYS))
         : page.build();
   }

@@ -33,6 +33,24 @@ record OlderVersion(FileVersion file, long fileHash, long removedIndex, long rem
     return of(none).removed(index, millis);
   }
 
+  /**
+   * Whether this marker deleted a key that was deleted already. It has the number of the record
+   * below.
+   */
+  boolean isStackedOn(OlderVersion below) {
+    return !hasContent() && file.version() == below.file.version();
+  }
+
+  /** Gives a version without a marker the one that is stacked on it. Changes the list. */
+  static void mergeMarkers(List<OlderVersion> older) {
+    for (int i = older.size() - 1; i > 0; i--) {
+      OlderVersion above = older.get(i - 1);
+      if (older.get(i).removedIndex == 0 && above.isStackedOn(older.get(i))) {
+        older.set(i - 1, older.remove(i).removed(above.removedIndex, above.removedMillis));
+      }
+    }
+  }
+
   /** False for a delete marker alone. */
   boolean hasContent() {
     return file.etag() != 0;

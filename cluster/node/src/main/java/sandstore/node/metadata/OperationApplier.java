@@ -1,6 +1,7 @@
 package sandstore.node.metadata;
 
 import static sandstore.node.metadata.Results.badRequest;
+import static sandstore.node.metadata.Results.failed;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.SiteGroups;
+import sandstore.wire.object.ObjectKeys;
 
 /**
  * Applies one operation in four steps: advance the time, check the session, run the operation, and
@@ -124,6 +126,7 @@ final class OperationApplier {
             nowMillis,
             operation.getFormat() == 0);
     draft.lagging = lagging;
+    draft.hasBucketFormat = operation.getFormat() >= ObjectKeys.BUCKET_FORMAT;
     draft.sites = new SiteGroups(operation.getSitesList());
     OperationResult result;
     try {
@@ -152,6 +155,10 @@ final class OperationApplier {
       case COPY_FILE -> ApplyCopyFile.apply(draft, operation.getCopyFile());
       case RESTORE -> ApplyRestore.apply(draft, operation.getRestore());
       case REMOVE_VERSIONS -> ApplyRemoveVersions.apply(draft, operation.getRemoveVersions());
+      case JOIN_FILES -> ApplyJoinFiles.apply(draft, operation.getJoinFiles());
+      case REMOVE_OBJECTS -> ApplyRemoveObjects.apply(draft, operation.getRemoveObjects());
+      case SET_BUCKET_ATTRIBUTE ->
+          ApplySetBucketAttribute.apply(draft, operation.getSetBucketAttribute());
       case MARK_GARBAGE -> ApplyMarkGarbage.apply(draft, operation.getMarkGarbage());
       case REGISTER_NODE -> ApplyMembers.register(draft, operation.getRegisterNode());
       case ADMIT_NODE -> ApplyMembers.admit(draft, operation.getAdmitNode());
@@ -161,9 +168,5 @@ final class OperationApplier {
       case OPEN_SESSION, CLOSE_SESSION, KIND_NOT_SET ->
           throw badRequest("not an operation within a session");
     };
-  }
-
-  private static OperationResult failed(DefiniteFailure e) {
-    return OperationResult.newBuilder().setFailure(e.failure()).build();
   }
 }

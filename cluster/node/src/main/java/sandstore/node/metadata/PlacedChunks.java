@@ -30,7 +30,12 @@ final class PlacedChunks extends AbstractList<PlacedChunk> implements RandomAcce
       List<Integer> nodes = new ArrayList<>(chunk.replicas().size());
       chunk.replicas().forEach(node -> nodes.add(Math.max(0, node.number())));
       packer.add(
-          chunk.name().upload(), chunk.name().attempt(), chunk.crc32c(), chunk.redundancy(), nodes);
+          chunk.name().upload(),
+          chunk.name().index(),
+          chunk.name().attempt(),
+          chunk.crc32c(),
+          chunk.redundancy(),
+          nodes);
     }
     if (stored < length) {
       chunks.forEach(chunk -> packer.addLength(chunk.length()));
@@ -46,7 +51,7 @@ final class PlacedChunks extends AbstractList<PlacedChunk> implements RandomAcce
       nodes[i] = numbers.get(i) == 0 ? NodeId.NONE : PlacedChunk.node(numbers.get(i));
     }
     return new PlacedChunk(
-        new ChunkName(list.upload(index), index, list.attempt(index)),
+        new ChunkName(list.upload(index), list.chunkIndex(index), list.attempt(index)),
         list.length(index),
         list.crc32c(index),
         list.redundancy(index),

@@ -15,4 +15,8 @@ final class Results {
   static DefiniteFailure badRequest(String message) {
     return new DefiniteFailure(Failure.Code.BAD_REQUEST, message);
   }
+
+  static OperationResult failed(DefiniteFailure e) {
+    return OperationResult.newBuilder().setFailure(e.failure()).build();
+  }
 }

@@ -50,6 +50,7 @@ final class StateHash {
   static long folder(Folder folder) {
     long h = fold(fold(start(FOLDER), folder.id()), folder.madeMillis());
     h = folder.policy() == null ? h : fold(h, folder.policy());
+    h = folder.hasBucket() ? fold(h, folder.bucket().toByteString()) : h;
     FolderLimits limits = folder.limits();
     return limits.isNone() ? h : fold(fold(h, limits.files()), limits.bytes());
   }

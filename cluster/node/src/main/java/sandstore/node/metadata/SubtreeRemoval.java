@@ -54,7 +54,7 @@ final class SubtreeRemoval {
     kept |=
         draft.legacy
             ? versioned && !recorded
-            : versioned || recorded || draft.versions.newestWithin(path).findAny().isPresent();
+            : versioned || recorded || draft.newestWithin(path).findAny().isPresent();
     if (kept) {
       folders.put(path, folder);
     }
@@ -69,7 +69,6 @@ final class SubtreeRemoval {
             && !keptFile
             && earlier != null
             && draft
-                .versions
                 .newestWithin(path)
                 .anyMatch(
                     version -> version.hasContent() && version.removedIndex() == earlier.index());

@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import sandstore.proto.BucketSettings;
 import sandstore.proto.ListObjectsRequest;
 import sandstore.proto.ListObjectsResponse;
 import sandstore.proto.ListedObject;
@@ -14,7 +16,7 @@ import sandstore.proto.ListedObject;
  *
  * @param request asks for versions
  */
-record VersionMerge(ListObjectsRequest request, VersionTable versions) {
+record VersionMerge(ListObjectsRequest request, FolderTree tree, VersionTable versions) {
   private static final int MAX_BYTES = 2 << 20;
   private static final String HIGHEST = Character.toString(Character.MAX_CODE_POINT);
 
@@ -42,11 +44,34 @@ record VersionMerge(ListObjectsRequest request, VersionTable versions) {
       for (OlderVersion older : versions.of(paths.getOrDefault(entry.getKey(), ""))) {
         entry.addVersions(older.toProto(request.getAttributesList()));
       }
-      ListedObject object = entry.build();
+      ListedObject object = entry.setNullId(nullId(entry, paths.get(entry.getKey()))).build();
       bytes += object.getSerializedSize();
       page.addObjects(object);
     }
     return page.build();
+  }
+
+  /**
+   * Without a record of its bucket, a key with older versions lists only numbers.
+   *
+   * @param path of the key; null if it has no older versions
+   */
+  private long nullId(ListedObject.Builder entry, @Nullable String path) {
+    if (entry.getVersionsCount() == 0) {
+      return 0;
+    }
+    CheckedPath bucket = CheckedPath.parse(request.getBucket());
+    BucketSettings settings = tree.bucket(bucket);
+    boolean recorded = settings.getSwitchesCount() > 0 || settings.getSuspended();
+    if (path != null) {
+      return recorded ? new NullVersion(tree, versions, CheckedPath.trusted(path)).id() : 0;
+    }
+    long etag = entry.getVersions(0).getInfo().getEtag();
+    return (recorded
+            ? NullVersion.isWithoutId(settings, etag)
+            : tree.policy(bucket).versions() == 0)
+        ? etag
+        : 0;
   }
 
   /** The first keys and groups that have older versions, with their paths; "" for a group. */

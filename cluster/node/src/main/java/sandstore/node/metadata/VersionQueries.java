@@ -46,9 +46,16 @@ public final class VersionQueries {
       var unused = ObjectLocation.of(tree, request.getPath(), request.getBucketDepth());
     }
     String key = VersionTable.key(path);
+    if (request.getNullVersion()) {
+      long id = new NullVersion(tree, versions, path).forReading();
+      if (id == 0) {
+        throw new DefiniteFailure(Failure.Code.NOT_FOUND, path + " has no version null");
+      }
+      return manifest(request.toBuilder().clearNullVersion().setEtag(id).build());
+    }
     if (request.getEtag() != 0
         && versions.of(key).stream().anyMatch(v -> v.removedIndex() == request.getEtag())) {
-      throw removed(path + " was removed by that entry", request.getEtag());
+      throw removed(path + " was removed by that entry", request.getEtag(), false);
     }
     FileVersion file =
         Stream.concat(
@@ -79,12 +86,13 @@ public final class VersionQueries {
   }
 
   /** A NOT_FOUND that names the entry that removed the file. */
-  static DefiniteFailure removed(String message, long index) {
+  static DefiniteFailure removed(String message, long index, boolean nullVersion) {
     return new DefiniteFailure(
         Failure.newBuilder()
             .setCode(Failure.Code.NOT_FOUND)
             .setMessage(message)
             .setEtag(index)
+            .setNullVersion(nullVersion)
             .build());
   }
 

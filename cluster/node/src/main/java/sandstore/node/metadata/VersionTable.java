@@ -3,11 +3,9 @@ package sandstore.node.metadata;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Streams;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -83,11 +81,6 @@ record VersionTable(
   /** Like {@link #of}, without the delete markers that are alone. */
   List<OlderVersion> readable(String key) {
     return of(key).stream().filter(OlderVersion::hasContent).toList();
-  }
-
-  /** The newest older version of each key at or below a path. */
-  Stream<OlderVersion> newestWithin(CheckedPath path) {
-    return Streams.stream(within(files, path, "")).map(key -> of(key).get(0));
   }
 
   long bytesBelow(CheckedPath path) {
@@ -166,8 +159,9 @@ record VersionTable(
     }
     long bytes = 0;
     for (OlderVersion version : versions) {
-      for (PlacedChunk chunk : version.file().chunks()) {
-        bytes += counted.add(chunk.name()) ? version.file().plainLength(chunk.name().index()) : 0;
+      List<PlacedChunk> chunks = version.file().chunks();
+      for (int i = 0; i < chunks.size(); i++) {
+        bytes += counted.add(chunks.get(i).name()) ? version.file().plainLength(i) : 0;
       }
     }
     return bytes;

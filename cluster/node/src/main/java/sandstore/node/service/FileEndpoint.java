@@ -4,13 +4,18 @@ import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import sandstore.node.chunk.ChunkStore;
 import sandstore.node.journal.Journal;
 import sandstore.node.membership.Membership;
 import sandstore.node.membership.SlowNodeTracker;
+import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.SiteQueries;
 import sandstore.node.placement.FaultToleranceCounts;
 import sandstore.node.placement.PlacementPolicy;
+import sandstore.proto.CommitFile;
 import sandstore.proto.ExposedRequest;
 import sandstore.proto.ExposedResponse;
 import sandstore.proto.Failure;
@@ -42,6 +47,7 @@ import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.PackedChunkList;
 import sandstore.wire.server.CallerId;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.transport.DaemonThreads;
 
 /** The gRPC service for whole files: upload plans, commits, manifests. */
 public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
@@ -52,6 +58,9 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
   private final UploadPlanner planner;
   private final ChunkVerification verification;
   private final Deduplication deduplication;
+  private final Executor blocking = Executors.newCachedThreadPool(new DaemonThreads("small-files"));
+  private final SmallPuts smallPuts;
+  private final SmallGets smallGets;
 
   public FileEndpoint(
       NodeSettings settings,
@@ -59,13 +68,16 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
       Membership membership,
       SlowNodeTracker slowWriters,
       PlacementPolicy placement,
-      Channels channels) {
+      Channels channels,
+      ChunkStore chunks) {
 
     this.access = access;
     this.membership = membership;
     this.slowWriters = slowWriters;
     this.planner = new UploadPlanner(settings, access, membership, slowWriters, placement);
     this.verification = new ChunkVerification(channels, settings.minReplicas());
+    this.smallPuts = new SmallPuts(access, planner, chunks, channels);
+    this.smallGets = new SmallGets(access.self(), chunks, blocking);
     this.deduplication =
         new Deduplication(
             access, new ContentVerification(channels, membership::alive, settings.minReplicas()));
@@ -84,7 +96,46 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
 
   @Override
   public void commitFile(ProposeRequest request, StreamObserver<ProposeResponse> to) {
-    UnaryReply.replyAsync(to, () -> commit(withoutShares(request.getOperation())));
+    Operation operation = withoutShares(request.getOperation());
+    NodeId caller = CallerId.current();
+    UnaryReply.replyAsync(
+        to,
+        () ->
+            operation.getCommitFile().getData().isEmpty()
+                ? commit(operation)
+                : storeAndCommit(operation, request.getRepeated(), caller));
+  }
+
+  /**
+   * Without its bytes, the commit has no chunks. The state machine then refuses it, or repeats the
+   * answer of an earlier attempt.
+   */
+  private CompletableFuture<ProposeResponse> storeAndCommit(
+      Operation operation, boolean repeated, NodeId caller) {
+    CommitFile commit = operation.getCommitFile();
+    Operation bare =
+        operation.toBuilder()
+            .setCommitFile(commit.toBuilder().clearData().clearChunks().clearPacked())
+            .build();
+    Journal journal = access.journal();
+    if (!journal.leads() || journal.readLocal().namespace().hasAnswered(operation)) {
+      return commit(bare);
+    }
+    return CompletableFuture.supplyAsync(() -> smallPuts.store(commit, caller), blocking)
+        .thenCompose(
+            stored -> {
+              if (stored.isEmpty() && !repeated) {
+                throw new DefiniteFailure(
+                    Failure.Code.BAD_REQUEST,
+                    "the leader did not store the bytes; upload the chunk");
+              }
+              return stored.isEmpty()
+                  ? commit(bare)
+                  : deduplication
+                      .propose(operation.toBuilder().setCommitFile(stored.get().commit()).build())
+                      .thenApply(
+                          answer -> answer.toBuilder().setWritten(stored.get().written()).build());
+            });
   }
 
   /** Only the leader may say that content is verified. */
@@ -159,20 +210,33 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
 
   @Override
   public void manifest(ManifestRequest request, StreamObserver<ManifestResponse> to) {
-    access.reply(
+    UnaryReply.replyAsync(
         to,
-        request.getConsistency(),
-        (namespace, stamp) -> {
-          Manifest manifest =
-              request.getVersion() == 0 && request.getEtag() == 0
-                  ? namespace.manifest(
-                      namespace.resolve(request.getPath(), request.getBucketDepth()))
-                  : namespace.versionQueries().manifest(request);
-          if (!request.getAllForms()) {
-            requirePlain(manifest);
-          }
-          return ManifestResponse.newBuilder().setManifest(manifest).setStamp(stamp).build();
-        });
+        () ->
+            access
+                .read(request.getConsistency())
+                .thenCompose(
+                    now -> {
+                      Manifest manifest = manifest(request, now.namespace());
+                      var answer = ManifestResponse.newBuilder().setStamp(access.stamp(now));
+                      return (request.getWithData()
+                              ? smallGets.withData(manifest)
+                              : CompletableFuture.completedFuture(manifest))
+                          .thenApply(whole -> answer.setManifest(whole).build());
+                    }));
+  }
+
+  private static Manifest manifest(ManifestRequest request, Namespace namespace) {
+    Manifest manifest =
+        request.getVersion() == 0 && request.getEtag() == 0 && !request.getNullVersion()
+            ? namespace.manifest(namespace.resolve(request.getPath(), request.getBucketDepth()))
+            : namespace.versionQueries().manifest(request);
+    if (!request.getAllForms()) {
+      requirePlain(manifest);
+    }
+    return manifest.getPacked().getShiftsCount() > 0 && !request.getKnowsShifts()
+        ? PackedChunkList.unpacked(manifest)
+        : manifest;
   }
 
   /** A client of the first release would take compressed bytes or a fragment for the file. */

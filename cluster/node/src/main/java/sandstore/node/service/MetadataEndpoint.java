@@ -40,7 +40,10 @@ public final class MetadataEndpoint extends MetadataServiceGrpc.MetadataServiceI
               SET_POLICY,
               COPY_FILE,
               RESTORE,
-              REMOVE_VERSIONS ->
+              REMOVE_VERSIONS,
+              JOIN_FILES,
+              REMOVE_OBJECTS,
+              SET_BUCKET_ATTRIBUTE ->
               true;
           default -> false;
         };
@@ -75,7 +78,7 @@ public final class MetadataEndpoint extends MetadataServiceGrpc.MetadataServiceI
                   ? namespace.equalFiles().count(path, request.getLength(), request.getSha256())
                   : 0;
           answer.setMatches(matches);
-          if ((info.getFolder() || matches > 0) && !namespace.policyFolder(path).isEmpty()) {
+          if ((info.getFolder() || toPut) && !namespace.policyFolder(path).isEmpty()) {
             answer
                 .setPolicyFolder(namespace.policyFolder(path))
                 .setPolicy(namespace.policy(path).toProto());

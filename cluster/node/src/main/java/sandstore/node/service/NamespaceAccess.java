@@ -42,6 +42,11 @@ public record NamespaceAccess(
     if (usesPolicies(operation)) {
       requirePolicyFormat();
     }
+    if (usesBucketFormat(operation) && format.getAsInt() < ObjectKeys.BUCKET_FORMAT) {
+      throw new DefiniteFailure(
+          Failure.Code.UNSUPPORTED,
+          "this operation needs format 6 of the home; the lab's first policy or cp sets it");
+    }
     if (operation.hasSetPolicy()) {
       requireSupported(StoragePolicy.of(operation.getSetPolicy().getChanges()).redundancy());
     }
@@ -90,6 +95,15 @@ public record NamespaceAccess(
     return switch (operation.getKindCase()) {
       case SET_POLICY, COPY_FILE, RESTORE, REMOVE_VERSIONS -> true;
       case COMMIT_FILE -> ChunkVerification.usesPolicy(operation.getCommitFile());
+      default -> false;
+    };
+  }
+
+  private static boolean usesBucketFormat(Operation operation) {
+    return switch (operation.getKindCase()) {
+      case JOIN_FILES, REMOVE_OBJECTS, SET_BUCKET_ATTRIBUTE -> true;
+      case SET_POLICY -> operation.getSetPolicy().getSuspend();
+      case REMOVE_VERSIONS -> operation.getRemoveVersions().getNullVersion();
       default -> false;
     };
   }

@@ -190,7 +190,7 @@ final class FuzzedOperationsTest {
   void aManifestIsReadOrRefused() {
     PackedChunkList.Packer packer = new PackedChunkList.Packer(3);
     for (int chunk = 0; chunk < 3; chunk++) {
-      packer.add(7, chunk / 2, 1000 + chunk, Redundancy.of(0, 0), List.of(1 + chunk, 4));
+      packer.add(7, chunk, chunk / 2, 1000 + chunk, Redundancy.of(0, 0), List.of(1 + chunk, 4));
     }
     Manifest good =
         Manifest.newBuilder()

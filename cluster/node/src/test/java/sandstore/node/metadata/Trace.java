@@ -301,6 +301,7 @@ final class Trace {
               + ": "
               + result.getFailure().getMessage();
       case DONE -> "done";
+      case EACH -> result.getEach().getResultsCount() + " results";
       case SESSION -> "session " + result.getSession();
       case FILE ->
           result.getFile().getFolder()

@@ -126,6 +126,7 @@ public final class EventSentence {
               + switch (event.getFileCommitted().getOrigin()) {
                 case SHARED -> ", shared with an equal file";
                 case COPIED -> ", as a copy";
+                case JOINED -> ", joined from parts";
                 case RESTORED -> ", restored";
                 case CONVERTED -> ", converted";
                 default -> "";

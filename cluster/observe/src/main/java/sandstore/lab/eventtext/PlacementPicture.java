@@ -182,8 +182,8 @@ public final class PlacementPicture {
       List<NodeId> nodes,
       Map<NodeId, Map<ChunkKey, ChunkState.Condition>> stored) {
     List<Row> rows = new ArrayList<>();
-    for (ChunkRef chunk : chunks) {
-      int index = chunk.getId().getIndex();
+    for (int index = 0; index < chunks.size(); index++) {
+      ChunkRef chunk = chunks.get(index);
       List<Mark> marks = nodes.stream().map(n -> mark(chunk, n, stored.get(n))).toList();
       List<String> fragments =
           nodes.stream()

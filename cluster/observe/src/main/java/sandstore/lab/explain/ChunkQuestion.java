@@ -77,9 +77,9 @@ public final class ChunkQuestion implements Question {
   private static Explanation about(EventStory story, LabEvent file, int index) {
     FileCommitted committed = file.event().getFileCommitted();
     story.cite(file);
-    List<String> uploads = committed.getUploadsList();
+
     Map<NodeId, LabEvent> latest = new TreeMap<>();
-    for (LabEvent e : story.all(e -> isOf(e, uploads, index))) {
+    for (LabEvent e : story.all(e -> isOf(e, committed, index))) {
       latest.put(new NodeId(e.event().getNode()), e);
       story.cite(e);
     }
@@ -129,9 +129,12 @@ public final class ChunkQuestion implements Question {
     return story.answer(there + missing);
   }
 
-  private static boolean isOf(Event e, List<String> uploads, int index) {
+  private static boolean isOf(Event e, FileCommitted file, int position) {
     ChunkId id = id(e);
-    return id.getIndex() == index && uploads.contains(id.getUpload());
+    int upload = file.getUploadsList().indexOf(id.getUpload());
+    return upload >= 0
+        && id.getIndex() + (file.getShiftsCount() > upload ? file.getShifts(upload) : 0)
+            == position;
   }
 
   /** The chunk of an event in which a node reports on its own copy. */

@@ -84,8 +84,8 @@ final class RequestReporter implements S3Backend, AutoCloseable {
   }
 
   @Override
-  public void allowVersions() throws InterruptedException {
-    access().allowVersions();
+  public void allowAll() throws InterruptedException {
+    access().allowAll();
   }
 
   private S3Access access() {

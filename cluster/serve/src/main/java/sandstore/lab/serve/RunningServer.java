@@ -44,7 +44,8 @@ import sandstore.wire.object.ObjectKeys;
 
 /**
  * The server of a lab. It checks host and origin, and passes each request to its interface. A
- * request with a signature of S3 goes to S3, so a bucket may be named {@code api}.
+ * request with a signature of S3 goes to S3, so a bucket may be named {@code api}. Only S3 can
+ * admit another origin, by the CORS rules of a bucket.
  */
 final class RunningServer implements LabServer {
   /** What {@code serve all} starts: the interfaces for programs. */
@@ -167,7 +168,8 @@ final class RunningServer implements LabServer {
   }
 
   private void handle(Exchange exchange) throws IOException, InterruptedException {
-    Optional<String> subdomain = names().subdomain(exchange);
+    Optional<String> subdomain = names().subdomainForAnyOrigin(exchange);
+    boolean foreign = !names().hasOwnOrigin(exchange);
     String path = exchange.rawPath();
     String kind =
         S3Handler.isSigned(exchange) || !subdomain.orElse("").isEmpty() ? "s3" : interfaceOf(path);
@@ -176,7 +178,7 @@ final class RunningServer implements LabServer {
           exchange,
           kind,
           S3Error.REQUEST_HEADER_SECTION_TOO_LARGE.because("The headers have more than 32 KiB."));
-    } else if (subdomain.isEmpty()) {
+    } else if (subdomain.isEmpty() || (foreign && !kind.equals("s3"))) {
       refuse(
           exchange,
           kind,
@@ -193,7 +195,7 @@ final class RunningServer implements LabServer {
       Runnable endUse = lab.beginUse();
       try {
         if (kind.equals("s3")) {
-          s3.handle(exchange, subdomain.get());
+          s3.handle(exchange, subdomain.get(), foreign);
         } else {
           handleWithToken(exchange, kind);
         }

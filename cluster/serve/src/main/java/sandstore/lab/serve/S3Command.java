@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,6 +37,9 @@ import sandstore.lab.syntax.UsageException;
       "  s3 ls s3://demo/",
       "  s3 ls s3://demo/ --versions",
       "  s3 get s3://demo/note --version-id ~2",
+      "  s3 cp s3://demo/note s3://demo/copy",
+      "  s3 versioning s3://demo Suspended",
+      "  s3 tag s3://demo team=blue",
       "  s3 rm s3://demo/note"
     })
 public final class S3Command implements LabCommand {
@@ -43,7 +47,7 @@ public final class S3Command implements LabCommand {
       index = "0",
       paramLabel = "ACTION",
       completionCandidates = Actions.class,
-      description = "put, get, ls, rm or mb")
+      description = "put, get, ls, cp, rm, mb, versioning or tag")
   private String action = "";
 
   @Parameters(index = "1", arity = "0..1", paramLabel = "OBJECT", description = "s3://BUCKET/KEY")
@@ -53,7 +57,8 @@ public final class S3Command implements LabCommand {
       index = "2",
       arity = "0..1",
       paramLabel = "LOCAL",
-      description = "the local file that put reads, or that get writes")
+      description =
+          "the local file of put or get; the second object of cp or rm; the setting of a bucket")
   private @Nullable String local;
 
   @Option(names = "--text", paramLabel = "STRING", description = "put this text")
@@ -88,11 +93,14 @@ public final class S3Command implements LabCommand {
       description = "with get and rm: this version or delete marker; ~1 is the newest, ~2 the next")
   private String versionId = "";
 
+  @Option(names = "--multipart", description = "with put: upload it in parts of 8 MiB")
+  private boolean multipart;
+
   /** For completion. */
   static final class Actions implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of("put", "get", "ls", "rm", "mb").iterator();
+      return List.of("put", "get", "ls", "cp", "rm", "mb", "versioning", "tag").iterator();
     }
   }
 
@@ -135,16 +143,36 @@ public final class S3Command implements LabCommand {
           requests.list();
         }
       }
-      case "rm" -> requests.remove();
+      case "cp" -> requests.copyTo(second());
+      case "versioning" -> requests.setVersioning(Objects.requireNonNull(local));
+      case "tag" -> requests.setTag(Objects.requireNonNull(local));
+      case "rm" -> {
+        if (local == null) {
+          requests.remove();
+        } else {
+          requests.removeWith(second()[1]);
+        }
+      }
       default -> {
         try (LocalSource source =
             local == null
                 ? LocalSource.of(Strings.nullToEmpty(text).getBytes(StandardCharsets.UTF_8))
                 : LocalSource.open(context, local)) {
-          requests.put(source);
+          if (multipart) {
+            requests.putInParts(source);
+          } else {
+            requests.put(source);
+          }
         }
       }
     }
+  }
+
+  /** The bucket and the key of the second address; empty texts if there is none. */
+  private String[] second() {
+    return local != null && local.matches("(?s)s3://[^/]+/.+")
+        ? local.substring("s3://".length()).split("/", 2)
+        : new String[] {"", ""};
   }
 
   private void checkArguments(String bucket, String key) {
@@ -154,13 +182,37 @@ public final class S3Command implements LabCommand {
           case "put" -> !key.isEmpty() && (text == null) != (local == null);
           case "get" -> !key.isEmpty() && text == null;
           case "mb" -> key.isEmpty() && nothingElse;
+          case "cp" -> !key.isEmpty() && text == null && !second()[1].isEmpty();
+          case "rm" ->
+              nothingElse
+                  || (text == null
+                      && !key.isEmpty()
+                      && second()[0].equals(bucket)
+                      && (versionId + ifMatch + ifNoneMatch).isEmpty());
+          case "versioning" ->
+              key.isEmpty()
+                  && text == null
+                  && local != null
+                  && local.matches("(?i)enabled|suspended");
+          case "tag" -> key.isEmpty() && text == null && local != null && local.contains("=");
           default -> nothingElse;
         };
     if (!fits || !address.startsWith("s3://") || (bucket.isEmpty() && !action.equals("ls"))) {
-      String form = action.equals("mb") ? "" : action.equals("put") ? "/KEY --text hello" : "/KEY";
+      String form =
+          switch (action) {
+            case "mb" -> "";
+            case "put" -> "/KEY --text hello";
+            case "cp" -> "/KEY s3://BUCKET/COPY";
+            case "versioning" -> " Enabled";
+            case "tag" -> " team=blue";
+            default -> "/KEY";
+          };
       throw new UsageException(
           "these arguments do not fit s3 " + action,
           "like this: s3 " + action + " s3://BUCKET" + form);
+    }
+    if (multipart && !action.equals("put")) {
+      throw new UsageException("--multipart is for put");
     }
     if (versions && (!action.equals("ls") || bucket.isEmpty())) {
       throw new UsageException(

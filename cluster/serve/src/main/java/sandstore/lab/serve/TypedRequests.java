@@ -3,11 +3,13 @@ package sandstore.lab.serve;
 import com.google.common.base.Strings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.gateway.auth.SignedClient;
 import sandstore.gateway.http.UriText;
+import sandstore.gateway.protocol.ClientDocuments;
 import sandstore.gateway.protocol.S3Exception;
 import sandstore.gateway.protocol.XmlElement;
 import sandstore.gateway.s3.VersionPage;
@@ -46,6 +49,7 @@ record TypedRequests(
     String query) {
   private static final int MAX_PRINTED_BYTES = 64 << 10;
   private static final int PAGE = 1000;
+  private static final int PART_BYTES = 8 << 20;
   private static final int PROGRESS_BYTES = 4 << 20;
 
   /**
@@ -139,6 +143,85 @@ record TypedRequests(
     reply(request, "removed, if it existed", "");
   }
 
+  /** Deletes this key and another with one request. */
+  void removeWith(String other) throws IOException, InterruptedException {
+    HttpURLConnection request = connect("POST", "/" + UriText.encode(bucket) + "?delete=", headers);
+    XmlElement answer =
+        XmlElement.parse(
+            send(request, ClientDocuments.delete(List.of(key, other))), "DeleteResult");
+    if (!answer.all("Error").isEmpty()) {
+      XmlElement error = answer.all("Error").get(0);
+      throw new DefiniteFailure(
+          Failure.Code.BAD_REQUEST,
+          Style.sanitize(error.textOf("Key") + " was not removed: " + error.textOf("Message")));
+    }
+    reply(request, "both removed, if they existed", "");
+  }
+
+  /** Copies the object to a bucket and a key. */
+  void copyTo(String[] target) throws IOException, InterruptedException {
+    Map<String, String> all = new HashMap<>(headers);
+    all.put("x-amz-copy-source", path());
+    HttpURLConnection request =
+        connect("PUT", UriText.encodePath("/" + target[0] + "/" + target[1]), all);
+    var unused = send(request, new byte[0]);
+    reply(request, "copied", "");
+  }
+
+  void setVersioning(String status) throws IOException, InterruptedException {
+    boolean enabled = status.equalsIgnoreCase("Enabled");
+    HttpURLConnection request = connect("PUT", path() + "?versioning=", headers);
+    var unused = send(request, ClientDocuments.versioning(enabled));
+    reply(request, enabled ? "versioning is enabled" : "versioning is suspended", "");
+  }
+
+  /** Replaces all tags of the bucket by one, given as {@code KEY=VALUE}. */
+  void setTag(String tag) throws IOException, InterruptedException {
+    String[] parts = tag.split("=", 2);
+    HttpURLConnection request = connect("PUT", path() + "?tagging=", headers);
+    var unused = send(request, ClientDocuments.tagging(parts[0], parts[1]));
+    reply(request, "the bucket has only this tag now", "");
+  }
+
+  /** After a failure, the server removes the parts within a day. */
+  void putInParts(LocalSource source) throws IOException, InterruptedException {
+    byte[] begun = send(connect("POST", path() + "?uploads=", Map.of()), new byte[0]);
+    String upload =
+        path()
+            + "?uploadId="
+            + XmlElement.parse(begun, "InitiateMultipartUploadResult").textOf("UploadId");
+    List<String> etags = new ArrayList<>();
+    long sent = 0;
+    InputStream in = source.stream();
+    for (byte[] bytes = in.readNBytes(PART_BYTES);
+        bytes.length > 0 || etags.isEmpty();
+        bytes = in.readNBytes(PART_BYTES)) {
+      HttpURLConnection part =
+          connect("PUT", upload + "&partNumber=" + (etags.size() + 1), Map.of());
+      var unused = send(part, bytes);
+      etags.add(part.getHeaderField("etag"));
+      sent += bytes.length;
+      context.progress("s3 " + Style.sanitize(key), sent, source.length(), "bytes", "");
+    }
+    HttpURLConnection request = connect("POST", upload, headers);
+    var unused = send(request, ClientDocuments.completion(etags));
+    reply(
+        request,
+        "stored "
+            + Quantities.bytes(sent)
+            + " in "
+            + Quantities.count(etags.size(), "part", "parts"),
+        "");
+  }
+
+  private byte[] send(HttpURLConnection request, byte[] body) throws InterruptedException {
+    return await(request, () -> SignedClient.exchange(request, body));
+  }
+
+  private String path() {
+    return UriText.encodePath("/" + bucket + (key.isEmpty() ? "" : "/" + key));
+  }
+
   void get(@Nullable String local) throws IOException, InterruptedException {
     Path file = local == null ? null : context.local(local);
     HttpURLConnection request = open("GET");
@@ -218,10 +301,7 @@ record TypedRequests(
   }
 
   private HttpURLConnection open(String method) throws IOException {
-    return connect(
-        method,
-        UriText.encodePath("/" + bucket + (key.isEmpty() ? "" : "/" + key)) + query,
-        headers);
+    return connect(method, path() + query, headers);
   }
 
   private byte[] body(HttpURLConnection request) throws InterruptedException {

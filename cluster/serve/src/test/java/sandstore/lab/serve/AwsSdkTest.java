@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
@@ -449,6 +450,48 @@ final class AwsSdkTest {
     s3.deleteBucket(r -> r.bucket(bucket));
   }
 
+  /** The SDK retries each fault by itself. What it reports must be what the store has. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "inject 500 --count 1",
+        "inject 503 --count 1",
+        "inject reset --count 1",
+        "inject truncate --count 1",
+        "inject drop-answer --count 1",
+        "inject delay 50ms",
+        "inject bandwidth 1MiB",
+        "slow client <-> s3 20ms"
+      })
+  void aConditionalPutTakesEffectOnceUnderAFault(String fault) {
+    enableVersions();
+    lab.ok(fault);
+    try {
+      String id =
+          s3.putObject(
+                  r -> r.bucket(bucket).key("k").ifNoneMatch("*"), RequestBody.fromString("once"))
+              .versionId();
+      assertThat(s3.listObjectVersions(r -> r.bucket(bucket)).versions())
+          .map(v -> v.versionId())
+          .containsExactly(id);
+      assertThat(get("k")).isEqualTo("once");
+    } finally {
+      lab.ok("heal");
+    }
+  }
+
+  @Test
+  void aBucketHasTagsUntilItIsDeleted() {
+    s3.putBucketTagging(
+        r -> r.bucket(bucket).tagging(t -> t.tagSet(tag -> tag.key("team").value("blue"))));
+    assertThat(s3.getBucketTagging(r -> r.bucket(bucket)).tagSet())
+        .map(tag -> tag.key() + tag.value())
+        .containsExactly("teamblue");
+    s3.deleteBucket(r -> r.bucket(bucket));
+    s3.createBucket(r -> r.bucket(bucket));
+    fails("NoSuchTagSet", () -> s3.getBucketTagging(r -> r.bucket(bucket)));
+  }
+
   @Test
   void missingFeaturesAreRefused() {
     fails("NoSuchBucketPolicy", () -> s3.getBucketPolicy(r -> r.bucket(bucket)));
@@ -457,7 +500,9 @@ final class AwsSdkTest {
         "NotImplemented",
         () ->
             s3.putBucketVersioning(
-                r -> r.bucket(bucket).versioningConfiguration(v -> v.status("Suspended"))));
+                r ->
+                    r.bucket(bucket)
+                        .versioningConfiguration(v -> v.status("Enabled").mfaDelete("Enabled"))));
     fails(
         "NotImplemented",
         () -> s3.putObject(r -> r.bucket(bucket).key("k").acl("public-read"), RequestBody.empty()));

@@ -41,22 +41,76 @@ final class S3VersionsTest {
         .entries();
   }
 
+  private static List<String> ids(String bucket) throws IOException {
+    return listed(bucket).stream()
+        .map(e -> (e.marker() ? "marker " : "") + e.id().replaceFirst("[0-9]+", "N"))
+        .toList();
+  }
+
   @Test
-  void versionNullIsDeletedOrRefused() throws IOException {
+  void anObjectFromBeforeVersioningAnswersToNullAndToItsNumber() throws IOException {
     lab.ok(
-        "mkdir -p /nul/sub; policy /nul/sub --versions 2; put --text x /nul/sub/k; put --text x /nul/a; put --text x /nul/b");
+        "mkdir -p /nul/sub; policy /nul/sub --versions 2; put --text x /nul/sub/k; put --text x /nul/a");
+    String etag =
+        lab.ok("put --text old /nul/b; s3 get s3://nul/b")
+            .replaceFirst("(?s).*\"([0-9]+)-1\".*", "$1");
     lab.ok("s3 rm s3://nul/a --version-id null; s3 rm s3://nul/sub/k --version-id null");
     assertThat(listed("/nul")).extracting(VersionPage.Entry::key).containsExactly("b");
-
     lab.ok("policy /nul --versions 2");
-    assertThat(lab.s3("DELETE", "/nul/b?versionId=null", "").status()).isEqualTo(400);
-    String list = "<Delete><Object><Key>b</Key><VersionId>null</VersionId></Object></Delete>";
-    assertThat(lab.s3("POST", "/nul?delete=", list).body())
+    assertThat(lab.s3("GET", "/nul/b", "").head()).contains("x-amz-version-id: null");
+    lab.ok("s3 put s3://nul/b --text new");
+    assertThat(ids("/nul")).containsExactly("N", "null");
+    for (String id : List.of("null", etag)) {
+      var answer = lab.s3("GET", "/nul/b?versionId=" + id, "");
+      assertThat(answer.body()).isEqualTo("old");
+      assertThat(answer.head()).contains("x-amz-version-id: " + id);
+      assertThat(lab.s3("GET", "/nul/b?tagging=&versionId=" + id, "").head())
+          .contains("x-amz-version-id: " + id);
+    }
+    assertThat(lab.s3("DELETE", "/nul/b?versionId=null", "").status()).isEqualTo(204);
+    assertThat(ids("/nul")).containsExactly("N");
+    assertThat(lab.s3("GET", "/nul/b?versionId=null", "").body()).contains("NoSuchVersion");
+    assertThat(lab.s3("DELETE", "/nul/none?versionId=null", "").status()).isEqualTo(204);
+  }
+
+  @Test
+  void theStoreDeletesNoVersionThatItMustGuess() throws IOException {
+    lab.ok(
+        "mkdir -p /in/guess; put --text old /in/guess/k; policy /in/guess --versions 2; mv /in/guess /guess");
+    assertThat(lab.s3("GET", "/guess/k?versionId=null", "").body()).isEqualTo("old");
+    assertThat(lab.s3("DELETE", "/guess/k?versionId=null", "").status()).isEqualTo(400);
+    String list = "<Delete><Object><Key>k</Key><VersionId>null</VersionId></Object></Delete>";
+    assertThat(lab.s3("POST", "/guess?delete=", list).body())
         .contains("Nothing was deleted")
         .doesNotContain("<Deleted>");
-    lab.ok("rm /nul/b");
-    assertThat(lab.s3("DELETE", "/nul/b?versionId=null", "").status()).isEqualTo(400);
-    assertThat(lab.s3("DELETE", "/nul/none?versionId=null", "").status()).isEqualTo(204);
+  }
+
+  @Test
+  void aSuspendedBucketReplacesOnlyItsVersionNull() throws IOException {
+    lab.ok(
+        "s3 mb s3://sus; s3 put s3://sus/k --text 0; s3 versioning s3://sus Enabled; s3 put s3://sus/k --text 1");
+    lab.ok("s3 versioning s3://sus Suspended");
+    assertThat(lab.s3("GET", "/sus?versioning=", "").body()).contains("Suspended");
+    assertThat(lab.ok("policy /sus")).contains("suspended");
+    assertThat(lab.s3("PUT", "/sus/k", "", "x-amz-copy-source", "/sus/k?versionId=null").head())
+        .doesNotContain("\nx-amz-version-id");
+    assertThat(lab.s3("GET", "/sus/k", "").body()).isEqualTo("0");
+    lab.ok("s3 put s3://sus/k --text 2");
+    assertThat(ids("/sus")).containsExactly("null", "N");
+    assertThat(lab.s3("DELETE", "/sus/k", "").head())
+        .contains("x-amz-version-id: null", "x-amz-delete-marker: true");
+    assertThat(ids("/sus")).containsExactly("marker null", "N");
+    lab.ok("s3 rm s3://sus/k --version-id null");
+    assertThat(lab.s3("GET", "/sus/k", "").body()).isEqualTo("1");
+  }
+
+  @Test
+  void markersStackAndRestoreLooksBelowThem() throws IOException {
+    lab.ok(
+        "mkdir /stack; policy /stack --versions 9; put --text one /stack/k; s3 rm s3://stack/k; s3 rm s3://stack/k; s3 rm s3://stack/none");
+    assertThat(ids("/stack")).containsExactly("marker N", "marker N", "N", "marker N");
+    lab.ok("restore /stack --all");
+    assertThat(ids("/stack")).containsExactly("N", "marker N");
   }
 
   @Test
@@ -98,7 +152,7 @@ final class S3VersionsTest {
 
   @Test
   void eachStepOfTheModelIsALineOfTheLab() {
-    RandomSteps random = new RandomSteps(1, "/model", ModelFeatures.ofFormat4(false));
+    RandomSteps random = new RandomSteps(1, "/model", ModelFeatures.PLAIN);
     List<ModelStep> steps = Stream.generate(random::next).limit(500).toList();
     List<String> script = ModelStep.script("/model", steps).lines().toList();
     script.subList(2, script.size() - steps.size()).forEach(lab::ok); // up and serve have run

@@ -37,7 +37,9 @@ public final class Crc32c {
    * @param secondLength the bytes in the second part
    */
   public static int join(int first, int second, int secondLength) {
-    return Crc32cMath.join(first, second, secondLength);
+    return (int)
+        CrcPolynomial.CASTAGNOLI.join(
+            Integer.toUnsignedLong(first), Integer.toUnsignedLong(second), secondLength);
   }
 
   /** Returns the checksum without copying the bytes. */

@@ -1,5 +1,5 @@
 /**
- * CRC-32C, the checksum of chunks, logs and files. {@code Crc32cMath} computes the checksum of
+ * CRC-32C, the checksum of chunks, logs and files. {@code CrcPolynomial} computes the checksum of
  * joined bytes from the checksums of the parts.
  */
 @NullMarked

@@ -8,6 +8,9 @@ import sandstore.proto.ChunkState;
 
 /** Reads what a {@link ChunkRef} says about compression and fragments. */
 public final class ChunkRefs {
+  /** The bytes of a file up to this size may travel with its commit or its manifest. */
+  public static final int SMALL_BYTES = 64 << 10;
+
   private ChunkRefs() {}
 
   /** The bytes of the file that the chunk holds. */

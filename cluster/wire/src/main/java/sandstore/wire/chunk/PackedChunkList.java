@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
+import sandstore.proto.FileInfo;
+import sandstore.proto.Manifest;
 import sandstore.proto.PackedChunks;
 import sandstore.proto.Places;
 import sandstore.wire.DefiniteFailure;
@@ -45,13 +47,17 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     long count = chunks.size() / BYTES;
     if (chunks.size() % BYTES != 0
         || packed.getAttemptsCount() != sources
+        || (packed.getShiftsCount() != 0 && packed.getShiftsCount() != sources)
         || (count == 0 ? length != 0 : length <= (count - 1) * chunkSize)
         || length > count * chunkSize
         || (packed.getStoredCount() != 0 && packed.getStoredCount() != count)) {
       throw damaged();
     }
     for (int i = 0; i < count; i++) {
-      if (source(i) >= sources || places(i) >= packed.getPlacesCount()) {
+      if (source(i) >= sources
+          || places(i) >= packed.getPlacesCount()
+          || chunkIndex(i) < 0
+          || chunkIndex(i) >= ChunkKey.MAX_CHUNKS) {
         throw damaged();
       }
     }
@@ -70,7 +76,11 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
   @Override
   public ChunkRef get(int index) {
     String upload = HexFormat.of().toHexDigits(upload(index));
-    var id = ChunkId.newBuilder().setUpload(upload).setIndex(index).setAttempt(attempt(index));
+    var id =
+        ChunkId.newBuilder()
+            .setUpload(upload)
+            .setIndex(chunkIndex(index))
+            .setAttempt(attempt(index));
     var ref = ChunkRef.newBuilder().setId(id).setLength(length(index)).setCrc32C(crc32c(index));
     for (int node : nodes(index)) {
       ref.addReplicas(node == 0 ? "" : NodeId.of(node).name());
@@ -83,6 +93,11 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
 
   public long upload(int index) {
     return packed.getUploads(source(index));
+  }
+
+  /** Returns the index in the id of the chunk at this position. They differ in a joined file. */
+  public int chunkIndex(int position) {
+    return packed.getShiftsCount() == 0 ? position : position - packed.getShifts(source(position));
   }
 
   public int attempt(int index) {
@@ -130,6 +145,18 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     return packed.getChunks().isEmpty() ? plain : new PackedChunkList(packed, chunkSize, length);
   }
 
+  /** Returns the same manifest with a plain list of chunks. */
+  public static Manifest unpacked(Manifest manifest) {
+    FileInfo info = manifest.getInfo();
+    return manifest.hasPacked()
+        ? Manifest.newBuilder()
+            .setInfo(info)
+            .addAllChunks(
+                new PackedChunkList(manifest.getPacked(), info.getChunkSize(), info.getLength()))
+            .build()
+        : manifest;
+  }
+
   /** How many chunks a message lists. */
   public static int count(List<ChunkRef> plain, PackedChunks packed) {
     return plain.size() + packed.getChunks().size() / BYTES;
@@ -153,6 +180,7 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
       }
       packer.add(
           HexFormat.fromHexDigitsToLong(key.upload()),
+          key.index(),
           key.attempt(),
           chunk.getCrc32C(),
           Redundancy.of(chunk),
@@ -166,11 +194,14 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
 
   /** Packs chunks in file order. It numbers uploads and replica lists as they first occur. */
   public static final class Packer {
-    private record Source(long upload, int attempt) {
+    private record Source(long upload, int attempt, int shift) {
       // The generated equals and hashCode of a record are slow at their first call.
       @Override
       public boolean equals(@Nullable Object other) {
-        return other instanceof Source that && upload == that.upload && attempt == that.attempt;
+        return other instanceof Source that
+            && upload == that.upload
+            && attempt == that.attempt
+            && shift == that.shift;
       }
 
       @Override
@@ -193,13 +224,19 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
      * @param nodes numbers, in chain order
      */
     public void add(
-        long upload, int attempt, int crc32c, Redundancy redundancy, List<Integer> nodes) {
+        long upload,
+        int index,
+        int attempt,
+        int crc32c,
+        Redundancy redundancy,
+        List<Integer> nodes) {
+      int shift = at / BYTES - index;
       if (at == chunks.length) {
         chunks = Arrays.copyOf(chunks, Math.max(BYTES, 2 * at));
       }
       put(crc32c >>> 16);
       put(crc32c);
-      put(code(sources, new Source(upload, attempt)));
+      put(code(sources, new Source(upload, attempt, shift)));
       var list = Places.newBuilder().addAllNodes(nodes);
       put(code(places, list.setData(redundancy.data()).setParity(redundancy.parity()).build()));
     }
@@ -225,6 +262,9 @@ public final class PackedChunkList extends AbstractList<ChunkRef> implements Ran
     /** Call it once. */
     public PackedChunks build() {
       sources.keySet().forEach(s -> packed.addUploads(s.upload()).addAttempts(s.attempt()));
+      if (sources.keySet().stream().anyMatch(s -> s.shift() != 0)) {
+        sources.keySet().forEach(s -> packed.addShifts(s.shift()));
+      }
       packed.addAllPlaces(places.keySet());
       return packed.setChunks(ByteString.copyFrom(chunks, 0, at)).build();
     }

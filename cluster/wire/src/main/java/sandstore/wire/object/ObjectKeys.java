@@ -21,6 +21,9 @@ public final class ObjectKeys {
   /** The format of a home in which objects may be stored. */
   public static final int FORMAT = 2;
 
+  /** The format that a home needs for joined files, lists of removals and settings of buckets. */
+  public static final int BUCKET_FORMAT = 6;
+
   /**
    * If the keys {@code a} and {@code a/b} both exist, the first is the file of this name in the
    * folder {@code a}.

@@ -22,8 +22,8 @@ import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
 import sandstore.gateway.auth.SignedClient;
+import sandstore.gateway.protocol.ClientDocuments;
 import sandstore.gateway.protocol.XmlElement;
-import sandstore.gateway.protocol.XmlWriter;
 import sandstore.lab.figures.RandomBytes;
 import sandstore.wire.transport.DaemonThreads;
 
@@ -128,11 +128,10 @@ interface MeasuredStore {
                       new RandomBytes(PART_BYTES),
                       PART_BYTES,
                       OutputStream.nullOutputStream()));
-      XmlWriter list = XmlWriter.of("CompleteMultipartUpload");
-      for (int i = 0; i < etags.length; i++) {
-        list.begin("Part").add("PartNumber", i + 1).add("ETag", etags[i]).end();
-      }
-      post(upload, list.finish(), "CompleteMultipartUploadResult");
+      post(
+          upload,
+          new String(ClientDocuments.completion(List.of(etags)), StandardCharsets.US_ASCII),
+          "CompleteMultipartUploadResult");
     }
 
     private XmlElement post(String target, String ascii, String root) throws IOException {

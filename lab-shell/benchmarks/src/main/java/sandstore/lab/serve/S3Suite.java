@@ -9,28 +9,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import sandstore.client.StoreClient;
-import sandstore.gateway.auth.AccessKey;
-import sandstore.gateway.auth.SignedClient;
 import sandstore.lab.figures.BenchmarkSuite;
 import sandstore.lab.figures.MeasuredFigure;
 import sandstore.lab.figures.TestBed;
-import sandstore.lab.syntax.UsageException;
 
-/**
- * Measures the S3 server beside the store's own client, in turns. {@code
- * SANDSTORE_S3_PEER=http://KEY:SECRET@127.0.0.1:PORT} adds another server, which must have a bucket
- * {@code bench}.
- */
+/** Measures the S3 server beside the store's own client, in turns. */
 @AutoService(BenchmarkSuite.class)
 public final class S3Suite implements BenchmarkSuite {
-  private static final long LARGE = 1L << 30;
-  private static final int SMALL = 10_000;
+  static final long LARGE = 1L << 30;
+  static final int SMALL = 10_000;
 
-  private interface Task {
+  interface Task {
     double seconds(MeasuredStore store) throws IOException, InterruptedException;
   }
 
@@ -60,7 +50,7 @@ public final class S3Suite implements BenchmarkSuite {
           List<MeasuredStore> stores = new ArrayList<>();
           stores.add(new MeasuredStore.OverS3("S3", RunningServer.of(lab).orElseThrow().client()));
           stores.add(new MeasuredStore.Direct(client));
-          peer().ifPresent(stores::add);
+
           List<MeasuredFigure> figures = new ArrayList<>();
           try (BareServer bare = new BareServer(client)) {
             List<MeasuredStore> readers = new ArrayList<>(stores);
@@ -89,11 +79,6 @@ public final class S3Suite implements BenchmarkSuite {
     gets.compare("get 1 GiB into a file", 0.8, 1, s -> download(s, folder.resolve("copy")));
     gets.compare(
         "get 1 GiB, discarded", 0.8, 1, s -> MeasuredStore.time(1, 1, i -> s.get("large")));
-    puts.compare(
-        "put 1 GiB in parts",
-        0.35,
-        0,
-        s -> MeasuredStore.time(1, 1, i -> s.putInParts("large", LARGE)));
   }
 
   private static double download(MeasuredStore store, Path file)
@@ -105,31 +90,11 @@ public final class S3Suite implements BenchmarkSuite {
     }
   }
 
-  private static Optional<MeasuredStore> peer() {
-    return Optional.ofNullable(System.getenv("SANDSTORE_S3_PEER"))
-        .map(
-            text -> {
-              Matcher peer =
-                  Pattern.compile("http://(\\w+):(\\w+)@(127\\.0\\.0\\.1:[0-9]+)").matcher(text);
-              if (!peer.matches()) {
-                throw new UsageException(
-                    "SANDSTORE_S3_PEER must be http://KEY:SECRET@127.0.0.1:PORT");
-              }
-              return new MeasuredStore.OverS3(
-                  "peer",
-                  new SignedClient(
-                      "http://" + peer.group(3),
-                      new AccessKey(peer.group(1), peer.group(2), false),
-                      Optional.empty()));
-            });
-  }
-
   /**
-   * @param stores first the S3 server, then the own client, then any others
+   * @param stores first the S3 server; a goal is about the second
    * @param passes how often a round runs each store; two passes run in opposite orders
    */
-  private record Turns(
-      TestBed bed, List<MeasuredStore> stores, int passes, List<MeasuredFigure> figures) {
+  record Turns(TestBed bed, List<MeasuredStore> stores, int passes, List<MeasuredFigure> figures) {
 
     void smallGets() throws IOException, InterruptedException {
       ListMultimap<String, Double> millis = LinkedListMultimap.create();

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import sandstore.lab.event.LabEvent;
@@ -56,6 +57,9 @@ final class ChunkMap {
     String path = "";
     boolean removed;
     long newest;
+
+    /** The position of its chunks in their file minus their index. Above 0 for a joined part. */
+    int shift;
 
     /** Whether the events show its write. If not, nodes can have copies that this map lacks. */
     boolean seenWritten;
@@ -147,6 +151,10 @@ final class ChunkMap {
     Redundancy redundancy = StoragePolicy.of(file.getPolicy()).redundancy();
     file.getUploadsList()
         .forEach(id -> uploads.computeIfAbsent(id, u -> new Upload()).redundancy = redundancy);
+    for (int i = 0; i < file.getUploadsCount(); i++) {
+      Objects.requireNonNull(uploads.get(file.getUploads(i))).shift =
+          i < file.getShiftsCount() ? file.getShifts(i) : 0;
+    }
   }
 
   private void committed(List<String> ids, String path) {

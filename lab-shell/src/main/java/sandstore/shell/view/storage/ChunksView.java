@@ -234,16 +234,17 @@ public final class ChunksView implements View {
       Row run = null;
       for (Map.Entry<Integer, Chunk> c : upload.chunks.entrySet()) {
         Chunk chunk = c.getValue();
+        int position = c.getKey() + upload.shift;
         if (run != null
-            && run.last() + 1 == c.getKey()
+            && run.last() + 1 == position
             && run.chunk().copies.equals(chunk.copies)
             && run.chunk().fragments.equals(chunk.fragments)
             && run.chunk().rebuilt.equals(chunk.rebuilt)
             && run.chunk().repairing == chunk.repairing) {
-          run = new Row(upload, run.first(), c.getKey(), run.chunk(), run.live());
+          run = new Row(upload, run.first(), position, run.chunk(), run.live());
           rows.set(rows.size() - 1, run);
         } else {
-          run = new Row(upload, c.getKey(), c.getKey(), chunk, live(view, chunk));
+          run = new Row(upload, position, position, chunk, live(view, chunk));
           rows.add(run);
         }
       }

@@ -6,16 +6,20 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.Range;
 import sandstore.client.StoreClient;
+import sandstore.gateway.protocol.ClientDocuments;
+import sandstore.gateway.protocol.XmlElement;
 import sandstore.proto.FileHistory;
 import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.proto.Policy;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
 
 /** A running cluster, used through the client library and through S3. Not thread-safe. */
@@ -26,6 +30,8 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
   private final Call call;
   private final PrivateS3 s3;
   private long invocation;
+  private String uploadTarget = "";
+  private String partEtag = "";
 
   /**
    * Starts an S3 server for the client. The home must have the format of policies.
@@ -84,17 +90,69 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
       case S3_DELETE -> change(path, null);
       case S3_DELETE_VERSION -> {
         ModelDifferenceException.check(
-            "the id in the answer", id, change(path + "?versionId=" + id, null).getEtag());
+            "the id in the answer",
+            id,
+            change(path + "?versionId=" + (id == 0 ? "null" : id), null).getEtag());
         yield NO_VERSION;
       }
+      case S3_COPY -> send("PUT", step.to(), Map.of("x-amz-copy-source", path), new byte[0]);
+      case S3_UPLOAD -> upload(path, bytes.toArray());
+      case S3_DELETE_TWO -> {
+        String[] first = path.split("/", 3);
+        yield send(
+            "POST",
+            "/" + first[1] + "?delete=",
+            Map.of(),
+            ClientDocuments.delete(List.of(first[2], step.to().split("/", 3)[2])));
+      }
+      case S3_SUSPEND -> change(path + "?versioning=", ClientDocuments.versioning(false));
+      case S3_TAG ->
+          change(
+              path + "?tagging=", ClientDocuments.tagging("tag", Integer.toString(step.number())));
     };
   }
 
   /** Only a success ends an invocation. The server keeps no refusal, so its id can serve again. */
   private FileInfo change(String target, byte @Nullable [] body) {
-    long id = s3.change(target, body, invocation);
+    return send(body == null ? "DELETE" : "PUT", target, Map.of(), body);
+  }
+
+  private FileInfo send(
+      String method, String target, Map<String, String> headers, byte @Nullable [] body) {
+    long id = s3.send(method, target, headers, body, invocation).versionId();
     invocation++;
     return FileInfo.newBuilder().setEtag(id).build();
+  }
+
+  /** A repeated step has the same invocation, so it finds the same upload and its part. */
+  private FileInfo upload(String path, byte[] bytes) {
+    try {
+      if (uploadTarget.isEmpty()) {
+        byte[] begun =
+            s3.send("POST", path + "?uploads=", Map.of(), new byte[0], invocation).body();
+        uploadTarget =
+            path
+                + "?uploadId="
+                + XmlElement.parse(begun, "InitiateMultipartUploadResult").textOf("UploadId");
+      }
+      if (partEtag.isEmpty()) {
+        partEtag =
+            s3.send("PUT", uploadTarget + "&partNumber=1", Map.of(), bytes, invocation).etag();
+      }
+      FileInfo object =
+          send("POST", uploadTarget, Map.of(), ClientDocuments.completion(List.of(partEtag)));
+      endUpload();
+      return object;
+    } catch (DefiniteFailure refusal) {
+      invocation++;
+      endUpload();
+      throw refusal;
+    }
+  }
+
+  private void endUpload() {
+    uploadTarget = "";
+    partEtag = "";
   }
 
   private FileInfo convert(String folder) throws InterruptedException {

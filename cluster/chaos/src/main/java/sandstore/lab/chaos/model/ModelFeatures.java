@@ -12,13 +12,12 @@ import sandstore.wire.chunk.Redundancy;
  * The policies that random steps may use.
  *
  * @param code one that the cluster can hold
+ * @param buckets whether the home has format 6
  */
-public record ModelFeatures(Optional<Redundancy> code, boolean dedup, boolean async) {
-  /** Those of format 4, with or without the code 3+2. */
-  public static ModelFeatures ofFormat4(boolean codes) {
-    return new ModelFeatures(
-        codes ? Optional.of(new Redundancy(3, 2)) : Optional.empty(), false, false);
-  }
+public record ModelFeatures(
+    Optional<Redundancy> code, boolean dedup, boolean async, boolean buckets) {
+  /** Those of every topology. */
+  public static final ModelFeatures PLAIN = new ModelFeatures(Optional.empty(), false, false, true);
 
   /** All that a cluster allows. */
   public static ModelFeatures of(Cluster cluster) {
@@ -33,6 +32,7 @@ public record ModelFeatures(Optional<Redundancy> code, boolean dedup, boolean as
                         && new SiteFit(sites).holds(code))
             .findFirst(),
         raft,
-        !sites.isEmpty());
+        !sites.isEmpty(),
+        true);
   }
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Failure.Code;
@@ -48,7 +49,7 @@ public final class ModelRun {
    */
   public ModelRun(ModelTarget store, String bucket, int chunkSize) {
     this.store = store;
-    this.model = new StoreModel(bucket, chunkSize);
+    this.model = new StoreModel(bucket, chunkSize, store.hasBucketFormat(), store.splitsUploads());
     this.comparison = new StateComparison(store, bucket);
   }
 
@@ -99,9 +100,15 @@ public final class ModelRun {
 
   private long idFor(ModelStep step) {
     List<ModelVersion> history = model.state().history(step.path());
-    return step.kind() == ModelStep.Kind.S3_DELETE_VERSION && step.number() <= history.size()
-        ? comparison.etag(history.get(step.number() - 1))
-        : NO_SUCH_ID;
+    if (step.kind() != ModelStep.Kind.S3_DELETE_VERSION || step.number() > history.size()) {
+      return NO_SUCH_ID;
+    }
+    ModelVersion version = history.get(step.number() - 1);
+    boolean isNull =
+        store.hasBucketFormat()
+            && model.state().nullVersion(step.path()).equals(Optional.of(version));
+    // An object answers to its number and to null. No answer has the number of a null marker.
+    return isNull && (version.marker() || steps % 2 == 0) ? 0 : comparison.etag(version);
   }
 
   /**

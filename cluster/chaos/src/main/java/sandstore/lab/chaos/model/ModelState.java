@@ -2,9 +2,11 @@
 package sandstore.lab.chaos.model;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,6 +28,17 @@ final class ModelState {
 
   final NavigableMap<String, Removal> removals = new TreeMap<>();
 
+  /** The steps that ran while the bucket gave no version ids. */
+  final Set<Long> withoutId = new HashSet<>();
+
+  /** Whether the bucket has ever given version ids. */
+  boolean gaveIds;
+
+  boolean suspended;
+
+  /** The value of the bucket's one tag; -1 if it has none. */
+  int tag = -1;
+
   /** A folder's own policy and quota. */
   record Settings(@Nullable StoragePolicy policy, Quota quota) {
     static final Settings NONE = new Settings(null, Quota.getDefaultInstance());
@@ -40,6 +53,10 @@ final class ModelState {
     copy.folders.putAll(folders);
     copy.older.putAll(older);
     copy.removals.putAll(removals);
+    copy.withoutId.addAll(withoutId);
+    copy.gaveIds = gaveIds;
+    copy.suspended = suspended;
+    copy.tag = tag;
     return copy;
   }
 
@@ -119,9 +136,28 @@ final class ModelState {
     return keys;
   }
 
+  /** The version or marker that S3 calls null. */
+  Optional<ModelVersion> nullVersion(String key) {
+    return gaveIds || suspended
+        ? history(key).stream().filter(version -> withoutId.contains(version.id())).findFirst()
+        : Optional.ofNullable(files.get(pathOf(key))).filter(file -> !older.containsKey(key));
+  }
+
+  /** Like {@link #olderOf}, without the markers on top that deleted a deleted key. */
+  List<ModelVersion> restorable(String key) {
+    List<ModelVersion> all = olderOf(key);
+    while (all.size() > 1
+        && all.get(0).marker()
+        && all.get(1).marker()
+        && all.get(0).number() == all.get(1).number()) {
+      all.remove(0);
+    }
+    return all;
+  }
+
   /** The step that removed the newest older version of a key; 0 if none did. */
   long removedBy(String key) {
-    List<ModelVersion> all = olderOf(key);
+    List<ModelVersion> all = restorable(key);
     return all.size() > 1 && all.get(0).number() == all.get(1).number() ? all.get(0).id() : 0;
   }
 

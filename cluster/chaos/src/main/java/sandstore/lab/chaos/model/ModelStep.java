@@ -12,7 +12,7 @@ import sandstore.proto.Quota;
 /**
  * One operation of a sequence. It names no etag, so it can run in any state and on any store.
  *
- * @param to the second path of a copy or a move; otherwise empty
+ * @param to the second path of a copy, a move or a deletion of two; otherwise empty
  * @param number bytes to write, a limit, a version (0: the default), or a position among the
  *     versions and delete markers of a key (1: the newest)
  * @param policy the changes of {@link Kind#POLICY}
@@ -42,7 +42,13 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
     QUOTA_OFF("quota PATH --off", 2),
     S3_PUT("s3 put s3:/PATH NUMBER.bin", 8),
     S3_DELETE("s3 rm s3:/PATH", 5),
-    S3_DELETE_VERSION("s3 rm s3:/PATH --version-id '~NUMBER'", 8);
+    S3_DELETE_VERSION("s3 rm s3:/PATH --version-id '~NUMBER'", 8),
+    // These need format 6.
+    S3_COPY("s3 cp s3:/PATH s3:/TO", 4),
+    S3_UPLOAD("s3 put s3:/PATH NUMBER.bin --multipart", 4),
+    S3_DELETE_TWO("s3 rm s3:/PATH s3:/TO", 3),
+    S3_SUSPEND("s3 versioning s3:/PATH Suspended", 2),
+    S3_TAG("s3 tag s3:/PATH tag=NUMBER", 1);
 
     private final String line;
     final int weight;
@@ -54,7 +60,11 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
 
     /** Whether the path is a bucket and a key. */
     public boolean isS3() {
-      return this == S3_PUT || this == S3_DELETE || this == S3_DELETE_VERSION;
+      return compareTo(S3_PUT) >= 0;
+    }
+
+    boolean needsBucketFormat() {
+      return compareTo(S3_COPY) >= 0;
     }
   }
 
@@ -114,7 +124,9 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
             + "\n";
     Stream<String> samples =
         steps.stream()
-            .filter(step -> Set.of(Kind.PUT, Kind.APPEND, Kind.S3_PUT).contains(step.kind))
+            .filter(
+                step ->
+                    Set.of(Kind.PUT, Kind.APPEND, Kind.S3_PUT, Kind.S3_UPLOAD).contains(step.kind))
             .map(step -> "sample " + step.number + "B " + step.number + ".bin")
             .distinct();
     return Stream.concat(samples, steps.stream().map(ModelStep::line))

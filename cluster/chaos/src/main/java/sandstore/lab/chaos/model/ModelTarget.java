@@ -23,7 +23,7 @@ public interface ModelTarget {
    * step must take effect once.
    *
    * @param bytes what the step writes
-   * @param id of the version or delete marker that it deletes
+   * @param id of the version or delete marker that it deletes; 0 for {@code null}
    * @return what the answer says of the new version or marker; 0 in a field that it does not name
    */
   FileInfo run(ModelStep step, ModelBytes bytes, long id) throws InterruptedException;
@@ -48,6 +48,16 @@ public interface ModelTarget {
 
   /** False if a fault or a lag can make a file keep its own chunks beside an equal one. */
   default boolean alwaysShares() {
+    return false;
+  }
+
+  /** False if its entries are from before format 6, which has null versions and stacked markers. */
+  default boolean hasBucketFormat() {
+    return true;
+  }
+
+  /** Whether a multipart upload has one part for each chunk. S3 allows no parts that small. */
+  default boolean splitsUploads() {
     return false;
   }
 

@@ -33,7 +33,7 @@ record ModelVersion(
     return new ModelVersion(id, number, false, bytes, form, chunkSize, others, hasHash);
   }
 
-  ModelVersion markerBy(long step) {
+  static ModelVersion marker(long step, long number) {
     return new ModelVersion(
         step, number, true, ModelBytes.EMPTY, StoragePolicy.DEFAULT, 0, List.of(), false);
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.chaos.model;
 
-import java.io.ByteArrayInputStream;
+import com.google.common.base.Strings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,6 +9,7 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,7 @@ final class PrivateS3 implements AutoCloseable {
     public void beforeWrite(String bucket) {}
 
     @Override
-    public void allowVersions() {}
+    public void allowAll() {}
 
     @Override
     public void served(RequestServed request, long nanos) {}
@@ -70,24 +71,35 @@ final class PrivateS3 implements AutoCloseable {
     http = new SignedClient("http://" + host + ":" + listener.port(), key, Optional.empty());
   }
 
+  /** The id is 0 if the answer has none, or {@code null}. */
+  record Answer(long versionId, String etag, byte[] body) {}
+
   /**
-   * Puts or deletes, and returns the version id of the answer; 0 if it has none.
+   * Sends a change.
    *
-   * @param body null to delete
+   * @param body null for DELETE
    * @param invocation the same for all attempts of one request
    */
-  long change(String target, byte @Nullable [] body, long invocation) {
+  Answer send(
+      String method,
+      String target,
+      Map<String, String> more,
+      byte @Nullable [] body,
+      long invocation) {
+    Map<String, String> headers = new HashMap<>(more);
+    headers.put("amz-sdk-invocation-id", Long.toString(invocation));
     try {
-      HttpURLConnection request =
-          http.open(
-              body == null ? "DELETE" : "PUT",
-              target,
-              Map.of("amz-sdk-invocation-id", Long.toString(invocation)));
-      if (body != null) {
-        SignedClient.send(request, new ByteArrayInputStream(body), body.length, done -> {});
+      HttpURLConnection request = http.open(method, target, headers);
+      byte[] answer = new byte[0];
+      if (body == null) {
+        SignedClient.receive(request, OutputStream.nullOutputStream(), done -> {});
+      } else {
+        answer = SignedClient.exchange(request, body);
       }
-      SignedClient.receive(request, OutputStream.nullOutputStream(), done -> {});
-      return request.getHeaderFieldLong("x-amz-version-id", 0);
+      return new Answer(
+          request.getHeaderFieldLong("x-amz-version-id", 0),
+          Strings.nullToEmpty(request.getHeaderField("etag")),
+          answer);
     } catch (IOException | S3Exception e) {
       throw failure(e);
     }

@@ -110,6 +110,12 @@ final class StateComparison {
         files.put(entry.getPath(), entry.getVersion());
       }
     }
+    check("the suspension", state.suspended, top.getBucket().getSuspended());
+    check(
+        "the tag",
+        state.tag >= 0,
+        top.getBucket().getAttributesList().stream()
+            .anyMatch(a -> a.getValue().contains(">" + state.tag + "<")));
     checkEach("the folder ", state.folders, folders);
     checkEach(
         "the current version of ", Maps.transformValues(state.files, ModelVersion::number), files);
@@ -138,6 +144,12 @@ final class StateComparison {
               Lists.transform(listed, v -> v.marker() ? "marker" : "" + v.length()));
           for (int i = 0; i < listed.size(); i++) {
             check("IsLatest of " + key, i == 0, listed.get(i).latest());
+            if (store.hasBucketFormat()) {
+              check(
+                  "whether a version of " + key + " is null",
+                  state.nullVersion(key).equals(Optional.of(history.get(i))),
+                  listed.get(i).id() == 0);
+            }
             if (listed.get(i).id() != 0) {
               checkEtag(key, history.get(i), listed.get(i).id());
             }

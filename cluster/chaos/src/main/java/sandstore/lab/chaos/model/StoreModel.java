@@ -17,10 +17,12 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.chaos.model.ModelState.Removal;
 import sandstore.lab.chaos.model.ModelState.Settings;
 import sandstore.lab.chaos.model.ModelStep.Kind;
 import sandstore.proto.Failure.Code;
+import sandstore.proto.Policy;
 import sandstore.proto.Quota;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.chunk.StoragePolicy;
@@ -33,9 +35,22 @@ final class StoreModel {
   private ModelState before = state;
   private long now;
   private long chunks;
+
+  /** The version null that the last step has replaced, if it was current. */
+  private long replaced;
+
   private final List<String> written = new ArrayList<>();
 
-  StoreModel(String bucket, int defaultChunkSize) {
+  /** The file whose chunks the last step may have given to its copy. */
+  private @Nullable ModelVersion copied;
+
+  private final boolean bucketFormat;
+  private final boolean splitsUploads;
+
+  /** The two flags are as in {@link ModelTarget}. */
+  StoreModel(String bucket, int defaultChunkSize, boolean bucketFormat, boolean splitsUploads) {
+    this.bucketFormat = bucketFormat;
+    this.splitsUploads = splitsUploads;
     this.bucket = bucket;
     this.defaultChunkSize = defaultChunkSize;
     state.folders.put(bucket, Settings.NONE);
@@ -52,11 +67,18 @@ final class StoreModel {
    */
   void apply(ModelStep step, long id) {
     now = id;
+    replaced = 0;
     written.clear();
+    copied = null;
     before = state;
     state = before.copy();
+    if (limit(bucket) == 0 || state.suspended) {
+      state.withoutId.add(now);
+    }
     try {
       dispatch(step, step.path());
+      state.suspended &= limit(bucket) > 0;
+      state.gaveIds |= limit(bucket) > 0 && !state.suspended;
     } catch (DefiniteFailure refusal) {
       written.clear();
       state = before;
@@ -67,31 +89,39 @@ final class StoreModel {
   /** The files that the last step has stored or converted, and that may share chunks. */
   List<String> mayShare() {
     return written.stream()
-        .filter(path -> state.dedupFolder(path).isPresent() && file(path).bytes().length() > 0)
+        .filter(
+            path ->
+                (copied != null || state.dedupFolder(path).isPresent())
+                    && file(path).bytes().length() > 0)
         .toList();
   }
 
   /** The files in the same folder whose chunks such a file may get. The store chooses one. */
   List<ModelVersion> equalTo(String path) {
     ModelVersion own = file(path);
-    return Stream.of(before, state)
-        .flatMap(
-            when ->
-                when.files.entrySet().stream()
-                    .filter(
-                        file -> when.dedupFolder(file.getKey()).equals(state.dedupFolder(path))))
-        .map(Map.Entry::getValue)
-        .filter(
-            other ->
-                other.hashed()
-                    && other.form().equals(own.form())
-                    && other.bytes().isSameAs(own.bytes()))
-        .toList();
+    if (state.dedupFolder(path).isEmpty()) {
+      return List.of(Objects.requireNonNull(copied));
+    }
+    Stream<ModelVersion> inFolder =
+        Stream.of(before, state)
+            .flatMap(
+                when ->
+                    when.files.entrySet().stream()
+                        .filter(
+                            file ->
+                                when.dedupFolder(file.getKey()).equals(state.dedupFolder(path))))
+            .map(Map.Entry::getValue)
+            .filter(
+                other ->
+                    other.hashed()
+                        && other.form().equals(own.form())
+                        && other.bytes().isSameAs(own.bytes()));
+    return Stream.concat(Stream.ofNullable(copied), inFolder).toList();
   }
 
   /** Completes the last step with the store's choice. */
   void share(String path, ModelVersion equal) {
-    state.files.put(path, file(path).with(equal.chunks(), file(path).hashed()));
+    state.files.put(path, file(path).with(equal.chunks(), file(path).hashed() && equal.hashed()));
   }
 
   private void dispatch(ModelStep step, String path) {
@@ -119,6 +149,7 @@ final class StoreModel {
         StoragePolicy policy = state.policy(path).with(step.policy());
         boolean none = policy.isDefault() && state.nearestPolicy(parent(path)).isEmpty();
         state.folders.put(path, new Settings(none ? null : policy, folder(path).quota()));
+        state.suspended &= !(path.equals(bucket) && step.policy().hasVersions());
       }
       case INHERIT -> state.folders.put(path, new Settings(null, folder(path).quota()));
       case QUOTA_FILES, QUOTA_BYTES, QUOTA_OFF ->
@@ -127,15 +158,20 @@ final class StoreModel {
         require(state.folders.containsKey(path), Code.NOT_FOUND);
         within(state.files, path).forEach(this::convert);
       }
-      case S3_PUT -> put(makeRoomFor(path), step.number());
-      case S3_DELETE -> {
-        String at = state.pathOf(path);
-        if (state.files.containsKey(at)) {
-          remove(at, false);
-          removeNeedlessFolders(parent(at));
-        }
-      }
+      case S3_PUT -> put(replaceObject(path), step.number());
+      case S3_UPLOAD -> upload(replaceObject(path), step.number());
+      case S3_COPY -> copyObject(path, step.to());
+      case S3_DELETE -> deleteObject(path);
+      case S3_DELETE_TWO -> List.of(path, step.to()).forEach(this::deleteObject);
       case S3_DELETE_VERSION -> deleteVersion(path, step.number() - 1);
+      case S3_SUSPEND -> {
+        int kept = limit(bucket) == 0 ? StoragePolicy.MAX_VERSIONS : limit(bucket);
+        StoragePolicy policy =
+            state.policy(bucket).with(Policy.newBuilder().setVersions(kept).build());
+        state.folders.put(bucket, new Settings(policy, folder(bucket).quota()));
+        state.suspended = true;
+      }
+      case S3_TAG -> state.tag = step.number();
     }
   }
 
@@ -228,7 +264,8 @@ final class StoreModel {
   /** The current version becomes an older one, and the oldest go. With limit 0, only it goes. */
   private void retire(String path, int limit) {
     List<ModelVersion> all = state.history(key(path));
-    if (state.files.remove(path) != null && limit > 0) {
+    ModelVersion current = state.files.remove(path);
+    if (current != null && current.id() != replaced && limit > 0) {
       List<ModelVersion> readable = all.stream().filter(version -> !version.marker()).toList();
       state.setOlder(
           key(path),
@@ -242,7 +279,7 @@ final class StoreModel {
   private void mark(String key, ModelVersion gone) {
     List<ModelVersion> older = state.olderOf(key);
     if (!older.isEmpty()) {
-      older.add(0, gone.markerBy(now));
+      older.add(0, ModelVersion.marker(now, gone.number()));
       state.setOlder(key, older);
     }
   }
@@ -350,7 +387,7 @@ final class StoreModel {
 
   private void restore(String path, boolean all) {
     Removal last = state.removals.get(path);
-    List<ModelVersion> older = state.olderOf(key(path));
+    List<ModelVersion> older = state.restorable(key(path));
     boolean wasFile =
         older.stream().anyMatch(version -> !version.marker())
             && (last == null || last.step() < older.get(0).id());
@@ -364,7 +401,7 @@ final class StoreModel {
   }
 
   private void restoreFile(String path, long number) {
-    List<ModelVersion> older = state.olderOf(key(path));
+    List<ModelVersion> older = state.restorable(key(path));
     var found =
         older.stream()
             .filter(version -> !version.marker() && (number == 0 || version.number() == number))
@@ -379,7 +416,7 @@ final class StoreModel {
   }
 
   private void undoRemoval(String path) {
-    List<ModelVersion> older = state.olderOf(key(path));
+    List<ModelVersion> older = state.restorable(key(path));
     state.files.put(path, older.get(1));
     state.setOlder(key(path), older.subList(2, older.size()));
     checkQuotas(path);
@@ -431,6 +468,68 @@ final class StoreModel {
   }
 
   // S3: folders come and go with their objects
+
+  /** A suspended bucket drops its version null before each write. */
+  private void dropNullVersion(String key) {
+    ModelVersion gone = state.suspended ? state.nullVersion(key).orElse(null) : null;
+    if (gone != null && gone.equals(state.files.get(state.pathOf(key)))) {
+      replaced = gone.id();
+    } else if (gone != null) {
+      List<ModelVersion> older = state.olderOf(key);
+      older.remove(gone);
+      state.setOlder(key, older);
+    }
+  }
+
+  private String replaceObject(String key) {
+    dropNullVersion(key);
+    return makeRoomFor(key);
+  }
+
+  /** An object of several parts has no SHA-256, unless its folder needs one. */
+  private void upload(String path, int length) {
+    put(path, length);
+    boolean joined =
+        splitsUploads && file(path).chunks().size() > 1 && state.dedupFolder(path).isEmpty();
+    state.files.put(path, file(path).with(file(path).chunks(), !joined));
+  }
+
+  private void copyObject(String from, String to) {
+    ModelVersion source = state.files.get(state.pathOf(from));
+    require(source != null && !from.equals(to), Code.BAD_REQUEST);
+    String path = replaceObject(to);
+    written.add(path);
+    write(
+        path,
+        stored(Objects.requireNonNull(source).bytes(), state.policy(path), List.of()),
+        limit(path));
+    if (source.form().equals(file(path).form())
+        && (source.hashed() || state.dedupFolder(path).isEmpty())) {
+      copied = source;
+    }
+  }
+
+  /** A bucket with versions gets a marker, also for a key that has no object. */
+  private void deleteObject(String key) {
+    String at = state.pathOf(key);
+    ModelVersion file = state.files.get(at);
+    boolean marks = bucketFormat && limit(bucket) > 0 && limit(at) > 0;
+    if (file == null && !marks) {
+      return;
+    }
+    replaced = 0;
+    dropNullVersion(key);
+    if (file != null) {
+      remove(at, false);
+      removeNeedlessFolders(parent(at));
+    }
+    List<ModelVersion> older = state.olderOf(key);
+    if (marks && (older.isEmpty() || older.get(0).id() != now)) {
+      long number = file != null ? file.number() : older.isEmpty() ? 0 : older.get(0).number();
+      older.add(0, ModelVersion.marker(now, number));
+      state.setOlder(key, older);
+    }
+  }
 
   private String makeRoomFor(String key) {
     for (String at : upwards(parent(key))) {

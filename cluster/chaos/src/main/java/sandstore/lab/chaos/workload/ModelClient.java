@@ -35,7 +35,11 @@ final class ModelClient implements AutoCloseable {
   private static final Duration TIME_TO_FINISH = Duration.ofSeconds(15);
 
   private static final Set<ModelStep.Kind> MAY_ONLY_READ =
-      Set.of(ModelStep.Kind.CONVERT, ModelStep.Kind.S3_DELETE_VERSION);
+      Set.of(
+          ModelStep.Kind.CONVERT,
+          ModelStep.Kind.S3_DELETE_VERSION,
+          ModelStep.Kind.S3_SUSPEND,
+          ModelStep.Kind.S3_TAG);
 
   private enum Phase {
     MAKE_BUCKET,

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import sandstore.client.Call;
 import sandstore.lab.chaos.model.ModelFeatures;
 import sandstore.lab.cluster.Cluster;
-import sandstore.wire.chunk.StoragePolicy;
+import sandstore.wire.object.ObjectKeys;
 
 /** Runs the sequences of the reference model on the cluster. Each client has its own bucket. */
 @AutoService(Workload.class)
@@ -17,7 +17,7 @@ public final class ModelWorkload extends Workload {
 
   private final Map<Integer, ModelClient> clients = new ConcurrentHashMap<>();
   private int chunkSize;
-  private ModelFeatures features = ModelFeatures.ofFormat4(false);
+  private ModelFeatures features = ModelFeatures.PLAIN;
   private boolean closed;
 
   public ModelWorkload() {
@@ -28,9 +28,7 @@ public final class ModelWorkload extends Workload {
   void prepare(Cluster cluster, ClientActions actions, Call call) throws InterruptedException {
     chunkSize = cluster.spec().chunkSize();
     features = ModelFeatures.of(cluster);
-    cluster
-        .format()
-        .require(features.dedup() ? StoragePolicy.SITES_AND_DEDUP_FORMAT : StoragePolicy.FORMAT);
+    cluster.format().require(ObjectKeys.BUCKET_FORMAT);
   }
 
   @Override

@@ -275,6 +275,11 @@ public final class PolicyCommand implements LabCommand {
             policy.async() ? "after its lag, a file" : "with all nodes up, a file",
             survival,
             view));
+    if (folder.getInfo().getBucket().getSuspended()) {
+      text.add(
+          Style.WARN.of(
+              "S3 has suspended versioning: its writes replace the version null; --versions N resumes it"));
+    }
     if (policy.async()) {
       text.add(
           Style.WARN.of(

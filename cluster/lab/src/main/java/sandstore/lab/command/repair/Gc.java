@@ -42,7 +42,7 @@ public final class Gc implements LabCommand {
   private Duration older = Duration.ofSeconds(30);
 
   @Override
-  public void run(CommandContext context) {
+  public void run(CommandContext context) throws InterruptedException {
     if (!when.equals("now")) {
       throw new UsageException("gc needs the word now", "gc now");
     }

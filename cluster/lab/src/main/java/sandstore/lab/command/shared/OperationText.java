@@ -24,6 +24,17 @@ public final class OperationText {
           case SET_QUOTA -> o.getSetQuota().getPath();
           case SET_POLICY -> o.getSetPolicy().getPath();
           case COPY_FILE -> o.getCopyFile().getFrom() + " -> " + o.getCopyFile().getTo();
+          case JOIN_FILES ->
+              o.getJoinFiles().getPath()
+                  + " ("
+                  + EventSentence.count(o.getJoinFiles().getSourcesCount(), "source")
+                  + ")";
+          case REMOVE_OBJECTS ->
+              EventSentence.count(o.getRemoveObjects().getRemovalsCount(), "key");
+          case SET_BUCKET_ATTRIBUTE ->
+              o.getSetBucketAttribute().getPath()
+                  + " "
+                  + o.getSetBucketAttribute().getAttribute().getName();
           case RESTORE -> o.getRestore().getPath();
           case REMOVE_VERSIONS -> o.getRemoveVersions().getPath();
           case RENAME -> o.getRename().getFrom() + " -> " + o.getRename().getTo();

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.service;
+
+import com.google.protobuf.ByteString;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import sandstore.node.chunk.ChunkReader;
+import sandstore.node.chunk.ChunkStore;
+import sandstore.proto.ChunkRef;
+import sandstore.proto.Manifest;
+import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
+
+/**
+ * Adds the bytes of a small file to its manifest, if this node has a copy. The client then needs
+ * one call instead of two.
+ *
+ * @param readers may block
+ */
+record SmallGets(NodeId self, ChunkStore store, Executor readers) {
+  /** A slow disk must not delay the manifest, because the client can read from another node. */
+  private static final long DISK_MILLIS = 100;
+
+  /** Never fails: without the bytes, the client reads the chunk and finds the cause. */
+  CompletableFuture<Manifest> withData(Manifest manifest) {
+    ChunkRef chunk =
+        manifest.getChunksCount() == 1 ? manifest.getChunks(0) : ChunkRef.getDefaultInstance();
+    if (chunk.getLength() > ChunkRefs.SMALL_BYTES
+        || !ChunkRefs.isPlain(chunk)
+        || !chunk.getReplicasList().contains(self.name())) {
+      return CompletableFuture.completedFuture(manifest);
+    }
+    return CompletableFuture.supplyAsync(
+            () -> manifest.toBuilder().setData(read(chunk)).build(), readers)
+        .exceptionally(damagedOrGone -> manifest)
+        .completeOnTimeout(manifest, DISK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private ByteString read(ChunkRef chunk) {
+    try (ChunkReader reader = store.open(ChunkKey.of(chunk.getId()))) {
+      return reader.read(0, chunk.getLength()).getData();
+    }
+  }
+}
