@@ -20,10 +20,13 @@ public final class SlowNodeTracker {
   /** Older samples are ignored. */
   private static final long OLDEST_MILLIS = 10_000;
 
+  private static final long PLAN_MILLIS = 100;
+
   private final EventReporter events;
   private final Supplier<SiteMap> sites;
   private final SlowNodeDetector detector = new SlowNodeDetector();
   private volatile List<NodeId> known = List.of();
+  private long judgedMillis = now() - PLAN_MILLIS;
 
   public SlowNodeTracker(EventReporter events, Supplier<SiteMap> sites) {
     this.sites = sites;
@@ -48,11 +51,17 @@ public final class SlowNodeTracker {
 
   /** Evaluates the samples, and returns the slow nodes, sorted. */
   public synchronized List<NodeId> slow() {
+    judgedMillis = now();
     detector.allowDistance(1000L * sites.get().longestRttMillis());
     List<SlowNodeDetector.Change> changes = detector.judge(now());
     known = detector.slow();
     changes.forEach(this::reportChange);
     return known;
+  }
+
+  /** Like {@link #slow}, but under load many plans share one evaluation. Each report causes one. */
+  public synchronized List<NodeId> slowForPlan() {
+    return now() - judgedMillis < PLAN_MILLIS ? known : slow();
   }
 
   /**

@@ -47,7 +47,7 @@ record UploadPlanner(
         redundancy.isCoded() ? redundancy.data() + 1 : Math.min(settings.minReplicas(), wanted);
     // At least two copies, unless fewer nodes are alive or fewer are wanted.
     int minReplicas = Math.max(required, Math.min(2, Math.min(alive(candidates), wanted)));
-    Set<NodeId> avoid = new HashSet<>(slowWriters.slow());
+    Set<NodeId> avoid = new HashSet<>(slowWriters.slowForPlan());
     List<PlacementCandidate> fast =
         candidates.stream().map(c -> c.excludedIf(avoid.contains(c.node()))).toList();
     SiteMap sites = access.sites().get();
