@@ -87,7 +87,8 @@ final class ServerLifecycleTest {
     try (ServedLab lab =
         new ServedLab(
             folder,
-            "up basic; mkdir /abc; sample 8MiB a; put a /abc/a; hold CommitFile s3 -> node1")) {
+            "up basic; mkdir /abc; sample 8MiB a; put a /abc/a; policy /abc --compress;"
+                + " hold CommitFile s3 -> node1")) {
       var copy =
           lab.server()
               .client()

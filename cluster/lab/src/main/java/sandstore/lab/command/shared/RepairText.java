@@ -1,14 +1,12 @@
 package sandstore.lab.command.shared;
 
-import sandstore.wire.DefiniteFailure;
-import sandstore.proto.Failure;
 import com.google.common.base.Stopwatch;
-import java.util.concurrent.TimeUnit;
 import com.google.common.collect.ImmutableMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import sandstore.lab.CommandContext;
 import sandstore.lab.eventtext.BlockedRepairText;
@@ -19,7 +17,9 @@ import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
+import sandstore.proto.Failure;
 import sandstore.proto.RepairBlocked;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.settings.TopologyKind;
 
 /** Describes repair, scrub, drain and rebalance, and waits for their end. */
@@ -31,8 +31,8 @@ public final class RepairText {
   private RepairText() {}
 
   /**
-   * Sends a request to the leader, which decides where copies go. During an election, it waits up to
-   * 10 s for the next leader.
+   * Sends a request to the leader, which decides where copies go. During an election, it waits up
+   * to 10 s for the next leader.
    */
   public static BeginResponse begin(CommandContext context, BeginRequest.Builder request)
       throws InterruptedException {
