@@ -72,6 +72,7 @@ final class PrivateS3 implements AutoCloseable {
   }
 
   /** The id is 0 if the answer has none, or {@code null}. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   record Answer(long versionId, String etag, byte[] body) {}
 
   /**
