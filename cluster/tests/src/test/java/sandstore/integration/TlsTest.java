@@ -14,13 +14,16 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.lab.certificates.CertificateAuthority;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.Style;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.StateRequest;
@@ -46,6 +49,40 @@ final class TlsTest {
       assertThat(none.message()).contains("no certificate for node4");
       lab.ok("certs keys --nodes 4; member add node4; expect voters.size() == 4");
     }
+  }
+
+  @Test
+  void certificatesAreRenewedNodeByNode() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("certs keys --nodes 3 --days 5; certs keys --renew lab");
+      CertificateAuthority.open(lab.path("keys"))
+          .renew(List.of(NodeId.of(3)), Duration.ofMinutes(-1));
+      CommandResult expired = lab.run("up raft --tls keys");
+      assertThat(expired.status()).isEqualTo(2);
+      assertThat(expired.message()).contains("node3.pem expired at", "--renew");
+      assertThat(lab.path("home/node1")).doesNotExist();
+
+      String before = Files.readString(lab.path("keys/node1.pem"));
+      assertThat(lab.run("certs keys --renew node1,node9").message())
+          .contains("no certificate for node9");
+      assertThat(lab.path("keys/node1.pem")).hasContent(before);
+
+      lab.ok("certs keys --renew node3; up raft --tls keys; put --text kept /f");
+      lab.ok("certs keys --renew all");
+      assertThat(status(lab))
+          .contains("old certificates in use: node1, node2; the first expires at");
+      lab.ok("restart node1; wait leader != '' within 60s");
+      assertThat(status(lab)).contains("old certificates in use: node2;");
+      lab.ok("restart node2");
+      assertThat(status(lab)).doesNotContain("old certificates");
+      lab.ok("kill node3; wait leader != '' within 60s; get /f COPY");
+      assertThat(lab.path("COPY")).hasContent("kept");
+    }
+  }
+
+  private static String status(TestLab lab) {
+    lab.ok("status");
+    return Style.strip(String.join("\n", lab.result("status").text()));
   }
 
   private static void strangersAreRefused(TestLab lab) throws Exception {

@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Set;
 
 /**
@@ -45,16 +47,28 @@ public record TlsCredentials(Path certificate, Path key, Path authority) {
   }
 
   /**
+   * Returns the moment at which the certificate expires.
+   *
+   * @throws IOException if it is missing or damaged
+   */
+  public Instant expiry() throws IOException {
+    return read(certificate).getNotAfter().toInstant();
+  }
+
+  /**
    * Checks the files early. Otherwise a problem would show only as failed connections.
    *
    * @throws IOException if a file is missing, not private, expired, or from another authority
    */
-  void check() throws IOException {
+  public void check() throws IOException {
     X509Certificate own = read(certificate);
     X509Certificate signer = read(authority);
     try {
       own.verify(signer.getPublicKey());
       own.checkValidity();
+    } catch (CertificateExpiredException e) {
+      throw new IOException(
+          certificate + " expired at " + expiry() + "; certs DIR --renew NAME renews it", e);
     } catch (GeneralSecurityException e) {
       throw new IOException(
           certificate + " is not valid, or not signed by " + authority + ": " + e.getMessage(), e);

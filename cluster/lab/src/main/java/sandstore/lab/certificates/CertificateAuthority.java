@@ -10,6 +10,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
@@ -17,7 +18,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -46,6 +52,7 @@ public final class CertificateAuthority {
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final String CURVE = "secp256r1";
   private static final int SERIAL_BITS = 120;
+  private static final Pattern CERTIFICATE_FILE = Pattern.compile("([a-z][a-z0-9-]*)\\.pem");
   private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
 
   /** Validity starts this much earlier, because clocks differ. */
@@ -89,7 +96,7 @@ public final class CertificateAuthority {
             name,
             pair.getPrivate(),
             name,
-            pair,
+            pair.getPublic(),
             AUTHORITY_VALIDITY,
             CertificateAuthority::addAuthorityExtensions);
     PemFiles.write(TlsCredentials.authorityKey(folder), pair.getPrivate());
@@ -108,14 +115,50 @@ public final class CertificateAuthority {
    */
   public void issue(NodeId name, Duration validity) throws IOException {
     KeyPair pair = pair();
-    X500Name issuer = new X500Name(certificate.getSubjectX500Principal().getName());
-    X500Name subject = new X500Name("CN=" + name);
-    X509Certificate issued =
-        sign(issuer, key, subject, pair, validity, builder -> addPeerExtensions(builder, name));
+    X509Certificate issued = signPeer(name, pair.getPublic(), validity);
     TlsCredentials credentials = TlsCredentials.in(folder, name);
     Files.deleteIfExists(credentials.key()); // left by an interrupted attempt
     PemFiles.write(credentials.key(), pair.getPrivate());
     PemFiles.write(credentials.certificate(), issued);
+  }
+
+  /** The names that have a certificate, in alphabetical order. */
+  public List<NodeId> owners() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .filter(file -> !file.equals(TlsCredentials.authority(folder)))
+          .map(file -> CERTIFICATE_FILE.matcher(String.valueOf(file.getFileName())))
+          .filter(Matcher::matches)
+          .map(name -> name.group(1))
+          .sorted()
+          .map(NodeId::new)
+          .toList();
+    }
+  }
+
+  /**
+   * Replaces certificates with ones that are valid from now. The keys stay, so a crash cannot part
+   * a certificate from its key.
+   *
+   * @throws IOException if a certificate is missing or damaged, and then none is replaced; or if
+   *     one cannot be written, and then those before it are replaced
+   */
+  public void renew(List<NodeId> names, Duration validity) throws IOException {
+    Map<Path, X509Certificate> renewed = new LinkedHashMap<>();
+    for (NodeId name : names) {
+      Path file = TlsCredentials.in(folder, name).certificate();
+      renewed.put(file, signPeer(name, PemFiles.certificate(file).getPublicKey(), validity));
+    }
+    for (var each : renewed.entrySet()) {
+      PemFiles.replace(each.getKey(), each.getValue());
+    }
+  }
+
+  private X509Certificate signPeer(NodeId name, PublicKey own, Duration validity)
+      throws IOException {
+    X500Name issuer = new X500Name(certificate.getSubjectX500Principal().getName());
+    X500Name subject = new X500Name("CN=" + name);
+    return sign(issuer, key, subject, own, validity, builder -> addPeerExtensions(builder, name));
   }
 
   /**
@@ -132,7 +175,7 @@ public final class CertificateAuthority {
             issuer,
             key,
             new X500Name("CN=Sandstore Lab server"),
-            pair,
+            pair.getPublic(),
             Duration.ofDays(365),
             builder -> addServerExtensions(builder, hosts));
     try {
@@ -205,17 +248,16 @@ public final class CertificateAuthority {
       X500Name issuer,
       PrivateKey signing,
       X500Name subject,
-      KeyPair pair,
+      PublicKey own,
       Duration validity,
       Extensions extensions)
       throws IOException {
     Instant now = Instant.now();
     Date from = Date.from(now.minus(CLOCK_SKEW));
     Date until = Date.from(now.plus(validity));
-    var builder =
-        new JcaX509v3CertificateBuilder(issuer, serial(), from, until, subject, pair.getPublic());
+    var builder = new JcaX509v3CertificateBuilder(issuer, serial(), from, until, subject, own);
     try {
-      var keyId = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic());
+      var keyId = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(own);
       builder.addExtension(Extension.subjectKeyIdentifier, false, keyId);
       extensions.addTo(builder);
       return new JcaX509CertificateConverter()

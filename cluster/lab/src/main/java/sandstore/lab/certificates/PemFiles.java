@@ -14,7 +14,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import sandstore.lab.process.LabHome;
 
-/** Keys and certificates as files (RFC 7468). None is ever overwritten. */
+/** Keys and certificates as files (RFC 7468). A key is never overwritten. */
 final class PemFiles {
   private static final int LINE = 64;
   private static final String CERTIFICATE = "CERTIFICATE";
@@ -29,8 +29,18 @@ final class PemFiles {
   }
 
   static void write(Path file, X509Certificate certificate) throws IOException {
+    String text = text(certificate);
+    Files.writeString(Files.createFile(file), text);
+  }
+
+  /** Replaces a certificate atomically. */
+  static void replace(Path file, X509Certificate certificate) throws IOException {
+    LabHome.replace(file, text(certificate).getBytes(StandardCharsets.US_ASCII));
+  }
+
+  private static String text(X509Certificate certificate) throws IOException {
     try {
-      Files.writeString(Files.createFile(file), text(CERTIFICATE, certificate.getEncoded()));
+      return text(CERTIFICATE, certificate.getEncoded());
     } catch (GeneralSecurityException e) {
       throw new IOException("a certificate cannot be written: " + e, e);
     }

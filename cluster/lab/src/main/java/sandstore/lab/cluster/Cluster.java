@@ -138,6 +138,7 @@ public final class Cluster implements AutoCloseable {
     NodeSpawner spawner = new NodeSpawner(home, config.nodeCommand(), watchdog, reaper);
     processes =
         new NodeProcesses(stateFile, endpoints, spawner, channels, feed, labEvents, faults, timer);
+    processes.expiries().load(NodeId.LAB);
     feed.deferIdleEvents(defer -> processes.awaitEvents(CATCH_UP_TIMEOUT, defer));
     control = new ProcessControl(processes, feed, faults, labEvents);
     disks = new DiskCommands(processes, control, stateFile);
@@ -466,5 +467,10 @@ public final class Cluster implements AutoCloseable {
       channels.close();
       timer.shutdownNow();
     }
+  }
+
+  /** When the certificates of the running processes expire. */
+  public CertificateExpiries certificates() {
+    return processes.expiries();
   }
 }

@@ -43,7 +43,7 @@ public record NodeEndpoints(String host, Optional<Path> certificates) {
   }
 
   /**
-   * @throws sandstore.lab.syntax.UsageException if there is no certificate for the node
+   * @throws UsageException if the node has no valid certificate
    */
   ListenAddress listening(NodeId node) {
     return new ListenAddress(host, certificates.map(folder -> credentials(folder, node)));
@@ -69,6 +69,11 @@ public record NodeEndpoints(String host, Optional<Path> certificates) {
       throw new UsageException(
           "there is no certificate for " + name + " in " + folder,
           "certs " + folder + " --nodes 15 makes those that are missing");
+    }
+    try {
+      credentials.check();
+    } catch (IOException e) {
+      throw new UsageException(String.valueOf(e.getMessage()), "help certs");
     }
     return credentials;
   }

@@ -55,6 +55,7 @@ final class NodeProcesses {
   private final LabHome home;
   private final ClusterStateFile stateFile;
   private final NodeEndpoints endpoints;
+  private final CertificateExpiries expiries;
   private final NodeSpawner spawner;
   private final Channels channels;
   private final EventFeed feed;
@@ -88,6 +89,7 @@ final class NodeProcesses {
     this.home = spawner.home();
     this.stateFile = stateFile;
     this.endpoints = endpoints;
+    this.expiries = new CertificateExpiries(endpoints.certificates());
     this.spawner = spawner;
     this.channels = channels;
     this.feed = feed;
@@ -113,6 +115,7 @@ final class NodeProcesses {
     }
     Orders config = faults.config();
     LabHome.replaceTransient(home.faultConfigFile(node), config.toByteArray());
+    expiries.load(node);
     NodeProcess process = spawner.start(node);
     Child child =
         new Child(
@@ -152,6 +155,10 @@ final class NodeProcesses {
     faults.expect(addresses);
   }
 
+  CertificateExpiries expiries() {
+    return expiries;
+  }
+
   private int port(NodeId node) {
     return ports.getOrDefault(node, 0);
   }
@@ -162,7 +169,8 @@ final class NodeProcesses {
   }
 
   /**
-   * @throws sandstore.lab.syntax.UsageException if it has no certificate, where nodes need one
+   * @throws sandstore.lab.syntax.UsageException if it has no valid certificate, where nodes need
+   *     one
    */
   void requireCertificate(NodeId node) {
     var unused = endpoints.listening(node);
@@ -240,6 +248,7 @@ final class NodeProcesses {
     } catch (IOException | UncheckedIOException e) {
       LOG.warn("failed to read the last events of {}", node, e);
     } finally {
+      expiries.unload(node);
       children.remove(node, child);
       var exited = NodeExited.newBuilder().setNode(node.name()).setPid(process.pid());
       exited

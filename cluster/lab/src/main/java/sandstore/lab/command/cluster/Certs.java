@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,12 +36,17 @@ import sandstore.wire.NodeId;
       "With up --tls DIR, all connections use TLS 1.3, and both ends show their certificates. The",
       "server still checks the token. Nodes that listen beyond loopback must use --tls.",
       "",
+      "status warns 30 days before a certificate expires. --renew replaces it and keeps its key. A",
+      "node loads the new one when it restarts, so you can renew one node at a time.",
+      "",
       "  certs keys",
       "  certs keys --client alice",
+      "  certs keys --renew node2; restart node2",
       "  up raft --tls keys",
       "  up raft --tls keys --bind 0.0.0.0"
     })
 public final class Certs implements LabCommand {
+  private static final int DEFAULT_NODES = 15;
   private static final int MAX_NODES = 1000;
   private static final int MAX_DAYS = 3650;
 
@@ -51,7 +58,7 @@ public final class Certs implements LabCommand {
       paramLabel = "N",
       converter = Quantities.AsCount.class,
       description = "for node1 to nodeN (15)")
-  private int nodes = 15;
+  private @Nullable Integer nodes;
 
   @Option(
       names = "--client",
@@ -67,6 +74,13 @@ public final class Certs implements LabCommand {
       description = "how long they are valid (365)")
   private int days = 365;
 
+  @Option(
+      names = "--renew",
+      paramLabel = "NAME",
+      split = ",",
+      description = "replace the certificates of these names, or all")
+  private List<String> renew = List.of();
+
   @Override
   public void run(CommandContext context) throws IOException {
     List<NodeId> owners = owners();
@@ -74,6 +88,41 @@ public final class Certs implements LabCommand {
     if (path.getParent() == null) {
       throw new UsageException("keys need a folder of their own, not " + path, "certs keys");
     }
+    if (renew.isEmpty()) {
+      make(context, path, owners);
+    } else {
+      renew(context, path);
+    }
+  }
+
+  private void renew(CommandContext context, Path path) throws IOException {
+    if (nodes != null || !clients.isEmpty()) {
+      throw new UsageException(
+          "--renew makes no new certificates", "leave out --nodes and --client");
+    }
+    CertificateAuthority authority = open(path);
+    List<String> known = authority.owners().stream().map(NodeId::name).toList();
+    for (String name : renew) {
+      if (!name.equals("all") && !known.contains(name)) {
+        throw new UsageException(
+            "there is no certificate for " + Style.sanitize(name) + " in " + Style.sanitize(folder),
+            "certs " + Style.sanitize(folder) + " --renew all");
+      }
+    }
+    List<String> names = renew.contains("all") ? known : renew.stream().distinct().toList();
+    authority.renew(names.stream().map(NodeId::new).toList(), Duration.ofDays(days));
+    context.result(
+        "certs",
+        Map.of(
+            "folder", path.toString(), "made", List.of(), "renewed", names, "authority", "found"),
+        "renewed %s, valid for %s"
+            .formatted(
+                Quantities.count(names.size(), "certificate", "certificates"),
+                Quantities.count(days, "day", "days")),
+        Style.DIM.of("a node loads its certificate at restart, and the lab at up"));
+  }
+
+  private void make(CommandContext context, Path path, List<NodeId> owners) throws IOException {
     boolean found = CertificateAuthority.exists(path);
     CertificateAuthority authority = found ? open(path) : CertificateAuthority.create(path);
     List<String> made = new ArrayList<>();
@@ -96,13 +145,14 @@ public final class Certs implements LabCommand {
 
   /** The nodes, the lab and the clients. */
   private List<NodeId> owners() {
-    if (nodes > MAX_NODES || days > MAX_DAYS) {
+    int count = Objects.requireNonNullElse(nodes, DEFAULT_NODES);
+    if (count > MAX_NODES || days > MAX_DAYS) {
       throw new UsageException(
           "1 to " + MAX_NODES + " nodes, valid for 1 to " + MAX_DAYS + " days",
           "certs keys --nodes 15 --days 365");
     }
     List<NodeId> owners = new ArrayList<>();
-    IntStream.rangeClosed(1, nodes).mapToObj(NodeId::of).forEach(owners::add);
+    IntStream.rangeClosed(1, count).mapToObj(NodeId::of).forEach(owners::add);
     owners.add(NodeId.LAB);
     for (String client : clients) {
       NodeId owner = new NodeId(client);

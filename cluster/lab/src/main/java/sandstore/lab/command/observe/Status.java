@@ -1,7 +1,9 @@
 package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
+import com.google.common.collect.Maps;
 import io.grpc.StatusRuntimeException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +17,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.LabServer;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.CertificateExpiries;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.network.FaultRules;
 import sandstore.lab.command.network.HeldMessageNames;
@@ -79,6 +82,7 @@ public final class Status implements LabCommand {
       if (context.cluster().recovery().isUnconfirmed()) {
         text.add(Style.WARN.of("garbage collection is off") + " until recover --confirm");
       }
+      warnOfCertificates(context.cluster().certificates(), text, fields);
       for (SafetySetting setting : SafetySetting.off(view)) {
         text.add(Style.BAD.of("unsafe: " + setting.word() + " off") + "  " + setting.meaning());
       }
@@ -120,6 +124,16 @@ public final class Status implements LabCommand {
       text.addAll(server.status());
     }
     context.result("status", fields, text);
+  }
+
+  private static void warnOfCertificates(
+      CertificateExpiries expiries, List<String> text, Map<String, @Nullable Object> fields) {
+    Instant now = Instant.now();
+    text.addAll(expiries.warning(now));
+    Map<String, Instant> due = expiries.due(now);
+    if (!due.isEmpty()) {
+      fields.put("certificatesExpire", Maps.transformValues(due, Instant::toString));
+    }
   }
 
   /** What the files take, by the leader's own state. Empty if all files can only have copies. */
