@@ -55,7 +55,7 @@ final class CrossOriginTest {
       browser.open(origin);
       assertThat(browser.driver.executeAsyncScript(UPLOAD, object.toString(), headers))
           .isEqualTo("TypeError");
-      assertThat(lab.run("stat /shop/k", reply -> {}).status()).isOne();
+      assertThat(lab.run("stat /shop/k", reply -> {}).message()).contains("no such file");
 
       String rules =
           "<CORSConfiguration><CORSRule><AllowedOrigin>"
