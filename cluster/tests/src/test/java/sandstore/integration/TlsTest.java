@@ -80,6 +80,18 @@ final class TlsTest {
     }
   }
 
+  @Test
+  void theRecommendedLinesWorkInAFolderWithABlank() {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("certs 'my keys' --nodes 1 --days 5");
+      assertThat(Style.strip(lab.result("certs").text().get(1))).startsWith("up raft --tls ");
+      lab.ok(Style.strip(lab.result("certs").text().get(1)) + " --nodes 1");
+      String status = status(lab);
+      lab.ok(status.substring(status.indexOf("  certs "), status.indexOf(", then down and up")));
+      assertThat(lab.result("certs").fields().get("renewed")).isEqualTo(List.of("lab", "node1"));
+    }
+  }
+
   private static String status(TestLab lab) {
     lab.ok("status");
     return Style.strip(String.join("\n", lab.result("status").text()));

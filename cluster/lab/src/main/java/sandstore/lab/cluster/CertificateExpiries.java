@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.CommandLineParser;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
 
@@ -65,7 +66,7 @@ public final class CertificateExpiries {
     String when = (first.isBefore(now) ? "the first expired at " : "the first expires at ") + first;
     String renew =
         "certs "
-            + Style.sanitize(folder.get().toString())
+            + Style.sanitize(CommandLineParser.quoted(folder.get().toString()))
             + " --renew "
             + String.join(",", due.keySet());
     String load = due.containsKey(NodeId.LAB.name()) ? "down and up" : "restart one node at a time";

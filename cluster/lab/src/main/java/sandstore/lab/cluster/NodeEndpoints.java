@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.Tls;
@@ -68,7 +69,9 @@ public record NodeEndpoints(String host, Optional<Path> certificates) {
     if (!Files.exists(credentials.certificate())) {
       throw new UsageException(
           "there is no certificate for " + name + " in " + folder,
-          "certs " + folder + " --nodes 15 makes those that are missing");
+          "certs "
+              + CommandLineParser.quoted(folder.toString())
+              + " --nodes 15 makes those that are missing");
     }
     try {
       credentials.check();

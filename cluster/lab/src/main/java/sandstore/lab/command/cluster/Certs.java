@@ -19,6 +19,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.certificates.CertificateAuthority;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 
@@ -106,7 +107,7 @@ public final class Certs implements LabCommand {
       if (!name.equals("all") && !known.contains(name)) {
         throw new UsageException(
             "there is no certificate for " + Style.sanitize(name) + " in " + Style.sanitize(folder),
-            "certs " + Style.sanitize(folder) + " --renew all");
+            "certs " + typedFolder() + " --renew all");
       }
     }
     List<String> names = renew.contains("all") ? known : renew.stream().distinct().toList();
@@ -140,7 +141,12 @@ public final class Certs implements LabCommand {
         "certs",
         Map.of("folder", path.toString(), "made", made, "authority", found ? "found" : "made"),
         (found ? "found the authority; " : "made an authority; ") + certificates,
-        Style.DIM.of("up raft --tls " + folder));
+        Style.DIM.of("up raft --tls " + typedFolder()));
+  }
+
+  /** The folder as a word of a command line. */
+  private String typedFolder() {
+    return Style.sanitize(CommandLineParser.quoted(folder));
   }
 
   /** The nodes, the lab and the clients. */
