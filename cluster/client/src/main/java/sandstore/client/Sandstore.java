@@ -32,6 +32,8 @@ import sandstore.wire.TlsCredentials;
 import sandstore.wire.Token;
 import sandstore.wire.file.DurableFiles;
 import sandstore.wire.settings.AddressFile;
+import sandstore.wire.standalone.ClusterConnection;
+import sandstore.wire.standalone.ClusterFile;
 
 /**
  * A connection to a cluster. Start here.
@@ -48,7 +50,7 @@ import sandstore.wire.settings.AddressFile;
  * or an {@link InterruptedException}, the store is unchanged. Threads may share a connection.
  */
 public final class Sandstore implements AutoCloseable {
-  private final Channels channels;
+  private final Runnable disconnect;
   private final StoreClient client;
   private final Duration timeout;
   private final boolean staleReads;
@@ -56,14 +58,22 @@ public final class Sandstore implements AutoCloseable {
   private volatile boolean closed;
 
   private Sandstore(Builder options, Channels channels, Supplier<List<NodeId>> nodes) {
-    this.channels = channels;
+    this(options, channels, nodes, channels::close);
+  }
+
+  private Sandstore(
+      Builder options, Channels channels, Supplier<List<NodeId>> nodes, Runnable disconnect) {
+    this.disconnect = disconnect;
     client = new StoreClient("program", channels, nodes, Listener.NONE);
     timeout = options.timeout;
     staleReads = options.staleReads;
     progress = options.progress;
   }
 
-  /** Connects to the lab that runs in this home; see {@link Builder#connect(Path)}. */
+  /**
+   * Connects to the lab that runs in this home, or by a cluster file; see {@link
+   * Builder#connect(Path)}.
+   */
   public static Sandstore connect(Path home) throws IOException {
     return builder().connect(home);
   }
@@ -201,7 +211,7 @@ public final class Sandstore implements AutoCloseable {
   public void close() {
     closed = true;
     client.close();
-    channels.close();
+    disconnect.run();
   }
 
   /** The options of a connection. No socket opens before the first operation. */
@@ -244,9 +254,20 @@ public final class Sandstore implements AutoCloseable {
      * Connects to the lab that runs in this home. The connection follows nodes that restart or
      * join. If the nodes use TLS, the default certificate is the lab's.
      *
+     * <p>For a cluster without a lab, name its cluster file or the folder that {@code lab deploy}
+     * wrote. The connection follows host names and members. The default certificate is that of
+     * {@code client}.
+     *
      * @throws IOException if no cluster is up there, or the token or a certificate is unreadable
      */
     public Sandstore connect(Path home) throws IOException {
+      if (Files.isRegularFile(home) || Files.exists(home.resolve(ClusterFile.NAME))) {
+        ClusterFile cluster = ClusterFile.read(home);
+        var connection =
+            new ClusterConnection(
+                cluster, NodeId.CLIENT, credentials.orElse(cluster.credentials(NodeId.CLIENT)));
+        return new Sandstore(this, connection.channels(), connection::nodes, connection::close);
+      }
       AddressFile file = LabAddresses.read(home);
       var ofLab = file.certificates().map(folder -> TlsCredentials.in(folder, NodeId.LAB));
       Tls tls = Tls.of(credentials.or(() -> ofLab));

@@ -61,6 +61,7 @@ public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
   private final NodeSettings settings;
+  private final Operator operator;
   private final OpenParts parts;
   private final NodeDisk nodeDisk;
   private final NodeClock clock = new NodeClock();
@@ -82,9 +83,15 @@ public final class Node implements AutoCloseable {
    * @throws IOException the folder belongs to another node, is in use, or cannot be read
    */
   public static Node start(NodeSettings settings, Runnable fatal) throws IOException {
+    return start(settings, fatal, Operator.LAB);
+  }
+
+  /** Like {@link #start(NodeSettings, Runnable)}, also for a node without a lab. */
+  public static Node start(NodeSettings settings, Runnable fatal, Operator operator)
+      throws IOException {
     OpenParts parts = new OpenParts();
     try {
-      Node node = new Node(settings, fatal, parts);
+      Node node = new Node(settings, fatal, operator, parts);
       node.start();
       return node;
     } catch (IOException | RuntimeException e) {
@@ -93,7 +100,9 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private Node(NodeSettings settings, Runnable fatal, OpenParts parts) throws IOException {
+  private Node(NodeSettings settings, Runnable fatal, Operator operator, OpenParts parts)
+      throws IOException {
+    this.operator = operator;
     this.settings = settings;
     this.parts = parts;
     settings.listenAddress().check(); // refuses an unprotected address before any file is touched
@@ -113,7 +122,7 @@ public final class Node implements AutoCloseable {
             nodeDisk.disk(),
             clock,
             reporter);
-    faults.apply(nodeDisk.faultConfig());
+    operator.configure(faults, nodeDisk.faultConfig());
     differences = new ReplicaDifferences(settings.node());
     EventReporter storageReporter = differences.observing(reporter);
     chunks = ChunkStore.open(nodeDisk.disk(), settings.folder().resolve("chunks"), storageReporter);
@@ -150,8 +159,8 @@ public final class Node implements AutoCloseable {
             ? null
             : parts.add(DataConnectionListener.open(settings.node(), network.token()));
     port =
-        new NodeServer(settings, network, handlers, dataListener)
-            .start(journal, services(dataListener), parts);
+        new NodeServer(settings, network, handlers, dataListener, operator.allowsOtherPort())
+            .start(journal, operator.services(services(dataListener)), parts);
     parts.add(journal); // closed before the server, so that it can answer its last requests
     metadata.membership().start();
     parts.add(StallDetector.start(settings.suspicionTimeout(), new EventTextLog(publisher)));
@@ -192,7 +201,8 @@ public final class Node implements AutoCloseable {
                 differences),
             new ClusterEndpoint(settings, membership, journal),
             new MemberEndpoint(settings, access, membership),
-            new FaultEndpoint(faults, journal, network.linkGate().holds()),
+            new FaultEndpoint(
+                sent -> operator.obey(faults, sent), journal, network.linkGate().holds()),
             new ObserveEndpoint(publisher, this::state, journal),
             new AdminEndpoint(new Metrics(self, meter, nodeDisk.timedDisk(), this::state)));
     return Stream.concat(
@@ -230,6 +240,16 @@ public final class Node implements AutoCloseable {
     metadata.journal().describe(state);
     scheduler.describe(state);
     return state.build();
+  }
+
+  /** The node's log and namespace. */
+  public Journal journal() {
+    return metadata.journal();
+  }
+
+  /** The members that the node knows. */
+  public Membership membership() {
+    return metadata.membership();
   }
 
   public int port() {

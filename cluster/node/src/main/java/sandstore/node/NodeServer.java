@@ -25,12 +25,15 @@ import sandstore.wire.settings.NodeSettings;
  *
  * @param handlers runs the services; they can block
  * @param dataListener null under TLS
+ * @param allowsOtherPort whether the system may choose another port if that of the settings is in
+ *     use
  */
 record NodeServer(
     NodeSettings settings,
     NodeNetwork network,
     ExecutorService handlers,
-    @Nullable DataConnectionListener dataListener) {
+    @Nullable DataConnectionListener dataListener,
+    boolean allowsOtherPort) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
   private static final long DRAIN_MILLIS = 300;
 
@@ -73,13 +76,17 @@ record NodeServer(
     return nonBlocking;
   }
 
-  /** Listens on the port in the settings. If that is in use, the system chooses another one. */
+  /** Listens on the port in the settings. If that is in use, the system may choose another one. */
   private Server listen(Set<String> nonBlocking, List<ServerServiceDefinition> services)
       throws IOException {
     if (settings.port() != 0) {
       try {
         return listen(settings.port(), nonBlocking, services);
       } catch (IOException e) {
+        if (!allowsOtherPort) {
+          throw new IOException(
+              "cannot listen on port " + settings.port() + ": another program uses it", e);
+        }
         LOG.info("port {} is taken: {}", settings.port(), e.toString());
       }
     }

@@ -10,6 +10,7 @@ import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -46,6 +47,9 @@ public final class Channels implements AutoCloseable {
 
   private static final long RESET_MILLIS = 100;
   private static final long FLUSH_MILLIS = 2_000;
+
+  /** A host that is gone refuses nothing. After this time, calls to it fail at once. */
+  private static final int CONNECT_MILLIS = 3_000;
 
   private final NodeId self;
   private final Token token;
@@ -249,6 +253,7 @@ public final class Channels implements AutoCloseable {
             .directExecutor()
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .flowControlWindow(2 << 20)
+            .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
             .build();
     watch(peer, channel);
     var handshake = new DataConnectionHandshake(token.hex(), peer.name(), self.name());

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
@@ -77,11 +78,22 @@ public record TlsCredentials(Path certificate, Path key, Path authority) {
       throw new IOException(key + " cannot be read");
     }
     PosixFileAttributeView modes = Files.getFileAttributeView(key, PosixFileAttributeView.class);
-    if (modes != null
-        && !Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE)
-            .containsAll(modes.readAttributes().permissions())) {
+    if (modes != null && !isPrivate(modes.readAttributes())) {
       throw new IOException(key + " can be read by others: chmod 600 " + key);
     }
+  }
+
+  /**
+   * A platform such as Kubernetes mounts a key as root, read-only, for the group of the process.
+   */
+  private static boolean isPrivate(PosixFileAttributes file) {
+    Set<PosixFilePermission> mode = file.permissions();
+    boolean mounted =
+        file.owner().getName().matches("root|0")
+            && mode.equals(Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.GROUP_READ));
+    return mounted
+        || Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE)
+            .containsAll(mode);
   }
 
   private static X509Certificate read(Path file) throws IOException {

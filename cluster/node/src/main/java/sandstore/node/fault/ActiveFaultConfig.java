@@ -57,23 +57,28 @@ public final class ActiveFaultConfig {
    */
   public synchronized long apply(Orders config) {
     if (config.getVersion() > version) {
-      version = config.getVersion();
-      linkGate.obey(LinkRules.of(config));
-      linkGate.holds().setRules(HoldRules.of(config.getHoldsList()));
-      repair = config.getRepair();
-      format = config.getFormat();
-      chosenTerm = config.getChosenTerm();
-      channels.follow(AddressBook.of(config.getAddressesList()));
-      ownRule = ruleFor(config, self);
-      faultyDisk.setFault(diskFault(ownRule));
-      noFsyncDisk.skipForce(ownRule.getUnsafeFsync());
-      clock.setSkew(ownRule.getSkewMillis());
-      listeners.forEach(listener -> listener.accept(ownRule));
-      Event.Builder event = Event.newBuilder();
-      event.getOrdersObeyedBuilder().setVersion(version);
-      reporter.report(event);
+      replace(config);
     }
     return version;
+  }
+
+  /** Applies a configuration, whatever its version is. */
+  public synchronized void replace(Orders config) {
+    version = config.getVersion();
+    linkGate.obey(LinkRules.of(config));
+    linkGate.holds().setRules(HoldRules.of(config.getHoldsList()));
+    repair = config.getRepair();
+    format = config.getFormat();
+    chosenTerm = config.getChosenTerm();
+    channels.follow(AddressBook.of(config.getAddressesList()));
+    ownRule = ruleFor(config, self);
+    faultyDisk.setFault(diskFault(ownRule));
+    noFsyncDisk.skipForce(ownRule.getUnsafeFsync());
+    clock.setSkew(ownRule.getSkewMillis());
+    listeners.forEach(listener -> listener.accept(ownRule));
+    Event.Builder event = Event.newBuilder();
+    event.getOrdersObeyedBuilder().setVersion(version);
+    reporter.report(event);
   }
 
   /** Calls the listener with this node's rule, now and after each change. It must not block. */

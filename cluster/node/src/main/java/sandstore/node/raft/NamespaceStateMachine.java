@@ -24,6 +24,7 @@ import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.Operation;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.NodeSettings;
 
 /**
  * Applies committed operations to the namespace. JRaft calls it on one thread. After an exception,
@@ -84,7 +85,12 @@ final class NamespaceStateMachine extends StateMachineAdapter {
   private boolean apply(ByteBuffer data, long index, long term, @Nullable Closure closure) {
     Namespace.Step step;
     try {
-      step = state.namespace().apply(Operation.parseFrom(data.duplicate()), index);
+      Operation operation = Operation.parseFrom(data.duplicate());
+      if (operation.getFormat() > NodeSettings.NEWEST_FORMAT) {
+        throw new IllegalStateException(
+            "it has format " + operation.getFormat() + ", which this version does not know");
+      }
+      step = state.namespace().apply(operation, index);
     } catch (InvalidProtocolBufferException | RuntimeException e) {
       failStop.broken("entry " + index + " cannot be applied", e);
       return false;

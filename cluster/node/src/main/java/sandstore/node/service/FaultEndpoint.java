@@ -1,7 +1,7 @@
 package sandstore.node.service;
 
 import io.grpc.stub.StreamObserver;
-import sandstore.node.fault.ActiveFaultConfig;
+import java.util.function.ToLongFunction;
 import sandstore.node.journal.Journal;
 import sandstore.proto.ElectRequest;
 import sandstore.proto.ElectResponse;
@@ -14,11 +14,12 @@ import sandstore.wire.MessageHolds;
 
 /** The gRPC service by which the lab sets faults, releases held messages and starts elections. */
 public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
-  private final ActiveFaultConfig faults;
+  private final ToLongFunction<Orders> faults;
   private final Journal journal;
   private final MessageHolds holds;
 
-  public FaultEndpoint(ActiveFaultConfig faults, Journal journal, MessageHolds holds) {
+  /** Creates it. {@code faults} applies a configuration, and returns the active version. */
+  public FaultEndpoint(ToLongFunction<Orders> faults, Journal journal, MessageHolds holds) {
     this.faults = faults;
     this.journal = journal;
     this.holds = holds;
@@ -26,7 +27,8 @@ public final class FaultEndpoint extends FaultServiceGrpc.FaultServiceImplBase {
 
   @Override
   public void obey(Orders request, StreamObserver<ObeyResponse> to) {
-    UnaryReply.with(to, () -> ObeyResponse.newBuilder().setVersion(faults.apply(request)).build());
+    UnaryReply.with(
+        to, () -> ObeyResponse.newBuilder().setVersion(faults.applyAsLong(request)).build());
   }
 
   @Override

@@ -3,6 +3,7 @@ package sandstore.wire.events;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -31,6 +32,11 @@ public final class EventLogFile {
     } catch (NoSuchFileException e) {
       return List.of();
     }
+  }
+
+  /** Like {@link #read(Path)}, for the content of such a file. */
+  public static List<Event> read(byte[] content) throws IOException {
+    return parse(RingFormat.read(ByteBuffer.wrap(content)));
   }
 
   /** Each record is one event. */

@@ -10,6 +10,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import sandstore.wire.NodeId;
@@ -32,7 +33,7 @@ final class CertificateNameCheck implements ServerInterceptor {
     if (session == null
         || name == null
         || !needsCertificate(name)
-        || hasCertificate(session, name)) {
+        || hasCertificate(session, name::equals)) {
       return next.startCall(call, headers);
     }
     call.close(
@@ -41,11 +42,11 @@ final class CertificateNameCheck implements ServerInterceptor {
     return new ServerCall.Listener<A>() {};
   }
 
-  private static boolean needsCertificate(String name) {
+  static boolean needsCertificate(String name) {
     return name.equals(NodeId.LAB.name()) || new NodeId(name).isNode();
   }
 
-  private static boolean hasCertificate(SSLSession session, String name) {
+  static boolean hasCertificate(SSLSession session, Predicate<String> name) {
     try {
       // The first certificate is the caller's. The others are those of its issuers.
       if (!(session.getPeerCertificates()[0] instanceof X509Certificate own)) {
@@ -53,7 +54,8 @@ final class CertificateNameCheck implements ServerInterceptor {
       }
       Collection<List<?>> names = own.getSubjectAlternativeNames();
       return names != null
-          && names.stream().anyMatch(n -> DNS_NAME.equals(n.get(0)) && name.equals(n.get(1)));
+          && names.stream()
+              .anyMatch(n -> DNS_NAME.equals(n.get(0)) && name.test(String.valueOf(n.get(1))));
     } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
       return false;
     }

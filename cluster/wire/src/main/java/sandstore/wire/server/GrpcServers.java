@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.proto.AdminServiceGrpc;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc;
+import sandstore.proto.StandaloneServiceGrpc;
 import sandstore.proto.TrunkServiceGrpc;
 import sandstore.wire.Channels;
 import sandstore.wire.LinkGate;
@@ -42,6 +43,7 @@ public final class GrpcServers {
           AdminServiceGrpc.SERVICE_NAME,
           FaultServiceGrpc.SERVICE_NAME,
           ObserveServiceGrpc.SERVICE_NAME,
+          StandaloneServiceGrpc.SERVICE_NAME,
           TrunkServiceGrpc.SERVICE_NAME); // its calls are gated one by one
 
   private GrpcServers() {}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node;
+
+import io.grpc.ServerServiceDefinition;
+import java.util.List;
+import sandstore.node.fault.ActiveFaultConfig;
+import sandstore.proto.Orders;
+
+/**
+ * Who configures a node: the lab that has started it, or the node itself if it runs without one.
+ */
+public interface Operator {
+  /** The lab writes the first configuration to a file, and may send any later one. */
+  Operator LAB = new Operator() {};
+
+  /** Applies the first fault configuration, before the node opens a socket. */
+  default void configure(ActiveFaultConfig faults, Orders fromFile) {
+    faults.apply(fromFile);
+  }
+
+  /** Handles a fault configuration from a lab, and returns the active version. */
+  default long obey(ActiveFaultConfig faults, Orders sent) {
+    return faults.apply(sent);
+  }
+
+  /** Returns the services that the node offers, given its usual ones. */
+  default List<ServerServiceDefinition> services(List<ServerServiceDefinition> usual) {
+    return usual;
+  }
+
+  /** Whether the node may take another port if its own is in use. */
+  default boolean allowsOtherPort() {
+    return true;
+  }
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.standalone;
+
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import sandstore.proto.Failure;
+import sandstore.proto.HelloResponse;
+import sandstore.proto.InitRequest;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+import sandstore.wire.StoreException;
+import sandstore.wire.error.Failures;
+import sandstore.wire.error.FileErrors;
+import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.Hellos;
+
+/**
+ * The state of a node whose folder is empty. It may have voted before it lost its data, so it takes
+ * no part in Raft. It waits for {@code init}, or for a leader that admits it as a new member.
+ */
+final class EmptyFolder {
+  private static final String WAITS = "its folder is empty; it waits for init, or for a leader";
+
+  private final Path data;
+  private final ClusterFile file;
+  private final Admission admission;
+  private final CompletableFuture<Seat> seat = new CompletableFuture<>();
+  private volatile String waits = WAITS;
+  private boolean sawElection; // guarded by this
+
+  EmptyFolder(Path data, ClusterFile file, Admission admission) {
+    this.data = data;
+    this.file = file;
+    this.admission = admission;
+  }
+
+  /** What the node waits for, as a sentence. */
+  String waits() {
+    return waits;
+  }
+
+  /**
+   * Makes the node a founder.
+   *
+   * @throws DefiniteFailure if a peer has shown that the cluster exists
+   */
+  synchronized void init(InitRequest request) {
+    String self = admission.self().id().name();
+    if (sawElection || seat.isDone()) {
+      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "the cluster exists already");
+    }
+    if (request.getFoundersList().stream()
+        .noneMatch(founder -> founder.getAddress().getNode().equals(self))) {
+      throw new DefiniteFailure(Failure.Code.BAD_REQUEST, self + " is not among the founders");
+    }
+    take(Seat.fresh(1, true, request.getFoundersList(), file.settings().format()));
+  }
+
+  /** Asks for admission if a peer leads. Then waits for a seat, at most for this time. */
+  Optional<Seat> await(Map<NodeId, HelloResponse> peers, Duration atMost)
+      throws InterruptedException {
+    tryToJoin(peers);
+    try {
+      return Optional.of(seat.get(atMost.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (TimeoutException | ExecutionException none) {
+      return Optional.empty();
+    }
+  }
+
+  private synchronized void tryToJoin(Map<NodeId, HelloResponse> peers) {
+    sawElection |= peers.values().stream().anyMatch(peer -> peer.getTerm() > 0);
+    var leader = Hellos.leader(peers).orElse(null);
+    if (seat.isDone() || leader == null) {
+      waits = sawElection ? "its folder is empty; it waits for a leader that admits it" : WAITS;
+      return;
+    }
+    try {
+      take(admission.admit(leader.getKey(), leader.getValue()));
+    } catch (StatusRuntimeException e) {
+      waits =
+          "its folder is empty, and it is not admitted yet: "
+              + Failures.fromStatus(e, true).failure().getMessage();
+    } catch (StoreException e) {
+      waits = "its folder is empty: " + e.failure().getMessage();
+    }
+  }
+
+  private void take(Seat taken) {
+    try {
+      taken.write(data);
+    } catch (IOException e) {
+      throw new DefiniteFailure(Failure.Code.INTERNAL, FileErrors.describe(e), e);
+    }
+    seat.complete(taken);
+  }
+}
