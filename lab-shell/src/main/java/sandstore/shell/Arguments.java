@@ -21,6 +21,9 @@ import picocli.CommandLine.Parameters;
       "lab run [OPTIONS] -- COMMAND tests your program against a temporary S3 store",
       "lab soak [OPTIONS]           tests hundreds of clusters with faults",
       "lab mcp [--act] [--config]   lets an assistant look at the lab of a terminal",
+      "lab deploy PLATFORM DIR      writes files for ssh, systemd, compose, kubernetes",
+      "lab node FOLDER              runs one node of such a cluster",
+      "lab gateway FILE             serves S3 and metrics for such a cluster",
       "lab doctor                   finds problems of this machine"
     },
     optionListHeading = "%n",
@@ -37,6 +40,12 @@ final class Arguments {
       description =
           "Where the cluster and its data live: ~/.sandstore-lab, or $$SANDSTORE_LAB_HOME.")
   @Nullable Path home;
+
+  @Option(
+      names = "--join",
+      paramLabel = "FILE",
+      description = "Join the cluster of this cluster file first.")
+  @Nullable String join;
 
   @Option(names = "-c", paramLabel = "COMMANDS", description = "Run these and end.")
   @Nullable String commands;

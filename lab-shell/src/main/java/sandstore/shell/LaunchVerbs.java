@@ -30,8 +30,7 @@ record LaunchVerbs(String verb, List<String> program, List<String> own) {
   private static final List<String> COMMANDS = List.of("soak", "help");
 
   /** Verbs of {@link Main}. They have no options of their own. */
-  private static final List<String> MAIN_VERBS =
-      List.of("attach", "watch", "replay", "doctor", "mcp");
+  static final List<String> MAIN_VERBS = List.of("attach", "watch", "replay", "doctor", "mcp");
 
   private static LaunchVerbs sort(String[] args, Function<String, Optional<CommandSpec>> commands) {
     CommandSpec program = CommandSpec.forAnnotatedObject(new Arguments());
@@ -96,6 +95,10 @@ record LaunchVerbs(String verb, List<String> program, List<String> own) {
     String verb = sort(args, v -> Optional.empty()).verb();
     if (verb.isEmpty() || MAIN_VERBS.contains(verb) || Files.exists(Path.of(verb))) {
       return args;
+    }
+    if (List.of("node", "deploy", "gateway").contains(verb)) {
+      throw new StartException(
+          verb + " must be the first word, and needs no home: lab " + verb + " --help");
     }
     if (verb.equals("help") && args.length == 1) {
       return new String[] {"--help"};

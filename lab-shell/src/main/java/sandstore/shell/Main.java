@@ -47,6 +47,10 @@ public final class Main {
     ProgramCall call = new ProgramCall(arguments, out, err, Path.of("").toAbsolutePath());
     try {
       DecodedText.require(args);
+      Optional<MachineMode> machine = MachineMode.parse(args);
+      if (machine.isPresent()) {
+        return machine.get().run(call);
+      }
       if (RunMode.isNamedBy(args)) {
         return RunMode.parse(args).run(call);
       }
@@ -109,6 +113,11 @@ public final class Main {
     if ((arguments.act || arguments.config) && !"mcp".equals(arguments.file)) {
       throw new StartException("--act and --config are options of lab mcp");
     }
+    if (arguments.join != null
+        && arguments.file != null
+        && LaunchVerbs.MAIN_VERBS.contains(arguments.file)) {
+      throw new StartException("--join starts a lab; lab " + arguments.file + " does not");
+    }
     return switch (arguments.file == null ? "" : arguments.file) {
       case "doctor" -> doctor(call, home);
       case "attach" -> new AttachMode(call, home).attach();
@@ -132,7 +141,7 @@ public final class Main {
     }
   }
 
-  private static String version() throws IOException {
+  static String version() throws IOException {
     URL file = Resources.getResource(Main.class, "version");
     return Resources.toString(file, StandardCharsets.UTF_8).strip();
   }

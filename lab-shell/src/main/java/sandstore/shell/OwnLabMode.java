@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.IdleShutdown;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
+import sandstore.lab.syntax.CommandLineParser;
 
 /** {@code lab}: a prompt or a script with a lab of this process. */
 record OwnLabMode(ProgramCall call, Path home) {
@@ -35,7 +36,18 @@ record OwnLabMode(ProgramCall call, Path home) {
       AttachService attach = new AttachService(lab);
       IdleShutdown idle = new IdleShutdown(lab, idleLimit(System.getenv("SANDSTORE_LAB_IDLE")));
       try {
-        return new CommandInput(call, lab).run(home, file, attach::prompt, attach::commandEnded);
+        CommandInput input = new CommandInput(call, lab);
+        String join = arguments().join;
+        int status =
+            join == null
+                ? 0
+                : new Script(lab::run, call.printer(false), false)
+                    .run(
+                        "join "
+                            + CommandLineParser.quoted(
+                                call.workingFolder().resolve(join).toString()))
+                    .status();
+        return status != 0 ? status : input.run(home, file, attach::prompt, attach::commandEnded);
       } finally {
         idle.close();
       }

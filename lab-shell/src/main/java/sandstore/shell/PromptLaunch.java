@@ -50,12 +50,15 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
               ? Optional.of(plainPrinter.apply(abilities.colours()))
               : Optional.empty();
       Prompt prompt = new Prompt(lab, terminal, abilities, home, workingFolder, new LabViews(lab));
-      Optional<String> stored = stored();
+      boolean joined = arguments.join != null;
+      Optional<String> stored = joined ? Optional.empty() : stored();
       stored.ifPresent(prompt::showStoredCluster);
-      if (printer.isEmpty() && stored.isEmpty()) { // a lesson needs a home without a cluster
+      if (printer.isEmpty()
+          && stored.isEmpty()
+          && !joined) { // a lesson needs a home without a cluster
         prompt.invite(FIRST_HOUR);
       }
-      unfinishedLesson().ifPresent(prompt::showReminder);
+      unfinishedLesson().filter(line -> !joined).ifPresent(prompt::showReminder);
       if (lab instanceof Lab own) {
         FirstWrite.prepareIn(own);
         CompletableFuture.delayedExecutor(WARM_UP_DELAY_MILLIS, TimeUnit.MILLISECONDS)

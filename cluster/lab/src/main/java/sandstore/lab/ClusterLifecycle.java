@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.cluster.JoinedCluster;
 import sandstore.lab.cluster.NodeEndpoints;
 import sandstore.lab.cluster.StartupListener;
 import sandstore.lab.cluster.StoredCluster;
@@ -20,6 +21,7 @@ import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.standalone.ClusterFile;
 
 /** Starts, stops and resets the cluster of one home. At most one cluster is up. Thread-safe. */
 public final class ClusterLifecycle {
@@ -27,7 +29,7 @@ public final class ClusterLifecycle {
    * Under TLS, chunks travel in gRPC frames. Netty then gets its memory in pieces of 8 MiB. It
    * would free and clear pieces of 2 MiB all the time: a tenth of the cost of a put.
    */
-  private static final String LARGE_NETTY_BUFFERS =
+  public static final String LARGE_NETTY_BUFFERS =
       "-Dio.grpc.netty.shaded.io.netty.allocator.maxOrder=10";
 
   private final LabSettings settings;
@@ -101,6 +103,11 @@ public final class ClusterLifecycle {
     return storedCluster().map(StoredCluster::cluster);
   }
 
+  /** The id of the joined cluster, or else that of the stored one. */
+  public Optional<String> currentId() {
+    return joined().map(other -> other.file().cluster()).or(this::storedId);
+  }
+
   private Optional<StoredCluster> storedCluster() {
     try {
       return StoredCluster.read(home.clusterFile());
@@ -129,9 +136,7 @@ public final class ClusterLifecycle {
       boolean onlySurvivors,
       StartupListener progress)
       throws InterruptedException {
-    if (cluster != null) {
-      throw new UsageException("a cluster is up already", "down takes it down");
-    }
+    requireDown();
     Optional<StoredCluster> before = storedCluster();
     before.ifPresent(other -> other.requireCompatible(spec, settings.home()));
     StoredCluster stored =
@@ -149,6 +154,38 @@ public final class ClusterLifecycle {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * Joins a cluster that runs without a lab. {@link #down} leaves it.
+   *
+   * @throws UsageException if a cluster is up, or no node answers
+   */
+  public synchronized Cluster join(ClusterFile file, StartupListener progress)
+      throws IOException, InterruptedException {
+    requireDown();
+    starting = Thread.currentThread();
+    try {
+      Cluster joined = Cluster.join(home, file, listeners, unknownOutcomes, progress);
+      cluster = joined;
+      return joined;
+    } finally {
+      starting = null;
+    }
+  }
+
+  /** Throws a usage error if a cluster is up. */
+  public void requireDown() {
+    if (cluster != null) {
+      throw new UsageException(
+          "a cluster is up already",
+          joined().isPresent() ? "down leaves it" : "down takes it down");
+    }
+  }
+
+  /** The joined cluster, if the lab has joined one. */
+  public Optional<JoinedCluster> joined() {
+    return cluster().flatMap(Cluster::joined);
   }
 
   /** Whether the next {@code up} raises the format of the home. */
@@ -196,6 +233,9 @@ public final class ClusterLifecycle {
    * @throws UsageException if a cluster is up
    */
   public synchronized Optional<ClusterSpec> reset() throws IOException, InterruptedException {
+    if (joined().isPresent()) {
+      throw new UsageException("reset never deletes a joined cluster", "down leaves it");
+    }
     if (cluster != null) {
       throw new UsageException("a cluster is up", "down first");
     }

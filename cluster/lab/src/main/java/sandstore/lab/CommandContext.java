@@ -128,7 +128,7 @@ public final class CommandContext {
     CurrentFolder folder = source.folder();
     boolean valid =
         !folder.cluster().isEmpty()
-            && lab.lifecycle().storedId().equals(Optional.of(folder.cluster()));
+            && lab.lifecycle().currentId().equals(Optional.of(folder.cluster()));
     return valid ? folder : CurrentFolder.ROOT;
   }
 

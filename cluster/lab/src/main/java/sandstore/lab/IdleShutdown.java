@@ -39,7 +39,10 @@ public final class IdleShutdown implements AutoCloseable {
 
   private void poll() {
     try {
-      if (lab.idleTime().compareTo(limit) < 0 || lab.cluster().isEmpty() || lab.jobs().running()) {
+      if (lab.idleTime().compareTo(limit) < 0
+          || lab.cluster().isEmpty()
+          || lab.jobs().running()
+          || lab.lifecycle().joined().isPresent()) {
         return;
       }
       String resume =

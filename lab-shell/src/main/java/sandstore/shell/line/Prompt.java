@@ -16,7 +16,9 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.NonBlockingReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
+import sandstore.lab.command.shared.JoinedText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -426,7 +428,14 @@ public final class Prompt {
     ClusterView view = lab.view();
     Optional<String> why = lab.endReason().map(Style.WARN::of);
     Optional<String> attached = lab.host().map(host -> Farewell.attached(host, view));
-    why.or(() -> attached).or(() -> Farewell.of(view)).ifPresent(output::printAbove);
+    Optional<String> joined =
+        lab instanceof Lab own
+            ? own.lifecycle().joined().map(JoinedText::leaving)
+            : Optional.empty();
+    why.or(() -> attached)
+        .or(() -> joined)
+        .or(() -> Farewell.of(view))
+        .ifPresent(output::printAbove);
     output.close();
     lab.close();
   }

@@ -25,7 +25,7 @@ final class StatusText {
     return switch (status) {
       case LEADS -> CYAN;
       case FOLLOWS, BACKS_UP, LEARNS -> GREEN;
-      case CAMPAIGNS, STARTS, PAUSED -> YELLOW;
+      case CAMPAIGNS, STARTS, PAUSED, UNREACHABLE -> YELLOW;
       case GONE, QUARANTINED -> RED;
     };
   }

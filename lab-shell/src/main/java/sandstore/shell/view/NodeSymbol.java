@@ -15,7 +15,8 @@ public enum NodeSymbol {
   STARTS("starting", Ink.WARN, Canvas.Line.DASHED),
   PAUSED("paused", Ink.WARN, Canvas.Line.DASHED),
   GONE("dead", Ink.BAD, Canvas.Line.DOTTED),
-  QUARANTINED("quarantined", Ink.BAD, Canvas.Line.DASHED);
+  QUARANTINED("quarantined", Ink.BAD, Canvas.Line.DASHED),
+  UNREACHABLE("unreachable", Ink.WARN, Canvas.Line.DOTTED);
 
   public final char glyph;
   public final String word;

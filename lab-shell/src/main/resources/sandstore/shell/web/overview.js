@@ -4,7 +4,7 @@
 const BOX = {width: 132, height: 82};
 /** A real message takes about a millisecond, which the eye cannot follow. */
 const FLIGHT_MILLIS = 300;
-const NODE_TONES = {dead: 'bad', quarantined: 'bad', paused: 'warn', starting: 'warn', candidate: 'warn'};
+const NODE_TONES = {dead: 'bad', quarantined: 'bad', paused: 'warn', unreachable: 'warn', starting: 'warn', candidate: 'warn'};
 const MESSAGE_TONES = {H: 'dim', P: 'warn', V: 'warn', T: 'warn', A: 'accent', C: 'good', S: 'good'};
 const LETTERS = {P: 'pre-vote', V: 'vote', A: 'log entries', C: 'chunk', S: 'snapshot', R: 'read check', T: 'take over', M: 'other'};
 const HELD_LISTED = 4;

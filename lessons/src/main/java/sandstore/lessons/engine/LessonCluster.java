@@ -18,6 +18,7 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
    * @throws UsageException if the home holds a cluster that no lesson started, running or not
    */
   void refuseOthersClusters() {
+    lab.cluster().ifPresent(cluster -> cluster.requireLocal("a lesson"));
     Optional<String> stored = lab.lifecycle().storedId();
     if (stored.isPresent() && !stored.equals(progress.cluster())) {
       boolean up = lab.cluster().isPresent();
@@ -86,6 +87,7 @@ record LessonCluster(Lab lab, Lesson lesson, LearnerProgress progress, Optional<
   void clear() throws InterruptedException, IOException {
     Optional<String> stored = lab.lifecycle().storedId();
     if (stored.isPresent() && stored.equals(progress.cluster())) {
+      lab.cluster().ifPresent(cluster -> cluster.requireLocal("a lesson"));
       if (lab.cluster().isPresent()) {
         lab.lifecycle().down();
       }

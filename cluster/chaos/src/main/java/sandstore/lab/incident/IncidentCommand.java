@@ -103,6 +103,7 @@ public final class IncidentCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
+    context.lab().cluster().ifPresent(cluster -> cluster.requireLocal("an incident"));
     switch (verb) {
       case LIST -> list(context);
       case START -> start(context);

@@ -27,7 +27,9 @@ public final class ResourceUsage {
   /** The process ids of the running nodes and of this process, by name. */
   public static Map<String, Long> pids(Cluster cluster) {
     Map<String, Long> pids = new LinkedHashMap<>();
-    cluster.view().running().forEach(node -> pids.put(node.id().name(), node.pid()));
+    if (cluster.joined().isEmpty()) { // those ids are of other machines
+      cluster.view().running().forEach(node -> pids.put(node.id().name(), node.pid()));
+    }
     pids.put("client and lab", ProcessHandle.current().pid());
     return pids;
   }

@@ -17,6 +17,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -169,20 +170,70 @@ public final class CertificateAuthority {
    */
   public SSLContext serverContext(List<String> hosts) throws IOException {
     KeyPair pair = pair();
+    return context(
+        pair.getPrivate(), signServer(pair.getPublic(), hosts, Duration.ofDays(365)), certificate);
+  }
+
+  /**
+   * Like {@link #serverContext(List)}, from the files that {@link #issueServer} wrote. It needs no
+   * key of the authority.
+   */
+  public static SSLContext loadServerContext(TlsCredentials files) throws IOException {
+    files.check();
+    return context(
+        PemFiles.key(files.key()),
+        PemFiles.certificate(files.certificate()),
+        PemFiles.certificate(files.authority()));
+  }
+
+  /** The names and addresses in a server's certificate, without those for subdomains. */
+  public static List<String> hosts(TlsCredentials files) throws IOException {
+    try {
+      Collection<List<?>> names =
+          PemFiles.certificate(files.certificate()).getSubjectAlternativeNames();
+      return Stream.ofNullable(names)
+          .flatMap(Collection::stream)
+          .map(name -> String.valueOf(name.get(1)))
+          .filter(name -> !name.startsWith("*"))
+          .toList();
+    } catch (GeneralSecurityException e) {
+      throw new IOException(files.certificate() + " is damaged", e);
+    }
+  }
+
+  /** Writes a certificate for an HTTPS server. An existing one is replaced, and keeps its key. */
+  public void issueServer(TlsCredentials files, List<String> hosts, Duration validity)
+      throws IOException {
+    PublicKey own;
+    if (Files.exists(files.certificate())) {
+      own = PemFiles.certificate(files.certificate()).getPublicKey();
+    } else {
+      KeyPair pair = pair();
+      Files.deleteIfExists(files.key()); // left by an interrupted attempt
+      PemFiles.write(files.key(), pair.getPrivate());
+      own = pair.getPublic();
+    }
+    PemFiles.replace(files.certificate(), signServer(own, hosts, validity));
+  }
+
+  private X509Certificate signServer(PublicKey own, List<String> hosts, Duration validity)
+      throws IOException {
     X500Name issuer = new X500Name(certificate.getSubjectX500Principal().getName());
-    X509Certificate issued =
-        sign(
-            issuer,
-            key,
-            new X500Name("CN=Sandstore Lab server"),
-            pair.getPublic(),
-            Duration.ofDays(365),
-            builder -> addServerExtensions(builder, hosts));
+    return sign(
+        issuer,
+        key,
+        new X500Name("CN=Sandstore Lab server"),
+        own,
+        validity,
+        builder -> addServerExtensions(builder, hosts));
+  }
+
+  private static SSLContext context(
+      PrivateKey own, X509Certificate issued, X509Certificate certificate) throws IOException {
     try {
       KeyStore store = KeyStore.getInstance("JKS");
       store.load(null, null);
-      store.setKeyEntry(
-          "server", pair.getPrivate(), new char[0], new X509Certificate[] {issued, certificate});
+      store.setKeyEntry("server", own, new char[0], new X509Certificate[] {issued, certificate});
       store.setCertificateEntry("authority", certificate);
       var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -25,10 +25,16 @@ public final class CertificateExpiries {
   private static final Duration NOTICE = Duration.ofDays(30);
 
   private final Optional<Path> folder;
+  private final boolean joined;
   private final Map<NodeId, Instant> loaded = new ConcurrentHashMap<>();
 
   /** Without a folder, there is no TLS and nothing expires. */
   CertificateExpiries(Optional<Path> folder) {
+    this(folder, false);
+  }
+
+  CertificateExpiries(Optional<Path> folder, boolean joined) {
+    this.joined = joined;
     this.folder = folder;
   }
 
@@ -37,6 +43,11 @@ public final class CertificateExpiries {
     if (folder.isPresent()) {
       loaded.put(owner, TlsCredentials.in(folder.get(), owner).expiry());
     }
+  }
+
+  /** Records what a node on another machine says about its certificate. */
+  void put(NodeId owner, Instant expiry) {
+    loaded.put(owner, expiry);
   }
 
   /** Records that this node's process has ended. */
@@ -70,6 +81,9 @@ public final class CertificateExpiries {
             + " --renew "
             + String.join(",", due.keySet());
     String load = due.containsKey(NodeId.LAB.name()) ? "down and up" : "restart one node at a time";
+    if (joined) {
+      load = "deploy again, restart one node at a time, and join again";
+    }
     return List.of(
         Style.WARN.of("old certificates in use: ") + String.join(", ", due.keySet()) + "; " + when,
         Style.DIM.of("  " + renew + ", then " + load));

@@ -49,6 +49,8 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 import sandstore.wire.Token;
 import sandstore.wire.rpc.RpcKinds;
+import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.ResolvedAddresses;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -95,7 +97,8 @@ public final class Cluster implements AutoCloseable {
   private volatile @Nullable S3Access s3;
   private final FaultPublisher faults;
   private final Watchdog watchdog;
-  private final NodeProcesses processes;
+  private final NodeHosts processes;
+  private final @Nullable JoinedCluster joined;
   private final ProcessControl control;
   private final DiskCommands disks;
   private final MembershipChanges membershipChanges;
@@ -107,16 +110,20 @@ public final class Cluster implements AutoCloseable {
   private final boolean fresh;
   private boolean closed;
 
-  private Cluster(Config config, ViewListeners listeners, AtomicLong unknownOutcomes)
+  private Cluster(
+      Config config,
+      @Nullable ClusterFile file,
+      ViewListeners listeners,
+      AtomicLong unknownOutcomes)
       throws IOException, InterruptedException {
     LabHome home = config.home();
     OrphanReaper reaper = new OrphanReaper(home);
     reaper.reap();
     fresh = config.fresh();
-    Token token = home.token();
+    Token token = file == null ? home.token() : file.token();
     NodeEndpoints endpoints = config.endpoints();
     addresses = new AddressPublisher(home, endpoints.certificates());
-    stateFile = new ClusterStateFile(home::clusterFile, config.stored());
+    stateFile = new ClusterStateFile(file == null ? home::clusterFile : null, config.stored());
     timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("lab-timer"));
     feed = new EventFeed(ClusterView.EMPTY, this::fold, listeners);
     labEvents = new LocalEvents(NodeId.LAB, feed);
@@ -135,16 +142,29 @@ public final class Cluster implements AutoCloseable {
             stateFile.format(), stateFile::sites, feed, labEvents, this::applyFaults, timer);
     s3Factory = () -> new S3Access(token, endpoints.tls(), feed, stateFile, faults, recorder);
     watchdog = Watchdog.start();
-    NodeSpawner spawner = new NodeSpawner(home, config.nodeCommand(), watchdog, reaper);
-    processes =
-        new NodeProcesses(stateFile, endpoints, spawner, channels, feed, labEvents, faults, timer);
+    if (file == null) {
+      NodeSpawner spawner = new NodeSpawner(home, config.nodeCommand(), watchdog, reaper);
+      var own =
+          new NodeProcesses(
+              stateFile, endpoints, spawner, channels, feed, labEvents, faults, timer);
+      feed.deferIdleEvents(defer -> own.awaitEvents(CATCH_UP_TIMEOUT, defer));
+      processes = own;
+      joined = null;
+    } else {
+      var remote =
+          new JoinedNodes(
+              file,
+              stateFile,
+              new JoinedNodes.Parts(channels, feed, labEvents, timer, faults, watchdog));
+      processes = remote;
+      joined = new JoinedCluster(remote, channels, feed);
+    }
     processes.expiries().load(NodeId.LAB);
-    feed.deferIdleEvents(defer -> processes.awaitEvents(CATCH_UP_TIMEOUT, defer));
     control = new ProcessControl(processes, feed, faults, labEvents);
-    disks = new DiskCommands(processes, control, stateFile);
+    disks = new DiskCommands(processes, control, stateFile, labEvents);
     membershipChanges =
         new MembershipChanges(
-            control, home, stateFile, faults, feed, new NodeCalls(channels), labEvents);
+            control, processes, home, stateFile, faults, feed, new NodeCalls(channels), labEvents);
     hiddenFaults = new HiddenFaults(faults, processes, disks, feed, labEvents);
     recovery = new RecoveryState(home, stateFile, faults, labEvents);
   }
@@ -161,7 +181,7 @@ public final class Cluster implements AutoCloseable {
   public static Cluster up(
       Config config, ViewListeners listeners, AtomicLong unknownOutcomes, StartupListener progress)
       throws IOException, InterruptedException {
-    Cluster cluster = new Cluster(config, listeners, unknownOutcomes);
+    Cluster cluster = new Cluster(config, null, listeners, unknownOutcomes);
     try {
       cluster.recovery.publish();
       if (config.onlySurvivors()) {
@@ -173,6 +193,49 @@ public final class Cluster implements AutoCloseable {
     } catch (Throwable e) {
       cluster.close();
       throw e;
+    }
+  }
+
+  /**
+   * Joins a cluster whose nodes run without a lab. It changes nothing there, and nothing of it is
+   * stored in the home.
+   */
+  public static Cluster join(
+      LabHome home,
+      ClusterFile file,
+      ViewListeners listeners,
+      AtomicLong unknownOutcomes,
+      StartupListener progress)
+      throws IOException, InterruptedException {
+    ResolvedAddresses.shortenDnsCache();
+    var endpoints = new NodeEndpoints(NodeEndpoints.LOOPBACK.host(), Optional.of(file.keys()));
+    var unused = endpoints.tls(); // refuses a bad certificate before a thread starts
+    Config config = new Config(home, StoredCluster.of(file), false, endpoints, List.of(), false);
+    Cluster cluster = new Cluster(config, file, listeners, unknownOutcomes);
+    try {
+      cluster.joined().orElseThrow().open(progress);
+      return cluster;
+    } catch (Throwable e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  /** Empty if the nodes are the lab's own. */
+  public Optional<JoinedCluster> joined() {
+    return Optional.ofNullable(joined);
+  }
+
+  /**
+   * Throws a usage error in a joined cluster.
+   *
+   * @param what such as {@code a lesson}
+   */
+  public void requireLocal(String what) {
+    if (joined != null) {
+      throw new UsageException(
+          what + " needs the lab's own cluster, and this one is joined",
+          "down leaves it, and it goes on running");
     }
   }
 
@@ -192,7 +255,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   private void startNodes(StartupListener progress) throws IOException, InterruptedException {
-    new ClusterStartup(stateFile, processes, feed, progress)
+    new ClusterStartup(stateFile, (NodeProcesses) processes, feed, progress)
         .run(new FirstElection(stateFile, feed, faults, calls()));
     for (NodeId wiped : stateFile.nodeList().wiped()) {
       progress.onProgress(0, 1, wiped + " comes back as a new peer");
@@ -229,7 +292,11 @@ public final class Cluster implements AutoCloseable {
     if (s3 != null) {
       s3.clients.apply(config);
     }
-    addresses.publish(config.getAddressesList());
+    if (processes instanceof JoinedNodes remote) {
+      remote.ownership().push(config);
+    } else {
+      addresses.publish(config.getAddressesList());
+    }
   }
 
   public ClusterSpec spec() {
@@ -307,7 +374,10 @@ public final class Cluster implements AutoCloseable {
    */
   public void start(NodeId node) throws InterruptedException {
     NodeList.Member member = stateFile.nodeList().member(node);
-    if (member.wiped()
+    if (joined != null) { // an empty node asks for its next generation itself
+      control.launch(node);
+      joined.awaitReady(node);
+    } else if (member.wiped()
         && !member.evicted()
         && SafetySetting.off(view()).contains(SafetySetting.IDENTITY)) {
       stateFile.change(list -> list.changed(node, NodeList.Member::withAmnesia));
@@ -443,7 +513,10 @@ public final class Cluster implements AutoCloseable {
     return clients.open(name, faults.config());
   }
 
-  /** Stops all nodes with SIGTERM, and with SIGKILL after 5 s. */
+  /**
+   * Stops all nodes with SIGTERM, and with SIGKILL after 5 s. In a joined cluster, it only ends
+   * this lab's faults.
+   */
   @Override
   public void close() {
     resources.close();
@@ -455,7 +528,7 @@ public final class Cluster implements AutoCloseable {
       s3.close();
     }
     addresses.close();
-    processes.stopAll(STOP_TIMEOUT.toMillis());
+    processes.close(STOP_TIMEOUT);
     try {
       watchdog.close();
       feed.finish();

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.event.EventFeed;
-import sandstore.lab.process.NodeProcess;
+import sandstore.lab.process.NodeHandle;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -243,10 +243,21 @@ final class ClusterStartup {
   }
 
   /** Whether a starting process has reported its state or has exited. */
-  static boolean hasStartedOrExited(ClusterView view, NodeProcess process) {
+  static boolean hasStartedOrExited(ClusterView view, NodeHandle process) {
     return view.node(process.node())
         .filter(node -> node.pid() == process.pid())
-        .filter(node -> hasReported(node) || node.process() == NodeView.Process.EXITED)
+        .filter(
+            node ->
+                hasReported(node)
+                    || node.process() == NodeView.Process.EXITED
+                    || waitsLong(node, view))
         .isPresent();
+  }
+
+  /** Whether a node of a joined cluster has an empty folder, and no leader will admit it soon. */
+  private static boolean waitsLong(NodeView node, ClusterView view) {
+    return node.process() == NodeView.Process.STARTING
+        && (node.exitCause().contains("--force")
+            || (!node.exitCause().isEmpty() && view.leader().isEmpty()));
   }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.Failure;
 import sandstore.proto.Sites;
 import sandstore.wire.DefiniteFailure;
@@ -12,12 +13,17 @@ import sandstore.wire.error.FileErrors;
 
 /** The current specification and members of a cluster. Every change is written to the home. */
 final class ClusterStateFile {
-  private final Supplier<Path> file;
+  private final @Nullable Supplier<Path> file;
   private volatile StoredCluster stored;
 
-  ClusterStateFile(Supplier<Path> file, StoredCluster stored) {
+  /** Creates it. A joined cluster has no file, so that no lab starts empty nodes with its id. */
+  ClusterStateFile(@Nullable Supplier<Path> file, StoredCluster stored) {
     this.file = file;
     this.stored = stored;
+  }
+
+  boolean isJoined() {
+    return file == null;
   }
 
   String cluster() {
@@ -63,7 +69,9 @@ final class ClusterStateFile {
 
   private void write(StoredCluster next) {
     try {
-      next.write(file.get());
+      if (file != null) {
+        next.write(file.get());
+      }
     } catch (IOException e) {
       throw unwritable(e);
     }

@@ -4,9 +4,13 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.DiskDamage;
 import sandstore.lab.syntax.UsageException;
+import sandstore.proto.BytesFlipped;
+import sandstore.proto.Event;
 import sandstore.proto.Failure;
+import sandstore.proto.PowerLost;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.error.FileErrors;
@@ -14,7 +18,10 @@ import sandstore.wire.unsynced.PowerFailure;
 
 /** Damages and wipes the disks of nodes. */
 public record DiskCommands(
-    NodeProcesses processes, ProcessControl control, ClusterStateFile stateFile) {
+    NodeHosts processes,
+    ProcessControl control,
+    ClusterStateFile stateFile,
+    LocalEvents labEvents) {
 
   /**
    * Kills the nodes at once, then removes what they had not forced to disk. An exited node loses
@@ -27,7 +34,11 @@ public record DiskCommands(
     Map<NodeId, PowerFailure> lost = new LinkedHashMap<>();
     for (NodeId node : nodes) {
       try {
-        lost.put(node, processes.powerCut(node));
+        PowerFailure failure = processes.powerCut(node);
+        lost.put(node, failure);
+        var event = PowerLost.newBuilder().setNode(node.name());
+        event.setFiles(failure.files()).setBytes(failure.bytes()).setNames(failure.names());
+        labEvents.report(Event.newBuilder().setPowerLost(event));
       } catch (IOException e) {
         throw failed(
             "the power of " + node + " was cut, but not everything was taken from its disk", e);
@@ -40,9 +51,17 @@ public record DiskCommands(
    * Damages files of a node, running or not. Returns the damaged places; none if it has no such
    * file.
    */
-  public List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage) {
+  public List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage)
+      throws InterruptedException {
     try {
-      return processes.corrupt(node, damage);
+      List<DiskDamage.Place> places = processes.corrupt(node, damage);
+      for (DiskDamage.Place place : places) {
+        var event = BytesFlipped.newBuilder().setNode(node.name());
+        event.setFile(place.file()).setOffset(place.offset()).setBytes((int) place.bytes());
+        event.setGone(damage.kind() != DiskDamage.Kind.FLIP);
+        labEvents.report(Event.newBuilder().setBytesFlipped(event));
+      }
+      return places;
     } catch (IOException e) {
       throw failed("the disk of " + node + " cannot be written", e);
     }
@@ -52,7 +71,7 @@ public record DiskCommands(
    * Deletes the data of an exited node. A Raft node loses its vote and its log, so it must rejoin
    * as a new generation.
    */
-  public void wipe(NodeId node) {
+  public void wipe(NodeId node) throws InterruptedException {
     if (processes.process(node).isPresent()) {
       throw new UsageException(node + " is running", "stop " + node + " first");
     }

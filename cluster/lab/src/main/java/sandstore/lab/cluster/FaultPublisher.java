@@ -65,6 +65,7 @@ public final class FaultPublisher {
   private int format;
   private final Supplier<Sites> sites;
   private long chosenTerm;
+  private volatile Runnable beforeChange = () -> {};
   private Orders config = Orders.getDefaultInstance();
 
   FaultPublisher(
@@ -84,6 +85,36 @@ public final class FaultPublisher {
 
   synchronized Orders config() {
     return config;
+  }
+
+  /** Sets a check that runs before each change, and may refuse it by an exception. */
+  void guard(Runnable check) {
+    beforeChange = check;
+  }
+
+  /** Gives this process the addresses of a joined cluster. Its nodes have their own. */
+  synchronized void setOwnAddresses(List<Address> resolved) {
+    addresses.clear();
+    resolved.forEach(address -> addresses.put(new NodeId(address.getNode()), address));
+    config =
+        config.toBuilder().clearAddresses().addAllAddresses(resolved).setFormat(format).build();
+    applyLocally.accept(config);
+  }
+
+  /** Takes over what the nodes of a joined cluster apply, and reports the difference as events. */
+  synchronized void adopt(Orders active) {
+    reportChange(
+        () -> {
+          setLinks(active.getRulesList());
+          setNodes(active.getNodeRulesList());
+          holds = new LinkedHashSet<>(active.getHoldsList());
+          repair = active.getRepair();
+        });
+    Orders next = build(Math.max(config.getVersion(), active.getVersion()));
+    if (!next.equals(config)) {
+      config = next;
+      applyLocally.accept(config);
+    }
   }
 
   /** Publishes the likely addresses of nodes that are about to start. */
@@ -227,7 +258,17 @@ public final class FaultPublisher {
   /**
    * Makes a change, reports the difference as events, and sends the new version, which it returns.
    */
-  private synchronized long publish(Runnable change) {
+  private long publish(Runnable change) {
+    beforeChange.run();
+    synchronized (this) {
+      reportChange(change);
+      nextVersion();
+      deliver();
+      return config.getVersion();
+    }
+  }
+
+  private void reportChange(Runnable change) {
     Map<Object, FaultSet> before = visibleFaults();
     change.run();
     Map<Object, FaultSet> after = visibleFaults();
@@ -241,9 +282,6 @@ public final class FaultPublisher {
         labEvents.report(Event.newBuilder().setFaultSet(fault.getValue()));
       }
     }
-    nextVersion();
-    deliver();
-    return config.getVersion();
   }
 
   /** The key is what a fault applies to: a link, a node, or the messages of a hold rule. */
@@ -282,26 +320,29 @@ public final class FaultPublisher {
     return new Link(new NodeId(rule.getFrom()), new NodeId(rule.getTo()));
   }
 
-  private void nextVersion() {
+  private Orders build(long version) {
     Map<Link, LinkRule> ofLinks = new LinkedHashMap<>(rules);
     Map<NodeId, NodeRule> ofNodes = new TreeMap<>(nodeRules);
     mergeHidden(ofLinks, ofNodes);
-    Sites now = sites.get();
-    if (!now.equals(config.getSites())) {
-      labEvents.report(Event.newBuilder().setSitesSet(now));
+    return Orders.newBuilder()
+        .setVersion(version)
+        .addAllRules(ofLinks.values())
+        .addAllNodeRules(ofNodes.values())
+        .addAllHolds(holds)
+        .addAllAddresses(addresses.values())
+        .setRepair(repair)
+        .setFormat(format)
+        .setSites(sites.get())
+        .setChosenTerm(chosenTerm)
+        .build();
+  }
+
+  private void nextVersion() {
+    Orders next = build(config.getVersion() + 1);
+    if (!next.getSites().equals(config.getSites())) {
+      labEvents.report(Event.newBuilder().setSitesSet(next.getSites()));
     }
-    config =
-        Orders.newBuilder()
-            .setVersion(config.getVersion() + 1)
-            .addAllRules(ofLinks.values())
-            .addAllNodeRules(ofNodes.values())
-            .addAllHolds(holds)
-            .addAllAddresses(addresses.values())
-            .setRepair(repair)
-            .setFormat(format)
-            .setSites(now)
-            .setChosenTerm(chosenTerm)
-            .build();
+    config = next;
     applyLocally.accept(config);
     var applied = OrdersObeyed.newBuilder().setVersion(config.getVersion());
     labEvents.report(Event.newBuilder().setOrdersObeyed(applied));

@@ -9,7 +9,7 @@ import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.EventFilter;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.DiskDamage;
-import sandstore.lab.process.NodeProcess;
+import sandstore.lab.process.NodeHandle;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
@@ -31,16 +31,16 @@ public final class HiddenFaults {
 
   private final EventFilter eventFilter;
   private final FaultPublisher faults;
-  private final NodeProcesses processes;
+  private final NodeHosts processes;
   private final DiskCommands disks;
   private final EventFeed feed;
   private final LocalEvents labEvents;
   private final AtomicBoolean active = new AtomicBoolean();
-  private volatile @Nullable NodeProcess paused;
+  private volatile @Nullable NodeHandle paused;
 
   HiddenFaults(
       FaultPublisher faults,
-      NodeProcesses processes,
+      NodeHosts processes,
       DiskCommands disks,
       EventFeed feed,
       LocalEvents labEvents) {
@@ -75,7 +75,7 @@ public final class HiddenFaults {
 
   /** SIGSTOP. */
   public void pause(NodeId node) throws InterruptedException {
-    NodeProcess process =
+    NodeHandle process =
         processes.process(node).orElseThrow(() -> new UsageException(node + " is not running", ""));
     active.set(true);
     ProcessControl.signal(process::pause);
@@ -87,7 +87,8 @@ public final class HiddenFaults {
    *
    * @return what was damaged
    */
-  public List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage) {
+  public List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage)
+      throws InterruptedException {
     active.set(true);
     eventFilter.on(Event::hasBytesFlipped);
     try {
@@ -107,7 +108,7 @@ public final class HiddenFaults {
     }
     eventFilter.off();
     faults.revealHidden();
-    NodeProcess process = paused;
+    NodeHandle process = paused;
     paused = null;
     if (process != null && processes.process(process.node()).equals(Optional.of(process))) {
       NodeId node = process.node();

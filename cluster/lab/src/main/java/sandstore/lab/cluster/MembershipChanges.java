@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.syntax.UsageException;
 import sandstore.proto.TableResponse;
 import sandstore.wire.NodeId;
 
@@ -22,6 +23,7 @@ public final class MembershipChanges {
 
   MembershipChanges(
       NodeControl control,
+      NodeHosts hosts,
       LabHome home,
       ClusterStateFile stateFile,
       FaultPublisher faults,
@@ -30,7 +32,7 @@ public final class MembershipChanges {
       LocalEvents labEvents) {
     snapshots = new SnapshotCall(calls);
     this.faults = faults;
-    steps = new MembershipSteps(stateFile, home, feed, new LeaderCall(feed, calls));
+    steps = new MembershipSteps(stateFile, home, hosts, feed, new LeaderCall(feed, calls));
     nodeJoin = new NodeJoin(control, stateFile, faults, feed, steps);
     nodeRemoval = new NodeRemoval(control, stateFile, feed, labEvents, steps);
   }
@@ -52,6 +54,11 @@ public final class MembershipChanges {
   public NodeId add(
       @Nullable NodeId named, @Nullable String zone, boolean learner, Consumer<String> report)
       throws InterruptedException {
+    if (steps.stateFile().isJoined()) {
+      throw new UsageException(
+          "a node of a joined cluster adds itself",
+          "deploy again with more nodes, and start them; status shows them join");
+    }
     return nodeJoin.add(named, zone, learner, report);
   }
 
@@ -69,6 +76,9 @@ public final class MembershipChanges {
    */
   public void remove(NodeId node, boolean force, Consumer<String> report)
       throws InterruptedException {
+    if (steps.hosts() instanceof JoinedNodes joined) {
+      joined.requireControl(node);
+    }
     nodeRemoval.remove(node, force, report);
     faults.publishSites();
   }

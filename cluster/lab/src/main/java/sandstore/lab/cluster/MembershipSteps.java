@@ -26,7 +26,7 @@ import sandstore.wire.error.ErrorText;
  * view.
  */
 record MembershipSteps(
-    ClusterStateFile stateFile, LabHome home, EventFeed feed, LeaderCall leader) {
+    ClusterStateFile stateFile, LabHome home, NodeHosts hosts, EventFeed feed, LeaderCall leader) {
   private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(10);
 
   /** Raft aborts a transfer after an election timeout, and the old leader continues. */
@@ -130,9 +130,9 @@ record MembershipSteps(
     }
   }
 
-  void retireFolder(NodeId node, long generation) {
+  void retireFolder(NodeId node, long generation) throws InterruptedException {
     try {
-      home.retire(node, generation);
+      hosts.retire(node, generation);
     } catch (IOException e) {
       throw homeFailure("mark the folder of " + node, e);
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -23,19 +24,18 @@ import sandstore.lab.event.NodeSubscription;
 import sandstore.lab.process.DiskDamage;
 import sandstore.lab.process.FreePorts;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.process.NodeHandle;
 import sandstore.lab.process.NodeProcess;
 import sandstore.lab.process.NodeProcess.Listening;
 import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Address;
-import sandstore.proto.BytesFlipped;
 import sandstore.proto.Event;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.NodeExited;
 import sandstore.proto.NodeSpawned;
 import sandstore.proto.ObserveServiceGrpc;
 import sandstore.proto.Orders;
-import sandstore.proto.PowerLost;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.events.EventLogFile;
@@ -48,7 +48,7 @@ import sandstore.wire.unsynced.PowerFailure;
  * starts the process, and subscribes to its events. After an exit it reads the events that the node
  * logged but did not send. Thread-safe.
  */
-final class NodeProcesses {
+final class NodeProcesses implements NodeHosts {
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcesses.class);
   private static final long STREAM_END_MILLIS = 1000;
 
@@ -98,12 +98,8 @@ final class NodeProcesses {
     this.timer = timer;
   }
 
-  /**
-   * Starts the node's process, and subscribes to it when it listens. The node must not be running.
-   *
-   * @throws IOException if its folder cannot be written, or no process started
-   */
-  synchronized NodeProcess spawn(NodeId node) throws IOException {
+  @Override
+  public synchronized NodeProcess spawn(NodeId node) throws IOException {
     if (children.containsKey(node)) {
       throw new UsageException(node + " is running already", "restart " + node + " ends it first");
     }
@@ -155,7 +151,8 @@ final class NodeProcesses {
     faults.expect(addresses);
   }
 
-  CertificateExpiries expiries() {
+  @Override
+  public CertificateExpiries expiries() {
     return expiries;
   }
 
@@ -168,11 +165,8 @@ final class NodeProcesses {
     return Address.newBuilder().setNode(node.name()).setHost(host).setPort(port).build();
   }
 
-  /**
-   * @throws sandstore.lab.syntax.UsageException if it has no valid certificate, where nodes need
-   *     one
-   */
-  void requireCertificate(NodeId node) {
+  @Override
+  public void requireCertificate(NodeId node) {
     var unused = endpoints.listening(node);
   }
 
@@ -290,18 +284,13 @@ final class NodeProcesses {
     return problem.substring(problem.lastIndexOf(": ") < 0 ? 0 : problem.lastIndexOf(": ") + 2);
   }
 
-  /** The node's process, from its start until its exit is reported. */
-  Optional<NodeProcess> process(NodeId node) {
+  @Override
+  public Optional<NodeHandle> process(NodeId node) {
     return Optional.ofNullable(children.get(node)).map(child -> child.process);
   }
 
-  /**
-   * Waits until all events that the nodes have emitted so far are submitted, or until the timeout.
-   * Skips nodes that are paused or do not listen yet.
-   *
-   * @param defer how long the nodes may defer their later idle events
-   */
-  void awaitEvents(Duration atMost, Duration defer) throws InterruptedException {
+  @Override
+  public void awaitEvents(Duration atMost, Duration defer) throws InterruptedException {
     CompletableFuture<?>[] caughtUp =
         children.values().stream()
             .filter(child -> !child.process.paused())
@@ -317,48 +306,49 @@ final class NodeProcesses {
     }
   }
 
-  void restorePauses() {
+  @Override
+  public void losePower(List<NodeId> nodes) {
+    nodes.stream()
+        .map(children::get)
+        .filter(Objects::nonNull)
+        .forEach(child -> child.process.losePower());
+  }
+
+  @Override
+  public void retire(NodeId node, long generation) throws IOException {
+    home.retire(node, generation);
+  }
+
+  @Override
+  public void restorePauses() {
     children.values().forEach(child -> signalIfAlive(child, child.process::restorePause));
   }
 
-  /** Deletes the folder of an exited node. */
-  void wipe(NodeId node) throws IOException {
+  @Override
+  public void wipe(NodeId node) throws IOException {
     home.remove(node);
     incarnations.remove(node);
   }
 
-  /** Removes the unforced data from the disk of an exited node. */
-  synchronized PowerFailure powerCut(NodeId node) throws IOException {
+  @Override
+  public synchronized PowerFailure powerCut(NodeId node) throws IOException {
     if (children.containsKey(node)) {
       throw new UsageException(node + " was started meanwhile, and has its data");
     }
     home.requireInPlace();
-    PowerFailure lost =
-        Files.exists(home.folder(node))
-            ? PowerFailure.applyTo(home.folder(node), new Random())
-            : new PowerFailure(0, 0, 0);
-    var event = PowerLost.newBuilder().setNode(node.name());
-    event.setFiles(lost.files()).setBytes(lost.bytes()).setNames(lost.names());
-    labEvents.report(Event.newBuilder().setPowerLost(event));
-    return lost;
+    return Files.exists(home.folder(node))
+        ? PowerFailure.applyTo(home.folder(node), new Random())
+        : new PowerFailure(0, 0, 0);
   }
 
-  List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage) throws IOException {
+  @Override
+  public List<DiskDamage.Place> corrupt(NodeId node, DiskDamage damage) throws IOException {
     home.requireInPlace();
-    List<DiskDamage.Place> places = damage.applyTo(home.folder(node));
-    for (DiskDamage.Place place : places) {
-      var event = BytesFlipped.newBuilder().setNode(node.name());
-      event.setFile(place.file()).setOffset(place.offset()).setBytes((int) place.bytes());
-      event.setGone(damage.kind() != DiskDamage.Kind.FLIP);
-      labEvents.report(Event.newBuilder().setBytesFlipped(event));
-    }
-    return places;
+    return damage.applyTo(home.folder(node));
   }
 
-  /**
-   * Sends SIGTERM to all processes, and SIGKILL after the timeout. Returns when all have exited.
-   */
-  void stopAll(long timeoutMillis) {
+  @Override
+  public void close(Duration timeout) {
     List<Child> left = List.copyOf(children.values());
     left.forEach(child -> signalIfAlive(child, child.process::stop));
     CompletableFuture<Void> all =
@@ -366,7 +356,7 @@ final class NodeProcesses {
             left.stream().map(child -> child.ended).toArray(CompletableFuture<?>[]::new));
     boolean orderly =
         all.thenApply(nothing -> true)
-            .completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS)
+            .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
             .join();
     if (!orderly) {
       left.forEach(child -> child.process.kill());

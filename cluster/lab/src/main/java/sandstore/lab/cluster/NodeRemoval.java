@@ -55,7 +55,9 @@ record NodeRemoval(
     steps.retireFolder(node, member.generation());
     stateFile.change(r -> r.without(node));
     var left = NodeLeft.newBuilder().setNode(node.name()).setGeneration(member.generation());
-    labEvents.report(Event.newBuilder().setNodeLeft(left));
+    if (feed.view().node(node).isPresent()) { // in a joined cluster, the leader has reported it
+      labEvents.report(Event.newBuilder().setNodeLeft(left));
+    }
     steps.awaitView(node + " is still seen", view -> view.node(node).isEmpty());
     report.accept(node + " is stopped and left the cluster; its folder stays");
   }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
-import sandstore.lab.process.NodeProcess;
+import sandstore.lab.process.NodeHandle;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -31,13 +31,13 @@ public final class ProcessControl implements NodeControl {
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-  private final NodeProcesses processes;
+  private final NodeHosts processes;
   private final EventFeed feed;
   private final FaultPublisher faults;
   private final LocalEvents labEvents;
 
   ProcessControl(
-      NodeProcesses processes, EventFeed feed, FaultPublisher faults, LocalEvents labEvents) {
+      NodeHosts processes, EventFeed feed, FaultPublisher faults, LocalEvents labEvents) {
     this.processes = processes;
     this.feed = feed;
     this.faults = faults;
@@ -57,24 +57,24 @@ public final class ProcessControl implements NodeControl {
   /** Sends SIGKILL. Returns when the view shows that the process has exited. */
   @Override
   public void kill(NodeId node) throws InterruptedException {
-    NodeProcess process = require(node);
-    process.kill();
+    NodeHandle process = require(node);
+    signal(process::kill);
     awaitExit(process);
   }
 
   /** Kills those of the nodes that run, all at once. */
   void losePower(List<NodeId> nodes) throws InterruptedException {
-    List<NodeProcess> running =
+    List<NodeHandle> running =
         nodes.stream().flatMap(node -> processes.process(node).stream()).toList();
-    running.forEach(NodeProcess::losePower);
-    for (NodeProcess process : running) {
+    processes.losePower(nodes);
+    for (NodeHandle process : running) {
       awaitExit(process);
     }
   }
 
   /** Sends SIGTERM, so that the node closes its files. Sends SIGKILL after 5 s. */
   public void stop(NodeId node) throws InterruptedException {
-    NodeProcess process = require(node);
+    NodeHandle process = require(node);
     if (state(node) == Process.PAUSED) {
       throw new UsageException(
           node + " is paused, and could not close its files",
@@ -82,14 +82,14 @@ public final class ProcessControl implements NodeControl {
     }
     signal(process::stop);
     if (!feed.await(view -> hasExited(view, process), STOP_TIMEOUT)) {
-      process.kill();
+      signal(process::kill);
       awaitExit(process);
     }
   }
 
   @Override
   public void launch(NodeId node) throws InterruptedException {
-    NodeProcess process;
+    NodeHandle process;
     try {
       process = processes.spawn(node);
     } catch (IOException e) {
@@ -108,7 +108,7 @@ public final class ProcessControl implements NodeControl {
 
   /** Sends SIGSTOP. The node's connections stay open. */
   public void pause(NodeId node) throws InterruptedException {
-    NodeProcess process = require(node);
+    NodeHandle process = require(node);
     if (state(node) == Process.PAUSED) {
       throw new UsageException(node + " is paused already", "resume " + node + " lets it go on");
     }
@@ -121,7 +121,7 @@ public final class ProcessControl implements NodeControl {
 
   /** Sends SIGCONT. Returns when the node has applied the newest fault configuration. */
   public void resume(NodeId node) throws InterruptedException {
-    NodeProcess process = require(node);
+    NodeHandle process = require(node);
     if (state(node) != Process.PAUSED) {
       throw new UsageException(node + " is not paused", "");
     }
@@ -147,7 +147,7 @@ public final class ProcessControl implements NodeControl {
   }
 
   /** The process of a node that runs. */
-  NodeProcess require(NodeId node) {
+  NodeHandle require(NodeId node) {
     String hint = "start " + node + " starts it";
     var process = processes.process(node);
     return process.orElseThrow(() -> new UsageException(node + " is not running", hint));
@@ -161,7 +161,7 @@ public final class ProcessControl implements NodeControl {
     return view.node(node).map(NodeView::process).orElse(Process.EXITED);
   }
 
-  private static boolean hasExited(ClusterView view, NodeProcess process) {
+  private static boolean hasExited(ClusterView view, NodeHandle process) {
     return view.hasNode(
         process.node(), n -> n.pid() != process.pid() || n.process() == Process.EXITED);
   }
@@ -170,7 +170,7 @@ public final class ProcessControl implements NodeControl {
     return view.hasNode(node, n -> n.faultVersion() >= version || n.process() == Process.EXITED);
   }
 
-  private void awaitExit(NodeProcess process) throws InterruptedException {
+  private void awaitExit(NodeHandle process) throws InterruptedException {
     feed.awaitOrFail(
         view -> hasExited(view, process), EXIT_TIMEOUT, process.node() + " has not ended");
   }

@@ -33,7 +33,7 @@ public record RecoveryState(
 
   /** Whether garbage collection waits for {@link #confirm}. The home keeps this across restarts. */
   public boolean isUnconfirmed() {
-    return Files.exists(marker());
+    return !stateFile.isJoined() && Files.exists(marker());
   }
 
   /** Switches garbage collection on again. */

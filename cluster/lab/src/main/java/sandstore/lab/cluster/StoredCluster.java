@@ -10,12 +10,17 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
+import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.object.ObjectKeys;
+import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.standalone.ClusterFile;
 
 /**
  * The content of {@code cluster.properties}: the cluster that the folders of a home belong to. It
@@ -30,7 +35,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
   private static final int MAX_BYTES = 1 << 20;
 
   /** The newest format that this version can open. */
-  static final int NEWEST_FORMAT = ObjectKeys.BUCKET_FORMAT;
+  static final int NEWEST_FORMAT = NodeSettings.NEWEST_FORMAT;
 
   public static StoredCluster fresh(ClusterSpec spec) {
     byte[] id = new byte[8];
@@ -40,6 +45,27 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
         spec,
         NodeList.of(spec),
         spec.sites().isEmpty() ? 1 : NEWEST_FORMAT);
+  }
+
+  /** The cluster that a cluster file describes. Its nodes decide the format. */
+  static StoredCluster of(ClusterFile file) {
+    TreeMap<NodeId, NodeList.Member> members = new TreeMap<>();
+    file.nodes()
+        .forEach(
+            node -> members.put(node.id(), new NodeList.Member(node.zone(), 1, true, true, false)));
+    NodeList nodes = new NodeList(members);
+    ClusterFile.Settings settings = file.settings();
+    long timeout = settings.electionTimeout().toMillis();
+    ClusterSpec spec =
+        new ClusterSpec(
+            TopologyKind.RAFT,
+            members.size(),
+            nodes.zones().size(),
+            Math.min(settings.replicas(), members.size()),
+            settings.placement(),
+            settings.chunkSize(),
+            timeout < 1000 ? "fast" : timeout < 3000 ? "real" : "slow");
+    return new StoredCluster(file.cluster(), spec, nodes, NEWEST_FORMAT);
   }
 
   /**

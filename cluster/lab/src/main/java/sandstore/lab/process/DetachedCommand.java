@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps the signals of the lab's terminal from a child process. The package comment says why. */
-final class DetachedCommand {
+public final class DetachedCommand {
   /** A new child leads no process group, so {@code setsid} does not fork, and the id stays. */
   private static final String SCRIPT =
       "trap '' INT QUIT HUP TSTP %s; command -v setsid >/dev/null && exec setsid \"$@\"; exec \"$@\"";
@@ -17,7 +17,7 @@ final class DetachedCommand {
    *
    * @param ignored further signals to ignore, such as {@code TERM}
    */
-  static List<String> of(List<String> command, String... ignored) {
+  public static List<String> of(List<String> command, String... ignored) {
     List<String> whole =
         new ArrayList<>(List.of("sh", "-c", SCRIPT.formatted(String.join(" ", ignored)), "sh"));
     whole.addAll(command);

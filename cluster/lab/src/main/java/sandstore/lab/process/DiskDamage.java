@@ -16,10 +16,12 @@ import sandstore.wire.chunk.ChunkKey;
  * Damage to files of a node, like bit rot or a stray write. The node may be running, and gets no
  * notice. The paths repeat the node's layout, and a test checks each of them.
  *
+ * @param target what it damages, in the words that {@link #named} reads
  * @param files finds the files in the node's folder; there may be none
  * @param offsets where to flip bytes, given the size of the file in bytes
  */
-public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, Kind kind) {
+public record DiskDamage(
+    List<String> target, FileFinder files, LongFunction<List<Long>> offsets, Kind kind) {
   /** A flip inverts this many consecutive bytes. */
   public static final int BYTES = 4;
 
@@ -37,13 +39,28 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, Kin
     FORGE
   }
 
-  DiskDamage(FileFinder files, LongFunction<List<Long>> offsets) {
-    this(files, offsets, Kind.FLIP);
+  DiskDamage(List<String> target, FileFinder files, LongFunction<List<Long>> offsets) {
+    this(target, files, offsets, Kind.FLIP);
+  }
+
+  /**
+   * The damage with this {@link #target}.
+   *
+   * @throws IllegalArgumentException if the words name none
+   */
+  public static DiskDamage named(List<String> target) {
+    return switch (target.isEmpty() ? "" : target.get(0)) {
+      case "log" -> log();
+      case "meta" -> meta();
+      case "snapshot" -> snapshot();
+      case "chunks" -> chunkFiles(target.subList(1, target.size()));
+      default -> throw new IllegalArgumentException("name log, meta, snapshot or chunks");
+    };
   }
 
   /** Another kind of damage to the same files. */
   public DiskDamage withKind(Kind other) {
-    return new DiskDamage(files, offsets, other);
+    return new DiskDamage(target, files, offsets, other);
   }
 
   /** Finds files in a node's folder. */
@@ -62,7 +79,15 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, Kin
 
   /** The files of those chunks that are on the node. */
   public static DiskDamage chunks(List<ChunkKey> chunks) {
+    return chunkFiles(chunks.stream().map(ChunkKey::toString).toList());
+  }
+
+  private static DiskDamage chunkFiles(List<String> chunks) {
+    if (chunks.stream().anyMatch(name -> name.contains(".."))) {
+      throw new IllegalArgumentException("the name of a chunk has no ..");
+    }
     return new DiskDamage(
+        Stream.concat(Stream.of("chunks"), chunks.stream()).toList(),
         folder -> existing(folder, chunks.stream().map(chunk -> "chunks/" + chunk)),
         size -> List.of(size > CHUNK_HEAD_BYTES ? size - BYTES : BYTES));
   }
@@ -75,6 +100,7 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, Kin
   /** Term and vote, in each of the two slots that hold them; or the view number. */
   public static DiskDamage meta() {
     return new DiskDamage(
+        List.of("meta"),
         folder -> existing(folder, Stream.of("raft/meta", "journal/standing")),
         size -> List.of(2L * BYTES, size / 2 + 2 * BYTES));
   }
@@ -89,7 +115,10 @@ public record DiskDamage(FileFinder files, LongFunction<List<Long>> offsets, Kin
   }
 
   private static DiskDamage newest(String suffix, String... folders) {
-    return new DiskDamage(root -> findNewest(root, folders, suffix), size -> List.of(size / 2));
+    return new DiskDamage(
+        List.of(suffix.replace(".", "")),
+        root -> findNewest(root, folders, suffix),
+        size -> List.of(size / 2));
   }
 
   private static List<Path> findNewest(Path root, String[] folders, String suffix)

@@ -49,6 +49,7 @@ import sandstore.wire.settings.NodeSettings;
  * pids                processes that were started and have not been seen to end
  * lab.log             the lab's own log
  * attached/lab.log    the log of the terminal that attached last
+ * hosts/              the cluster file and the keys of up --on; reset keeps them
  * trials/             clusters on which lessons are being tried, each with a home of its own
  * before-recovery/    copies of the metadata that recover has replaced
  * nodeN.born          this node has served in this cluster

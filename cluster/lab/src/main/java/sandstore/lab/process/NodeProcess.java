@@ -15,7 +15,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.transport.DaemonThreads;
 
 /** One process of a node, from its start to its end. */
-public final class NodeProcess {
+public final class NodeProcess implements NodeHandle {
   private static final Pattern LISTENING = Pattern.compile("LISTENING ([0-9]{1,5}) ([0-9]{1,18})");
   private static final String REFUSED = "REFUSED ";
   private static final Pattern JVM_NOTICE =
@@ -67,10 +67,12 @@ public final class NodeProcess {
     }
   }
 
+  @Override
   public NodeId node() {
     return node;
   }
 
+  @Override
   public long pid() {
     return process.pid();
   }
@@ -90,6 +92,7 @@ public final class NodeProcess {
   }
 
   /** SIGKILL. */
+  @Override
   public void kill() {
     causeByLab = "killed by the lab";
     process.toHandle().destroyForcibly();
@@ -105,6 +108,7 @@ public final class NodeProcess {
    * SIGTERM: the node closes its files. A paused process is resumed, so that it can handle the
    * signal.
    */
+  @Override
   public void stop() throws IOException, InterruptedException {
     causeByLab = "stopped by the lab";
     // Process.destroy would close our end of its input too, and that means "the lab is gone".
@@ -115,6 +119,7 @@ public final class NodeProcess {
   }
 
   /** SIGSTOP. The process cannot notice it. */
+  @Override
   public synchronized void pause() throws IOException, InterruptedException {
     signal("STOP");
     paused = true;
@@ -169,6 +174,7 @@ public final class NodeProcess {
   }
 
   /** SIGCONT. */
+  @Override
   public synchronized void resume() throws IOException, InterruptedException {
     signal("CONT");
     paused = false;

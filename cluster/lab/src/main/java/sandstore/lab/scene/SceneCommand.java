@@ -51,6 +51,7 @@ public final class SceneCommand implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
+    context.lab().cluster().ifPresent(cluster -> cluster.requireLocal("a scene"));
     if (name == null) {
       list(context);
       return;

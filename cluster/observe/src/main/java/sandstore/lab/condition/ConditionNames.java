@@ -65,7 +65,10 @@ public final class ConditionNames {
                   "string",
                   "leader, follower, candidate, learner, primary, backup, single or ''"),
               new Name("alive", "bool", "whether its process runs"),
-              new Name("process", "string", "starting, running, paused, exited or quarantined"),
+              new Name(
+                  "process",
+                  "string",
+                  "starting, running, paused, exited, quarantined or unreachable"),
               new Name("term", "int", "its term; in replicated its view number"),
               new Name("firstIndex", "int", "first index in its log"),
               new Name("lastIndex", "int", "last index in its log"),

@@ -5,15 +5,19 @@ import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +50,9 @@ public final class NodeSubscription {
   private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> awaited =
       new ConcurrentSkipListMap<>();
 
+  private final Optional<LongSupplier> clockOffset;
+  private volatile boolean dropped;
+  private final AtomicLong lastNanos = new AtomicLong(Long.MIN_VALUE);
   private volatile long last;
   private volatile Status.Code lastFailure = Status.Code.OK;
 
@@ -58,6 +65,38 @@ public final class NodeSubscription {
       EventFeed feed,
       BooleanSupplier alive,
       ScheduledExecutorService timer) {
+    this(node, incarnation, feed, alive, timer, Optional.empty());
+  }
+
+  /**
+   * A subscription to a node on another machine. It ends when its stream breaks, because only the
+   * caller can find out whether the same process still runs. Other labs may look too, so it defers
+   * no events.
+   *
+   * @param after the last event that the lab has; -1 begins with the present state
+   * @param clockOffset how many nanoseconds the node's monotonic clock is ahead of this one
+   */
+  public static NodeSubscription remote(
+      ObserveServiceStub node,
+      long incarnation,
+      long after,
+      EventFeed feed,
+      LongSupplier clockOffset,
+      ScheduledExecutorService timer) {
+    var subscription =
+        new NodeSubscription(node, incarnation, feed, () -> false, timer, Optional.of(clockOffset));
+    subscription.last = after;
+    return subscription;
+  }
+
+  private NodeSubscription(
+      ObserveServiceStub node,
+      long incarnation,
+      EventFeed feed,
+      BooleanSupplier alive,
+      ScheduledExecutorService timer,
+      Optional<LongSupplier> clockOffset) {
+    this.clockOffset = clockOffset;
     this.node = node;
     this.incarnation = incarnation;
     this.feed = feed;
@@ -131,11 +170,33 @@ public final class NodeSubscription {
   public void open() {
     SubscribeRequest from =
         SubscribeRequest.newBuilder()
-            .setIncarnation(incarnation)
-            .setAfterSequence(last)
-            .setDeferrable(true)
+            .setIncarnation(last < 0 ? 0 : incarnation)
+            .setAfterSequence(Math.max(0, last))
+            .setDeferrable(clockOffset.isEmpty())
             .build();
     node.subscribeBatches(from, new Stream());
+  }
+
+  /**
+   * Submits those of the logged events that follow the received ones. Ignores the stream from now
+   * on.
+   */
+  public void finish(List<Event> logged) {
+    dropped = true;
+    logged.stream()
+        .filter(
+            event ->
+                last >= 0 && event.getIncarnation() == incarnation && event.getSequence() > last)
+        .forEach(event -> feed.submit(localized(event)));
+  }
+
+  /** Moves the time of an event to this machine's clock. A new offset does not turn time back. */
+  private Event localized(Event event) {
+    if (clockOffset.isEmpty()) {
+      return event;
+    }
+    long nanos = event.getNanos() - clockOffset.get().getAsLong();
+    return event.toBuilder().setNanos(lastNanos.accumulateAndGet(nanos, Math::max)).build();
   }
 
   private void retryOrEnd() {
@@ -168,6 +229,10 @@ public final class NodeSubscription {
     @Override
     public void onNext(EventBatch batch) {
       ClientCallStreamObserver<SubscribeRequest> open = Objects.requireNonNull(call);
+      if (dropped) {
+        open.cancel("the process has ended", null);
+        return;
+      }
       int count = batch.getEventsCount();
       boolean full = unfolded.addAndGet(count) >= WINDOW;
       Runnable folded =
@@ -178,7 +243,7 @@ public final class NodeSubscription {
             }
           };
       for (int i = 0; i < count; i++) {
-        Event event = batch.getEvents(i);
+        Event event = localized(batch.getEvents(i));
         feed.submit(event, i == count - 1 ? folded : () -> {});
         last = Math.max(last, event.getSequence());
       }

@@ -31,6 +31,7 @@ public final class RetainedEvents {
           NODE_EXITED,
           NODE_PAUSED,
           NODE_RESUMED,
+          NODE_REACHABILITY,
           NODE_STALLED,
           FAULT_SET,
           FAULT_CLEARED,

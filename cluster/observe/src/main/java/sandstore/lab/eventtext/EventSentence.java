@@ -52,7 +52,16 @@ public final class EventSentence {
   private String sentence() {
     return switch (event.getKindCase()) {
       // Processes
-      case NODE_SPAWNED -> fillTemplate("{node} was started, process {pid}");
+      case NODE_SPAWNED ->
+          fillTemplate(
+              event.getNodeSpawned().getWaits().isEmpty()
+                  ? "{node} was started, process {pid}"
+                  : "{node} runs, but {waits}");
+      case NODE_REACHABILITY ->
+          fillTemplate(
+              event.getNodeReachability().getReachable()
+                  ? "the lab reaches {node} again"
+                  : "the lab cannot reach {node}: {cause}");
       case NODE_EXITED -> fillTemplate("{node} ended: {cause}");
       case NODE_PAUSED -> fillTemplate("{node} was paused");
       case NODE_RESUMED -> fillTemplate("{node} was resumed");

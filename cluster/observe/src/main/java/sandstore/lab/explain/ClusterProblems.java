@@ -70,6 +70,7 @@ final class ClusterProblems {
     nodes(n -> n.process() == NodeView.Process.EXITED, "dead", "start");
     nodes(n -> n.process() == NodeView.Process.PAUSED, "paused", "resume");
     nodes(n -> n.process() == NodeView.Process.QUARANTINED, "in quarantine", "logs");
+    nodes(n -> n.process() == NodeView.Process.UNREACHABLE, "unreachable for the lab", "logs");
     view.nodeIds(n -> !n.alive())
         .forEach(
             node -> {

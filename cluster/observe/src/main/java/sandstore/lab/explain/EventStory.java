@@ -114,6 +114,10 @@ final class EventStory {
     return switch (known.process()) {
       case EXITED -> citing(e -> e.getNodeExited().getNode().equals(node.name()), "has ended");
       case PAUSED -> citing(e -> e.getNodePaused().getNode().equals(node.name()), "is paused");
+      case UNREACHABLE ->
+          citing(
+              e -> e.getNodeReachability().getNode().equals(node.name()),
+              "does not answer the lab");
       case QUARANTINED -> citing(by(node, Event::hasQuarantined), "is quarantined");
       default -> link(from, node);
     };

@@ -36,6 +36,13 @@ public record MissingQuorum(String problem, String remedy) {
                 !tooFew ? "can work together over the links" : running.size() == 1 ? "runs" : "run",
                 view.majority(),
                 view.majority() == 1 ? "is" : "are");
+    if (tooFew
+        && voters.stream()
+            .anyMatch(v -> view.hasNode(v, n -> n.process() == NodeView.Process.UNREACHABLE))) {
+      problem =
+          "the lab sees %s of %s voters run, %s are needed, and it cannot reach some others"
+              .formatted(running.size(), voters.size(), view.majority());
+    }
     List<String> remedies = new ArrayList<>();
     if (view.badLinks(rule -> rule.getCut() || rule.getLoss() >= 1) > 0
         || view.nodeFaults().stream().anyMatch(NodeRule::getDiskFails)) {

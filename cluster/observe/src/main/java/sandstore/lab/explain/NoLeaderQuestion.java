@@ -58,6 +58,13 @@ public final class NoLeaderQuestion implements Question {
 
   private static String otherCause(EventStory story) {
     ClusterView view = story.view();
+    for (NodeView node : view.nodes().values()) {
+      if (view.voters().isEmpty()
+          && node.process() == NodeView.Process.STARTING
+          && !node.exitCause().isEmpty()) {
+        return node.id() + " runs, but " + node.exitCause();
+      }
+    }
     if (view.running().isEmpty()) {
       return "no node runs";
     }

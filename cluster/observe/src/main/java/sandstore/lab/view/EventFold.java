@@ -96,7 +96,7 @@ public final class EventFold {
       // Later events report the effects.
       case NODE_STALLED, DISK_FAILED, SNAPSHOT_DAMAGED, POWER_LOST, BYTES_FLIPPED -> {}
       // Only the lab and its client report these.
-      case NODE_SPAWNED, NODE_EXITED, NODE_PAUSED, NODE_RESUMED, NODE_LEFT -> {}
+      case NODE_SPAWNED, NODE_EXITED, NODE_PAUSED, NODE_RESUMED, NODE_LEFT, NODE_REACHABILITY -> {}
       case FAULT_SET, FAULT_CLEARED, INVARIANT_JUDGED -> {}
       case OPERATION_INVOKED, OPERATION_OK, OPERATION_FAILED, OPERATION_UNKNOWN -> {}
       case REQUEST_SERVED,

@@ -5,8 +5,10 @@ import java.util.TreeMap;
 import sandstore.proto.Event;
 import sandstore.proto.InvariantJudged;
 import sandstore.proto.NodeExited;
+import sandstore.proto.NodeReachability;
 import sandstore.proto.NodeSpawned;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.TopologyKind;
 
 /** Folds the events of the lab and its client: processes, faults and operations. */
 final class LabEventCases {
@@ -19,6 +21,7 @@ final class LabEventCases {
       case NODE_LEFT -> view.remove(new NodeId(event.getNodeLeft().getNode()));
       case NODE_PAUSED -> nodePaused(view, event);
       case NODE_RESUMED -> nodeResumed(view, event);
+      case NODE_REACHABILITY -> reachability(view, event.getNodeReachability());
       case SITES_SET -> view.sites = view.sites.with(event.getSitesSet());
       case FAULT_SET -> faultSet(view, event);
       case FAULT_CLEARED -> faultCleared(view, event);
@@ -36,12 +39,18 @@ final class LabEventCases {
   private static void nodeSpawned(ViewDraft view, Event event) {
     NodeSpawned spawned = event.getNodeSpawned();
     NodeDraft node = view.node(new NodeId(spawned.getNode()));
-    boolean another = spawned.getPid() != node.pid;
+    // In a container, the next process often has the same id.
+    boolean another = spawned.getPid() != node.pid || node.process == NodeView.Process.EXITED;
     boolean older = spawned.getIncarnation() < node.incarnation && node.sequence == 0;
     node.pid = spawned.getPid();
     // The incarnation can also fall: a wiped node counts from 1, and an old folder can be restored.
     if (another || older || spawned.getIncarnation() > node.incarnation) {
       node.restart(spawned.getIncarnation());
+    }
+    if (!spawned.getWaits().isEmpty()) {
+      view.topology = TopologyKind.RAFT.toString(); // an empty node reports no state
+      node.process = NodeView.Process.STARTING;
+      node.exitCause = spawned.getWaits();
     }
     view.elections.withdrawExcept(node.id, -1);
     view.forgetCounts();
@@ -65,6 +74,7 @@ final class LabEventCases {
     NodeDraft node = view.node(new NodeId(event.getNodePaused().getNode()));
     if (node.process != NodeView.Process.EXITED) {
       node.process = NodeView.Process.PAUSED;
+      node.exitCause = "";
     }
     view.forgetCounts();
   }
@@ -72,6 +82,20 @@ final class LabEventCases {
   private static void nodeResumed(ViewDraft view, Event event) {
     NodeDraft node = view.node(new NodeId(event.getNodeResumed().getNode()));
     if (node.process == NodeView.Process.PAUSED) {
+      node.process =
+          node.quarantined.isEmpty() ? NodeView.Process.RUNNING : NodeView.Process.QUARANTINED;
+    }
+    view.forgetCounts();
+  }
+
+  /** The node keeps its last known state, because its events go on where they stopped. */
+  private static void reachability(ViewDraft view, NodeReachability now) {
+    NodeDraft node = view.node(new NodeId(now.getNode()));
+    view.topology = TopologyKind.RAFT.toString();
+    node.exitCause = now.getCause();
+    if (!now.getReachable()) {
+      node.process = NodeView.Process.UNREACHABLE;
+    } else if (node.process == NodeView.Process.UNREACHABLE) {
       node.process =
           node.quarantined.isEmpty() ? NodeView.Process.RUNNING : NodeView.Process.QUARANTINED;
     }

@@ -13,7 +13,8 @@ public enum NodeStatus {
   STARTS('…'),
   PAUSED('‖'),
   GONE('✖'),
-  QUARANTINED('!');
+  QUARANTINED('!'),
+  UNREACHABLE('?');
 
   private final char glyph;
 
@@ -30,6 +31,7 @@ public enum NodeStatus {
       case STARTING -> STARTS;
       case PAUSED -> PAUSED;
       case EXITED -> GONE;
+      case UNREACHABLE -> UNREACHABLE;
       case QUARANTINED -> QUARANTINED;
       case RUNNING ->
           switch (node.role()) {

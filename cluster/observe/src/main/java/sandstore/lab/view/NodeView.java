@@ -15,7 +15,7 @@ import sandstore.wire.NodeId;
  * are empty. Term, vote and log stay as last known, because they are on its disk.
  *
  * @param zone its failure domain; empty if it reported none
- * @param exitCause why the process ended; empty while it runs
+ * @param exitCause why the process ended, is unreachable, or waits; empty while it serves
  * @param pid its current or last process; 0 before the first
  * @param incarnation the number of its starts
  * @param sequence the last folded event of this incarnation
@@ -72,13 +72,17 @@ public record NodeView(
     long electionTimeoutMillis,
     List<NodeId> slow) {
 
-  /** What the operating system says. */
+  /**
+   * What the operating system says. Only a node of a joined cluster can be unreachable: it may run
+   * or not.
+   */
   public enum Process {
     STARTING,
     RUNNING,
     PAUSED,
     EXITED,
-    QUARANTINED
+    QUARANTINED,
+    UNREACHABLE
   }
 
   /** The leader's progress with one follower. {@code match} is -1 if not known. */

@@ -41,6 +41,7 @@ public final class EventList {
           NODE_EXITED,
           NODE_PAUSED,
           NODE_RESUMED,
+          NODE_REACHABILITY,
           FAULT_SET,
           FAULT_CLEARED,
           VOTE_CAST,

@@ -24,6 +24,10 @@ final class DiagramEvents {
       case NODE_EXITED ->
           new Label(e.getNodeExited().getNode(), "✖ " + e.getNodeExited().getCause());
       case NODE_PAUSED -> new Label(e.getNodePaused().getNode(), "‖ paused");
+      case NODE_REACHABILITY ->
+          new Label(
+              e.getNodeReachability().getNode(),
+              e.getNodeReachability().getReachable() ? "reachable" : "? unreachable");
       case NODE_RESUMED -> new Label(e.getNodeResumed().getNode(), "resumed");
       case VOTE_CAST -> {
         String candidate = e.getVoteCast().getCandidate();

@@ -68,7 +68,7 @@ record LaneLines(Moment moment, Diagram.Grid grid, Map<Long, LabEvent> points) {
     switch (symbol == null ? NodeSymbol.FOLLOWS : symbol) {
       case LEADS -> body.put(x, y, '┃', Ink.LEADER);
       case CAMPAIGNS -> body.put(x, y, '┆', Ink.WARN);
-      case PAUSED -> body.put(x, y, '┊', Ink.WARN);
+      case PAUSED, UNREACHABLE -> body.put(x, y, '┊', Ink.WARN);
       case GONE -> body.put(x, y, ' ', Ink.PLAIN);
       default -> body.put(x, y, '│', Ink.FRAME);
     }
@@ -79,6 +79,10 @@ record LaneLines(Moment moment, Diagram.Grid grid, Map<Long, LabEvent> points) {
       case NODE_EXITED -> signs.put(e.getNodeExited().getNode(), NodeSymbol.GONE);
       case NODE_PAUSED -> signs.put(e.getNodePaused().getNode(), NodeSymbol.PAUSED);
       case NODE_RESUMED -> signs.put(e.getNodeResumed().getNode(), NodeSymbol.FOLLOWS);
+      case NODE_REACHABILITY ->
+          signs.put(
+              e.getNodeReachability().getNode(),
+              e.getNodeReachability().getReachable() ? NodeSymbol.FOLLOWS : NodeSymbol.UNREACHABLE);
       case NODE_SPAWNED -> signs.put(e.getNodeSpawned().getNode(), NodeSymbol.STARTS);
       case ELECTION_STARTED -> signs.put(e.getNode(), NodeSymbol.CAMPAIGNS);
       case LEADER_STEPPED -> signs.put(e.getNode(), NodeSymbol.FOLLOWS);

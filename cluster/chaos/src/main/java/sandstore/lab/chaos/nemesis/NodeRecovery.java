@@ -40,7 +40,7 @@ public final class NodeRecovery {
       case EXITED -> List.of("start ");
       case PAUSED -> List.of("resume ");
       case QUARANTINED -> List.of("stop ", "wipe ", "start ");
-      case STARTING -> List.of();
+      case STARTING, UNREACHABLE -> List.of();
       case RUNNING -> needsJoin(view, node) ? List.of("member add ") : List.of();
     };
   }

@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.JoinedText;
 import sandstore.lab.command.shared.NodeText;
 
 @AutoService(LabCommand.class)
@@ -15,13 +16,23 @@ import sandstore.lab.command.shared.NodeText;
     name = "down",
     headerHeading = "Cluster",
     description = "Ends all nodes. Their data stays; up starts them again.",
-    footer = {"  down", "  up"})
+    footer = {
+      "It only leaves a joined cluster, and ends the faults that this lab has set.",
+      "",
+      "  down",
+      "  up"
+    })
 public final class Down implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
     List<String> nodes = NodeText.names(context.cluster().nodes());
+    String text =
+        context
+            .cluster()
+            .joined()
+            .map(JoinedText::leaving)
+            .orElse("down; the data stays (up uses it again, reset deletes it)");
     context.lab().lifecycle().down();
-    String text = "down; the data stays (up uses it again, reset deletes it)";
     context.result("down", Map.of("nodes", nodes), text);
   }
 }

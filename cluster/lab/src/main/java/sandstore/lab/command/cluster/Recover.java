@@ -51,6 +51,7 @@ public final class Recover implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
+    context.cluster().requireLocal("recover");
     if (context.lab().cluster().isEmpty() && !confirm) {
       throw new UsageException(
           "no cluster is up", "up --survivors starts the nodes that still have data");

@@ -71,6 +71,7 @@ import sandstore.wire.settings.TopologyKind;
       "  up raft --nodes 6 --zones 3 --replicas 2 --placement random",
       "  up raft --sites 2+2+1 --witness site3 --rtt 30ms",
       "  up raft --lasting",
+      "  up raft --on host1,host2,host3",
       "  up raft --bind 0.0.0.0 --tls certs"
     })
 public final class Up implements LabCommand {
@@ -150,8 +151,19 @@ public final class Up implements LabCommand {
       description = "before recover: start only nodes with data, and wait for no leader")
   private boolean onlySurvivors;
 
+  @Option(
+      names = "--on",
+      paramLabel = "HOST",
+      split = ",",
+      description = "copy the lab to these hosts over ssh, start a node on each, and join them")
+  private List<String> hosts = List.of();
+
   @Override
   public void run(CommandContext context) throws InterruptedException, IOException {
+    if (!hosts.isEmpty()) {
+      new UpOnHosts(context, hosts).run(onHosts(context.lab().lifecycle()));
+      return;
+    }
     ClusterSpec spec = spec(context.lab().lifecycle());
     AtomicBoolean noted = new AtomicBoolean();
     long started = System.nanoTime();
@@ -197,6 +209,24 @@ public final class Up implements LabCommand {
     fields.put("seconds", seconds);
     fields.put("unheard", NodeText.names(view.unheard()));
     context.result("up", fields, text);
+  }
+
+  private ClusterSpec onHosts(ClusterLifecycle lifecycle) {
+    boolean local =
+        Stream.of(zones, sites, witness, certificates).anyMatch(Objects::nonNull)
+            || lasting
+            || onlySurvivors
+            || !bind.equals(NodeEndpoints.LOOPBACK.host());
+    if (nodes == null) {
+      nodes = hosts.size();
+    }
+    ClusterSpec spec = spec(lifecycle);
+    if (local || !spec.isRaft() || spec.manual() || spec.nodes() != hosts.size()) {
+      throw new UsageException(
+          "--on starts raft with one node for each host; it also takes --replicas, --placement, --chunk-size and a --pace with timeouts",
+          "up raft --on host1,host2,host3");
+    }
+    return spec;
   }
 
   /** {@code node1 is leader in term 1}. */

@@ -53,7 +53,7 @@ public final class Cd implements LabCommand {
           Style.sanitize(path) + " is a file, not a folder",
           "cat " + RemoteFiles.typed(path) + " shows it");
     }
-    String cluster = context.lab().lifecycle().storedId().orElse("");
+    String cluster = context.lab().lifecycle().currentId().orElse("");
     context.changeFolder(new CurrentFolder(cluster, path, before.path()));
     context.result(
         "cd",

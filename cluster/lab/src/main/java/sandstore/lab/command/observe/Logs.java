@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.JoinedCluster;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
@@ -43,16 +45,20 @@ public final class Logs implements LabCommand {
   private int limit = 20;
 
   @Override
-  public void run(CommandContext context) throws IOException {
+  public void run(CommandContext context) throws IOException, InterruptedException {
     for (NodeId node : context.nodes(targets)) {
       Path file = context.lab().lifecycle().home().errorFile(node).resolveSibling(node + ".log");
-      List<String> lines = LocalFiles.lastLines(file, limit);
+      Optional<JoinedCluster> joined = context.cluster().joined();
+      List<String> lines =
+          joined.isPresent() ? joined.get().log(node, limit) : LocalFiles.lastLines(file, limit);
       List<String> text = new ArrayList<>(lines.stream().map(Style::sanitize).toList());
       text.add(
           Style.DIM.of(
               lines.isEmpty()
                   ? node + " has logged nothing"
-                  : "from " + context.lab().home().relativize(file) + " in the lab's home"));
+                  : joined.isPresent()
+                      ? "from the host of " + node
+                      : "from " + context.lab().home().relativize(file) + " in the lab's home"));
       context.result("logs", Map.of("node", node.name(), "lines", lines), text);
     }
   }

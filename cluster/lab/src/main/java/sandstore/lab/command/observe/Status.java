@@ -21,6 +21,7 @@ import sandstore.lab.cluster.CertificateExpiries;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.network.FaultRules;
 import sandstore.lab.command.network.HeldMessageNames;
+import sandstore.lab.command.shared.JoinedText;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
@@ -79,6 +80,14 @@ public final class Status implements LabCommand {
       text.add(headline(view));
       view.nodes().values().forEach(n -> text.add(line(view, n)));
       text.add(faults(view));
+      context
+          .cluster()
+          .joined()
+          .ifPresent(
+              joined -> {
+                text.addAll(JoinedText.status(joined));
+                fields.put("joined", JoinedText.fields(joined));
+              });
       if (context.cluster().recovery().isUnconfirmed()) {
         text.add(Style.WARN.of("garbage collection is off") + " until recover --confirm");
       }
@@ -180,10 +189,16 @@ public final class Status implements LabCommand {
       return Style.WARN.of("faults: ") + String.join("; ", faults);
     }
     List<NodeId> stopped =
-        view.nodeIds(n -> !n.alive() && n.process() != NodeView.Process.QUARANTINED);
+        view.nodeIds(
+            n -> !n.alive() && n.process() != NodeView.Process.QUARANTINED && !isRemoteOnly(n));
     return stopped.isEmpty()
         ? "faults: none"
         : "faults: none on links and disks; not running: " + NodeText.joined(stopped);
+  }
+
+  /** Whether a node of a joined cluster is unreachable, or waits with an empty folder. */
+  private static boolean isRemoteOnly(NodeView n) {
+    return n.process() != NodeView.Process.EXITED && !n.exitCause().isEmpty();
   }
 
   private static String headline(ClusterView view) {
@@ -201,12 +216,15 @@ public final class Status implements LabCommand {
     Style style =
         switch (n.process()) {
           case RUNNING -> Style.GOOD;
-          case PAUSED, STARTING -> Style.WARN;
+          case PAUSED, STARTING, UNREACHABLE -> Style.WARN;
           default -> Style.BAD;
         };
     String process = n.process().name().toLowerCase(Locale.ROOT);
     boolean hasRole = n.process() == NodeView.Process.RUNNING && !roleWord(n.role()).isEmpty();
     String state = style.of("%-8s".formatted(hasRole ? roleWord(n.role()) : process));
+    if (isRemoteOnly(n)) {
+      return "  %s %s %s".formatted(Style.NODE.of(n.id()), state, Style.DIM.of(n.exitCause()));
+    }
     boolean empty = n.lastIndex() < Math.max(1, n.firstIndex());
     String line = "  %s %s %s term %s".formatted(Style.NODE.of(n.id()), state, n.zone(), n.term());
     line += empty ? " log empty" : " log " + n.firstIndex() + ".." + n.lastIndex();

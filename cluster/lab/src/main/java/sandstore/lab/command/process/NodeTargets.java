@@ -57,7 +57,10 @@ public final class NodeTargets {
       each(
           context, verb, stopped, change, state == NodeView.Process.PAUSED ? "running" : "started");
     } else if (named.size() == 1) {
-      throw new UsageException(named.get(0) + otherwise);
+      boolean unreachable =
+          view.hasNode(named.get(0), n -> n.process() == NodeView.Process.UNREACHABLE);
+      throw new UsageException(
+          named.get(0) + (unreachable ? " is unreachable, and may be running" : otherwise));
     } else {
       context.result(verb, Map.of("nodes", List.of()), "each of them" + otherwise);
     }

@@ -38,6 +38,10 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
     boolean led = cluster.isPresent() && addCluster(cluster.get(), page);
     page.gauge("has_leader", "1 if a node that answers believes that it leads.", led ? 1 : 0);
     requests.addTo(page);
+    send(exchange, page);
+  }
+
+  static void send(Exchange exchange, MetricFamilies page) throws IOException {
     ExpositionFormatWriter open = OpenMetricsTextFormatWriter.create();
     ExpositionFormatWriter format =
         open.accepts(exchange.header("accept")) ? open : PrometheusTextFormatWriter.create();
@@ -63,7 +67,10 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
           "node",
           node.id().name());
       if (answer != null) {
-        addNode(node, answer, page);
+        addNode(node.id(), node.leads(), answer, page);
+        if (cluster.joined().isEmpty()) { // otherwise the id is of another machine
+          addProcess(node, page);
+        }
         led |= node.leads();
       }
     }
@@ -110,7 +117,7 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
     }
   }
 
-  private static @Nullable MetricsResponse await(@Nullable Future<MetricsResponse> answer)
+  static @Nullable MetricsResponse await(@Nullable Future<MetricsResponse> answer)
       throws InterruptedException {
     try {
       return answer == null ? null : answer.get();
@@ -119,10 +126,9 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
     }
   }
 
-  private static void addNode(NodeView node, MetricsResponse answer, MetricFamilies page)
+  private static void addProcess(NodeView node, MetricFamilies page)
       throws IOException, InterruptedException {
-    String[] own = labels(node, List.of());
-    page.gauge("is_leader", "1 if the node believes that it leads.", node.leads() ? 1 : 0, own);
+    String[] own = labels(node.id(), List.of());
     page.counter(
         "cpu_seconds", "Processor time of the node.", ProcessMeter.cpuSeconds(node.pid()), own);
     page.gauge(
@@ -130,6 +136,14 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
         "Resident memory of the node.",
         ProcessMeter.residentMiB(node.pid()) * (1 << 20),
         own);
+  }
+
+  static void addNode(NodeId node, boolean leads, MetricsResponse answer, MetricFamilies page) {
+    page.gauge(
+        "is_leader",
+        "1 if the node believes that it leads.",
+        leads ? 1 : 0,
+        labels(node, List.of()));
     answer.getHistogramsList().forEach(h -> page.histogram(h, labels(node, h.getTagsList())));
     for (Metric metric : answer.getMetricsList()) {
       double value = metric.getValue();
@@ -158,8 +172,8 @@ public record MetricsPage(Lab lab, RequestMetrics requests) {
     }
   }
 
-  private static String[] labels(NodeView node, List<MetricTag> tags) {
-    List<String> labels = new ArrayList<>(List.of("node", node.id().name()));
+  private static String[] labels(NodeId node, List<MetricTag> tags) {
+    List<String> labels = new ArrayList<>(List.of("node", node.name()));
     tags.forEach(tag -> labels.addAll(List.of(tag.getKey(), tag.getValue())));
     return labels.toArray(String[]::new);
   }

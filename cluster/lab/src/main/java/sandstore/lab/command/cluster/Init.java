@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.cluster;
+
+import com.google.auto.service.AutoService;
+import picocli.CommandLine.Command;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.syntax.UsageException;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
+@Command(
+    name = "init",
+    headerHeading = "Cluster",
+    description = "Founds a joined cluster whose nodes are all empty. It is needed once.",
+    footer = {
+      "An empty node cannot know whether it is new or has lost its disk, and with it its vote. So it",
+      "waits. init needs an answer from every node, and refuses if one of them has seen an election.",
+      "Later, a leader admits an empty node as a new member.",
+      "",
+      "  init"
+    })
+public final class Init implements LabCommand {
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    found(context);
+    Join.report(context, "init", "founded");
+  }
+
+  static void found(CommandContext context) throws InterruptedException {
+    context
+        .lab()
+        .lifecycle()
+        .joined()
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "init is for a joined cluster", "up raft starts a cluster on this machine"))
+        .init((done, total, what) -> context.progress("init", done, total, "nodes", what));
+  }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.cluster;
+
+import com.google.auto.service.AutoService;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.cluster.JoinedCluster;
+import sandstore.lab.command.shared.JoinedText;
+import sandstore.lab.command.shared.NodeText;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.wire.error.ErrorText;
+import sandstore.wire.standalone.ClusterFile;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
+@Command(
+    name = "join",
+    headerHeading = "Cluster",
+    description = "Joins a cluster that runs without a lab, on other machines or in containers.",
+    footer = {
+      "lab deploy writes the cluster file. lab --join FILE starts the lab with this command.",
+      "Several labs may look, and one at a time may set faults. Its faults end when it leaves or dies.",
+      "down leaves the cluster, which goes on running. The lab runs the commands in the file, so",
+      "join only a file that you trust.",
+      "",
+      "  join class/sandstore.cluster",
+      "  join class"
+    })
+public final class Join implements LabCommand {
+  @Parameters(index = "0", paramLabel = "FILE", description = "a cluster file, or its folder")
+  private String file = "";
+
+  @Override
+  public void run(CommandContext context) throws IOException, InterruptedException {
+    open(context, context.local(file));
+    report(context, "join", "joined");
+  }
+
+  static void open(CommandContext context, Path path) throws InterruptedException {
+    try {
+      var unused =
+          context
+              .lab()
+              .lifecycle()
+              .join(
+                  ClusterFile.read(path),
+                  (done, total, what) -> context.progress("join", done, total, "nodes", what));
+    } catch (IOException e) {
+      throw new UsageException(
+          Style.sanitize(ErrorText.of(e)), "lab deploy writes a cluster file and its keys");
+    }
+  }
+
+  /** Says who leads, and which nodes do not serve. */
+  static void report(CommandContext context, String kind, String verb) {
+    ClusterView view = context.view();
+    JoinedCluster joined = context.cluster().joined().orElseThrow();
+    String leader =
+        joined.needsInit()
+            ? Style.WARN.of("its nodes are empty") + "; init founds the cluster"
+            : view.leader()
+                .map(l -> Style.NODE.of(l.id()) + " is leader in term " + view.leaderTerm())
+                .orElse(Style.WARN.of("no leader"));
+    List<String> text =
+        new ArrayList<>(List.of(verb + " " + context.cluster().spec().describe() + ": " + leader));
+    view.nodes().values().stream()
+        .filter(
+            n -> !n.alive() && !(joined.needsInit() && n.process() == NodeView.Process.STARTING))
+        .forEach(
+            n ->
+                text.add(
+                    Style.WARN.of(n.id() + " is " + n.process().name().toLowerCase(Locale.ROOT))
+                        + (n.exitCause().isEmpty() ? "" : ": " + n.exitCause())));
+    Map<String, Object> fields = new LinkedHashMap<>(JoinedText.fields(joined));
+    fields.put("topology", view.topology());
+    fields.put("nodes", NodeText.names(view.nodes().keySet()));
+    fields.put("leader", view.leader().map(l -> l.id().name()).orElse(""));
+    context.result(kind, fields, text);
+  }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.shared;
+
+import com.google.common.collect.ImmutableMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import sandstore.lab.cluster.JoinedCluster;
+import sandstore.lab.reply.Style;
+
+/** What screens say about a joined cluster. */
+public final class JoinedText {
+  /** A leader with such a clock expires sessions early, and the store's time never goes back. */
+  private static final long LARGE_SKEW_MILLIS = 2_000;
+
+  private JoinedText() {}
+
+  /** The lines for {@code status}. */
+  public static List<String> status(JoinedCluster cluster) {
+    List<String> lines = new ArrayList<>();
+    String holder = cluster.faultHolder();
+    lines.add(
+        "joined "
+            + Style.sanitize(cluster.file().file().toString())
+            + (holder.isEmpty() ? "" : "; " + holder + " holds the faults"));
+    if (cluster.needsInit()) {
+      lines.add(Style.WARN.of("the nodes are empty") + "; init founds the cluster");
+    }
+    cluster
+        .clockOffsets()
+        .forEach(
+            (node, millis) -> {
+              if (Math.abs(millis) >= LARGE_SKEW_MILLIS) {
+                lines.add(
+                    Style.WARN.of(
+                            "the clock of "
+                                + node
+                                + " is "
+                                + Math.abs(millis) / 1000
+                                + " s "
+                                + (millis > 0 ? "ahead of" : "behind")
+                                + " this machine's")
+                        + "; a fast leader ends sessions early");
+              }
+            });
+    return lines;
+  }
+
+  /** The same for {@code --json}. */
+  public static Map<String, Object> fields(JoinedCluster cluster) {
+    Map<String, Long> offsets = new LinkedHashMap<>();
+    cluster.clockOffsets().forEach((node, millis) -> offsets.put(node.name(), millis));
+    return ImmutableMap.of(
+        "file", cluster.file().file().toString(),
+        "format", cluster.format(),
+        "ready", NodeText.names(cluster.ready()),
+        "faultsHeldBy", cluster.faultHolder(),
+        "clockOffsetMillis", offsets);
+  }
+
+  /** What happens when the lab leaves now. */
+  public static String leaving(JoinedCluster cluster) {
+    return "left the cluster; it goes on running"
+        + (cluster.hasOwnFaults() ? ", and the faults of this lab end" : "");
+  }
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.deploy;
+
+import com.google.common.io.Resources;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import sandstore.lab.process.LabHome;
+import sandstore.proto.Address;
+import sandstore.wire.NodeId;
+import sandstore.wire.TlsCredentials;
+import sandstore.wire.file.DurableFiles;
+import sandstore.wire.standalone.ClusterFile;
+
+/** What the platforms have in common. */
+final class DeployFiles {
+  private DeployFiles() {}
+
+  /** Replaces a file atomically. Only its owner can read it. */
+  static void write(Path file, String text) throws IOException {
+    write(file, text.getBytes(StandardCharsets.UTF_8), "rw-------");
+  }
+
+  /** Replaces a file atomically, with a mode such as {@code rwx------}. */
+  static void write(Path file, byte[] bytes, String mode) throws IOException {
+    Files.createDirectories(file.resolveSibling(""));
+    Path next = file.resolveSibling(file.getFileName() + ".next");
+    Files.deleteIfExists(next);
+    Files.write(Files.createFile(next, LabHome.permissions(mode)), bytes);
+    DurableFiles.rename(next, file);
+  }
+
+  /** A template of this package, with each {@code @NAME@} replaced. */
+  static String fill(String template, Map<String, ?> values) throws IOException {
+    String text =
+        Resources.toString(
+            Resources.getResource(DeployFiles.class, template), StandardCharsets.UTF_8);
+    return Pattern.compile("@([A-Z_]+)@")
+        .matcher(text)
+        .replaceAll(
+            name ->
+                Matcher.quoteReplacement(
+                    Objects.requireNonNull(values.get(name.group(1)), name.group()).toString()));
+  }
+
+  static Address address(NodeId node, String host, int port) {
+    return Address.newBuilder().setNode(node.name()).setHost(host).setPort(port).build();
+  }
+
+  /** The cluster as its nodes see it: by these host names, on one port, and without commands. */
+  static ClusterFile inside(ClusterFile file, Function<NodeId, String> host, int port) {
+    return file.withNodes(
+        file.nodes().stream()
+            .map(
+                node ->
+                    new ClusterFile.Entry(
+                        address(node.id(), host.apply(node.id()), port), node.zone(), "", ""))
+            .toList());
+  }
+
+  /** The files that a node or a client needs. The key of the authority is not among them. */
+  static List<Path> keysOf(ClusterFile file, NodeId owner) {
+    TlsCredentials own = file.credentials(owner);
+    List<Path> keys =
+        new ArrayList<>(List.of(own.authority(), own.certificate(), own.key(), file.tokenFile()));
+    if (owner.equals(Deployment.GATEWAY)) {
+      TlsCredentials https = GatewaySecrets.https(file.keys());
+      keys.addAll(List.of(https.certificate(), https.key(), GatewaySecrets.file(file.keys())));
+    }
+    return keys;
+  }
+}

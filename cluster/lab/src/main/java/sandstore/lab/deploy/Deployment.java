@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.deploy;
+
+import com.google.common.base.Joiner;
+import com.google.common.collect.Iterables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import sandstore.lab.certificates.CertificateAuthority;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+import sandstore.wire.NodeId;
+import sandstore.wire.Token;
+import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.KeyValueFile;
+
+/**
+ * A folder with all that a cluster without a lab needs. A second deployment to the same folder
+ * keeps the cluster's id, its keys, its settings and the options that it does not name.
+ *
+ * @param before the cluster file that is there already
+ */
+public record Deployment(
+    Platform platform, Path folder, DeployOptions options, Optional<ClusterFile> before) {
+  public static final int GATEWAY_PORT = 9000;
+
+  /** The name of the gateway's own certificate, as a client of the nodes. */
+  public static final NodeId GATEWAY = new NodeId("gateway");
+
+  private static final String OPTIONS_FILE = "deploy.options";
+  private static final Duration VALIDITY = Duration.ofDays(365);
+  private static final Set<String> COMMON = Set.of("replicas", "port", "gateway-host");
+
+  /**
+   * Checks a request, and changes nothing.
+   *
+   * @param given values by the names of their options
+   * @param allowFewer whether the cluster may lose nodes
+   * @throws UsageException if it makes no sense
+   */
+  public static Deployment plan(
+      String platformName, Path folder, Map<String, String> given, boolean allowFewer)
+      throws IOException {
+    Platform platform = named(platformName);
+    for (String option : given.keySet()) {
+      if (!COMMON.contains(option) && !platform.options().contains(option)) {
+        throw new UsageException(
+            platform.name() + " has no option --" + option, "lab deploy --help lists them");
+      }
+    }
+    Path root = folder.toAbsolutePath().normalize();
+    Map<String, String> earlier = earlierOptions(root, platform);
+    Map<String, String> values = new HashMap<>(earlier);
+    values.putAll(given);
+    DeployOptions options = new DeployOptions(values);
+    if (platform.options().contains("on") && options.hosts().isEmpty()) {
+      throw new UsageException(
+          platform.name() + " needs the host of each node", "--on host1,host2,host3");
+    }
+    Optional<ClusterFile> before =
+        Files.exists(root.resolve(ClusterFile.NAME))
+            ? Optional.of(ClusterFile.read(root))
+            : Optional.empty();
+    int replicas = before.map(file -> file.settings().replicas()).orElse(options.replicas());
+    if (given.containsKey("replicas") && replicas != options.replicas()) {
+      throw new UsageException(
+          "this cluster has " + replicas + " replicas, and keeps them",
+          "policy / --copies N changes them for new files");
+    }
+    if (before.isEmpty() && replicas > options.nodes()) {
+      throw new UsageException(
+          replicas + " replicas need " + replicas + " nodes, not " + options.nodes());
+    }
+    if (!allowFewer && before.filter(file -> file.nodes().size() > options.nodes()).isPresent()) {
+      throw new UsageException(
+          "fewer nodes would lose their chunks and votes",
+          "drain and member remove them in the lab; then add --force");
+    }
+    return new Deployment(platform, root, options, before);
+  }
+
+  private static Platform named(String name) {
+    List<Platform> all =
+        ServiceLoader.load(Platform.class).stream().map(ServiceLoader.Provider::get).toList();
+    String known = all.stream().map(Platform::name).sorted().collect(Collectors.joining(", "));
+    return all.stream()
+        .filter(platform -> platform.name().equalsIgnoreCase(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new UsageException(
+                    "there is no platform " + Style.sanitize(name), "platforms are " + known));
+  }
+
+  private static Map<String, String> earlierOptions(Path root, Platform platform)
+      throws IOException {
+    Map<String, String> earlier = new HashMap<>();
+    if (!Files.exists(root.resolve(OPTIONS_FILE))) {
+      if (Files.exists(root)) {
+        try (Stream<Path> files = Files.isDirectory(root) ? Files.list(root) : Stream.of(root)) {
+          if (files.findAny().isPresent()) {
+            throw new UsageException(root + " has other files", "name a new folder");
+          }
+        }
+      }
+      return earlier;
+    }
+    KeyValueFile file = new KeyValueFile(root.resolve(OPTIONS_FILE));
+    file.keys().forEach(key -> earlier.put(key, file.text(key, "")));
+    String other = earlier.remove("platform");
+    if (!platform.name().equals(other)) {
+      throw new UsageException(root + " has a cluster for " + other, "name a new folder");
+    }
+    return earlier;
+  }
+
+  /** Sets the image of a platform that needs one and has none yet. Later deployments keep it. */
+  public Deployment withDefaultImage(String image) {
+    Map<String, String> values = new HashMap<>(options.values());
+    if (platform.options().contains("image")) {
+      values.putIfAbsent("image", image);
+    }
+    return new Deployment(platform, folder, new DeployOptions(values), before);
+  }
+
+  /** Whether the folder had no cluster before. */
+  public boolean isNew() {
+    return before.isEmpty();
+  }
+
+  /**
+   * Writes all files. After a failure, the same call goes on.
+   *
+   * @param adjust changes the settings of a new cluster
+   */
+  public void write(UnaryOperator<ClusterFile.Settings> adjust) throws IOException {
+    LabHome.makeFolder(folder);
+    String saved = Joiner.on('\n').withKeyValueSeparator(" = ").join(options.values());
+    DeployFiles.write(
+        folder.resolve(OPTIONS_FILE), "platform = " + platform.name() + "\n" + saved + "\n");
+    String id =
+        before
+            .map(ClusterFile::cluster)
+            .orElseGet(() -> "c" + Token.random().hex().substring(0, 16));
+    ClusterFile.Settings settings =
+        before
+            .map(ClusterFile::settings)
+            .orElseGet(
+                () -> adjust.apply(ClusterFile.Settings.DEFAULT.withReplicas(options.replicas())));
+    ClusterFile file =
+        new ClusterFile(
+            folder.resolve(ClusterFile.NAME),
+            id,
+            folder.resolve("keys"),
+            settings,
+            platform.entries(id, options));
+    writeKeys(file);
+    DeployFiles.write(file.file(), file.text());
+    platform.write(file, options);
+  }
+
+  private void writeKeys(ClusterFile file) throws IOException {
+    Path keys = file.keys();
+    if (before.isPresent()) { // new keys would lock the running nodes out
+      var unused = file.token();
+    }
+    CertificateAuthority authority =
+        before.isPresent() || CertificateAuthority.exists(keys)
+            ? CertificateAuthority.open(keys)
+            : CertificateAuthority.create(keys);
+    for (NodeId owner :
+        Iterables.concat(options.nodeIds(), List.of(NodeId.LAB, NodeId.CLIENT, GATEWAY))) {
+      if (!authority.has(owner)) {
+        authority.issue(owner, VALIDITY);
+      }
+    }
+    if (!Files.exists(file.tokenFile())) {
+      LabHome.replaceSecret(file.tokenFile(), Token.random().hex());
+    }
+    GatewaySecrets.createIfMissing(keys);
+    List<String> hosts =
+        Stream.of(
+                List.of("localhost", "127.0.0.1"),
+                platform.gatewayHosts(options),
+                options.gatewayHosts())
+            .flatMap(List::stream)
+            .map(host -> host.toLowerCase(Locale.ROOT))
+            .distinct()
+            .toList();
+    authority.issueServer(GatewaySecrets.https(keys), hosts, VALIDITY);
+  }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.serve.metrics;
+
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import sandstore.gateway.http.Exchange;
+import sandstore.proto.AdminServiceGrpc;
+import sandstore.proto.HelloResponse;
+import sandstore.proto.MetricsRequest;
+import sandstore.proto.MetricsResponse;
+import sandstore.wire.NodeId;
+import sandstore.wire.standalone.ClusterConnection;
+import sandstore.wire.standalone.Hellos;
+
+/**
+ * Answers a scrape of {@code lab gateway}. It has no events, so it lacks the metrics that come from
+ * them.
+ */
+public record GatewayMetrics(ClusterConnection cluster, RequestMetrics requests) {
+  /** A node that does not answer in this time is not up. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  public void handle(Exchange exchange) throws IOException, InterruptedException {
+    Map<NodeId, HelloResponse> hellos = cluster.askAll(TIMEOUT);
+    Map<NodeId, Future<MetricsResponse>> answers = new HashMap<>();
+    hellos.keySet().forEach(node -> answers.put(node, ask(node)));
+    MetricFamilies page = new MetricFamilies();
+    for (NodeId node : cluster.nodes()) {
+      MetricsResponse answer = MetricsPage.await(answers.get(node));
+      HelloResponse hello = hellos.getOrDefault(node, HelloResponse.getDefaultInstance());
+      page.gauge(
+          "node_up",
+          "1 if the node answered this scrape.",
+          answer == null ? 0 : 1,
+          "node",
+          node.name());
+      page.gauge(
+          "node_ready",
+          "1 if the node hears the leader and has caught up.",
+          hello.getReady() ? 1 : 0,
+          "node",
+          node.name());
+      if (answer != null) {
+        page.gauge(
+            "certificate_expiry_seconds",
+            "When the node's certificate expires, since 1970.",
+            (double) TimeUnit.MILLISECONDS.toSeconds(hello.getCertificateExpiryMillis()),
+            "node",
+            node.name());
+        MetricsPage.addNode(node, hello.getLeads(), answer, page);
+      }
+    }
+    page.gauge(
+        "has_leader",
+        "1 if a node that answers believes that it leads.",
+        Hellos.leader(hellos).isPresent() ? 1 : 0);
+    requests.addTo(page);
+    MetricsPage.send(exchange, page);
+  }
+
+  private Future<MetricsResponse> ask(NodeId node) {
+    try {
+      return AdminServiceGrpc.newFutureStub(cluster.channels().free(node))
+          .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+          .metrics(MetricsRequest.getDefaultInstance());
+    } catch (StatusRuntimeException noAddress) {
+      return CompletableFuture.failedFuture(noAddress);
+    }
+  }
+}

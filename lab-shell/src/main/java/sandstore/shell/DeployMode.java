@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.deploy.Deployment;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.CommandLineParser;
+
+/** {@code lab deploy}. */
+@Command(
+    name = "lab deploy",
+    description = "Writes a cluster file, keys, and what a platform needs to run the nodes.",
+    sortOptions = false,
+    footer = {
+      "",
+      "Run it again to add nodes, change the image, or copy renewed certificates. The",
+      "cluster keeps its id, its keys, and each option that you leave out.",
+      "",
+      "  lab deploy ssh class --on host1,host2,host3",
+      "  lab deploy compose demo",
+      "  lab deploy kubernetes k8s --nodes 5"
+    })
+final class DeployMode implements MachineMode {
+  @Parameters(
+      index = "0",
+      paramLabel = "PLATFORM",
+      description = "ssh, systemd, compose or kubernetes.")
+  private String platform = "";
+
+  @Parameters(
+      index = "1",
+      paramLabel = "DIR",
+      description = "For the files; it will hold secret keys.")
+  private Path folder = Path.of("");
+
+  @Option(
+      names = "--on",
+      paramLabel = "HOST",
+      split = ",",
+      description = "ssh, systemd: [USER@]HOST of each node.")
+  private List<String> hosts = List.of();
+
+  @Option(names = "--nodes", paramLabel = "N", description = "compose, kubernetes: 1 to 15 (3).")
+  private @Nullable Integer nodes;
+
+  @Option(names = "--replicas", paramLabel = "N", description = "Copies of each chunk (3).")
+  private @Nullable Integer replicas;
+
+  @Option(
+      names = "--port",
+      paramLabel = "N",
+      description = "Of the nodes (7400); forwarded ports follow it.")
+  private @Nullable Integer port;
+
+  @Option(
+      names = "--image",
+      paramLabel = "NAME",
+      description = "compose, kubernetes: the image of the lab.")
+  private @Nullable String image;
+
+  @Option(names = "--namespace", paramLabel = "NAME", description = "kubernetes: (sandstore).")
+  private @Nullable String namespace;
+
+  @Option(
+      names = "--disk",
+      paramLabel = "SIZE",
+      description = "kubernetes: the claim of each node (10Gi).")
+  private @Nullable String disk;
+
+  @Option(
+      names = "--gateway-host",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Further names in the gateway's certificate.")
+  private List<String> gatewayHosts = List.of();
+
+  @Option(names = "--force", description = "Allow fewer nodes; drain and remove them first.")
+  private boolean force;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Print this.")
+  boolean help;
+
+  @Override
+  public int run(ProgramCall call) throws IOException {
+    Map<String, String> given = new HashMap<>();
+    BiConsumer<String, @Nullable Object> add =
+        (key, value) -> {
+          if (value != null && !value.toString().isEmpty()) {
+            given.put(key, value.toString());
+          }
+        };
+    add.accept("on", String.join(",", hosts));
+    add.accept("nodes", nodes);
+    add.accept("replicas", replicas);
+    add.accept("port", port);
+    add.accept("image", image);
+    add.accept("namespace", namespace);
+    add.accept("disk", disk);
+    add.accept("gateway-host", String.join(",", gatewayHosts));
+    Deployment deployment =
+        Deployment.plan(platform, call.workingFolder().resolve(folder), given, force)
+            .withDefaultImage("sandstore-lab:" + Main.version());
+    deployment.write(UnaryOperator.identity());
+    String typed = Style.sanitize(CommandLineParser.quoted(folder.toString()));
+    int count = deployment.options().nodes();
+    call.out()
+        .println(
+            "wrote a cluster of "
+                + count
+                + (count == 1 ? " node" : " nodes")
+                + " to "
+                + typed
+                + "; keep its keys secret. Next:");
+    call.out().println("  " + deployment.platform().startLine(typed));
+    call.out()
+        .println("  lab --join " + typed + (deployment.isNew() ? "    and there, once: init" : ""));
+    return 0;
+  }
+}

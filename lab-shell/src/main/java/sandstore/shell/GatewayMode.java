@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.deploy.Deployment;
+import sandstore.lab.deploy.GatewaySecrets;
+import sandstore.lab.reply.Style;
+import sandstore.lab.serve.StandaloneGateway;
+import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.ResolvedAddresses;
+
+/** {@code lab gateway}. It runs until a signal ends it. */
+@Command(
+    name = "lab gateway",
+    description = "Serves S3, /metrics and /ready for a cluster, without a lab.",
+    footer = {
+      "",
+      "Its keys are in keys/gateway.secrets. On loopback it speaks HTTP, elsewhere",
+      "HTTPS. Run one gateway for a cluster: it knows retries only from its own memory."
+    })
+final class GatewayMode implements MachineMode {
+  @Parameters(index = "0", paramLabel = "FILE", description = "A cluster file, or its folder.")
+  private Path file = Path.of("");
+
+  @Option(names = "--bind", paramLabel = "ADDRESS", description = "Where it listens (127.0.0.1).")
+  private String bind = "127.0.0.1";
+
+  @Option(names = "--port", paramLabel = "N", description = "0 takes a free one (9000).")
+  private int port = Deployment.GATEWAY_PORT;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Print this.")
+  boolean help;
+
+  @Override
+  public int run(ProgramCall call) throws StartException, IOException, InterruptedException {
+    ResolvedAddresses.shortenDnsCache();
+    if (port < 0 || port > 65_535) {
+      throw new StartException("a port is a number up to 65535");
+    }
+    InetSocketAddress address = new InetSocketAddress(bind, port);
+    if (address.isUnresolved()) {
+      throw new StartException("there is no address " + Style.sanitize(bind));
+    }
+    ClusterFile cluster = ClusterFile.read(call.workingFolder().resolve(file));
+    try (StandaloneGateway gateway = new StandaloneGateway(cluster, address)) {
+      call.out()
+          .println(
+              "serving S3 at "
+                  + gateway.address()
+                  + "; the keys are in "
+                  + GatewaySecrets.file(cluster.keys()));
+      call.out().flush();
+      new CountDownLatch(1).await();
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.deploy.NodeLaunch;
+import sandstore.lab.process.DiskTask;
+import sandstore.wire.standalone.ClusterFile;
+
+/**
+ * {@code lab node-task}: the parts of {@code lab node} that need Java. Only {@code node.sh} calls
+ * it.
+ */
+@Command(
+    name = "lab node",
+    customSynopsis = {"lab node FOLDER [OPTIONS]", "       lab node FOLDER VERB"},
+    description = "Runs one node without a lab. lab deploy writes its cluster file and keys.",
+    footer = {
+      "",
+      "Verbs:",
+      "  start, quit    run it in the background; end it",
+      "  status, ready  say whether it runs; exit with 0 if it has caught up",
+      "  check          test its certificate, its port and its folder",
+      "  log [N]        print the last lines of its log",
+      "A joined lab also uses kill, stop, pause, resume, renew, release, wipe, retire,",
+      "powerloss and corrupt."
+    })
+final class NodeTaskMode implements MachineMode {
+  private static final int MAX_INPUT_BYTES = 16 << 20;
+
+  @Parameters(index = "0", hidden = true, paramLabel = "TASK")
+  private String task = "";
+
+  @Parameters(
+      index = "1",
+      paramLabel = "FOLDER",
+      description = "For its data; made if it is missing.")
+  private Path folder = Path.of("");
+
+  @Option(
+      names = "--cluster",
+      paramLabel = "FILE",
+      description = "The cluster file (sandstore.cluster beside FOLDER).")
+  private @Nullable Path cluster;
+
+  @Option(
+      names = "--name",
+      paramLabel = "NODE",
+      description = "Such as node2, or a pod's name node-2 (the name of FOLDER).")
+  private @Nullable String name;
+
+  @Option(
+      names = "--managed",
+      description = "A platform starts this command, so the verb start does not.")
+  private boolean managed;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Print this.")
+  boolean help;
+
+  @Override
+  public int run(ProgramCall call) throws StartException, IOException {
+    Path whole = call.workingFolder().resolve(folder).normalize();
+    switch (task) {
+      case "check" -> launch(whole).check();
+      case "prepare" -> {
+        NodeLaunch launch = launch(whole);
+        launch.check();
+        launch.write(call.settings(whole), managed);
+      }
+      case "powerloss" -> call.out().println(DiskTask.losePower(whole.resolve("data")));
+      case "corrupt" -> {
+        String input = new String(System.in.readNBytes(MAX_INPUT_BYTES), StandardCharsets.UTF_8);
+        DiskTask.corrupt(whole.resolve("data"), input.lines().toList())
+            .forEach(call.out()::println);
+      }
+      default -> throw new StartException("lab node --help lists what a node can do");
+    }
+    return 0;
+  }
+
+  private NodeLaunch launch(Path whole) throws IOException {
+    return NodeLaunch.of(
+        whole,
+        cluster == null ? whole.resolveSibling(ClusterFile.NAME) : cluster,
+        name == null ? String.valueOf(whole.getFileName()) : name);
+  }
+}
