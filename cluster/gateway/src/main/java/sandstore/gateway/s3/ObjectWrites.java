@@ -144,10 +144,10 @@ final class ObjectWrites {
     }
     S3Request.Action withBytes =
         r -> copyBytes(r, source, algorithm.orElse(ChecksumAlgorithm.DEFAULT), attributes, ifEtag);
-    if (before.isEmpty() || !algorithm.equals(before)) {
+    if (!algorithm.equals(before)) {
       keepOnlyMetadata(attributes);
       source.computeChecksums(request, algorithm.orElse(ChecksumAlgorithm.DEFAULT), attributes);
-    } // otherwise they stay those of the source, also if it was uploaded in parts
+    } // otherwise the copy has the ETag of its source, and its checksum or none
     attributes.remove(ObjectMetadata.COMPLETION);
     return Shortcut.join(
         request,

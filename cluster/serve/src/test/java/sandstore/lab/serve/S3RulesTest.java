@@ -61,7 +61,14 @@ final class S3RulesTest {
   void anObjectWithoutAChecksumGetsCrc64() throws IOException {
     assertThat(lab.s3("PUT", "/abc/put", "123456789").head()).contains(CRC64);
     lab.ok("put --text 123456789 /abc/file");
-    lab.s3("PUT", "/abc/copy", "", "x-amz-copy-source", "abc/file");
+    lab.s3(
+        "PUT",
+        "/abc/copy",
+        "",
+        "x-amz-copy-source",
+        "abc/file",
+        "x-amz-checksum-algorithm",
+        "CRC64NVME");
     String upload = begin("/abc/parts");
     lab.s3(
         "POST",

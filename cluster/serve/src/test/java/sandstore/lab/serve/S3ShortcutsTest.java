@@ -80,6 +80,22 @@ final class S3ShortcutsTest {
     assertThat(lab.s3("GET", "/copy/b", "").body()).isEqualTo("hello");
   }
 
+  /** Each copy of the chunk is damaged, so a read of the bytes would fail. */
+  @Test
+  void aCopyOfAFileWithoutAChecksumReadsNoByte() throws Exception {
+    lab.ok("mkdir /bare; put --text hello /bare/a");
+    String etag = "etag: \"" + manifest("/bare/a").getInfo().getEtag() + "-1\"";
+    lab.ok("corrupt node1 /bare/a; corrupt node2 /bare/a; corrupt node3 /bare/a");
+
+    lab.ok("s3 cp s3://bare/a s3://bare/b");
+
+    assertThat(chunks("/bare/b")).isEqualTo(chunks("/bare/a"));
+    assertThat(lab.s3("HEAD", "/bare/b", "", "x-amz-checksum-mode", "ENABLED").head())
+        .contains(etag)
+        .doesNotContain("x-amz-checksum");
+    lab.ok("rm -r /bare");
+  }
+
   /** 17 MiB are three parts and more than 256 chunks, so the manifest is packed. */
   @Test
   void aCompletionJoinsWholeChunksAndTheFileWorksAsAnyOther() throws Exception {
