@@ -57,6 +57,9 @@ final class MultiDelete {
 
   /** Checks keys, ids and conditions. Nothing is deleted yet. */
   private void plan(S3Request request, List<XmlElement> objects) throws InterruptedException {
+    boolean readsNull =
+        objects.stream().anyMatch(object -> object.textOf("VersionId").equals(ObjectVersions.NULL))
+            && ObjectVersions.haveUnknownStart(request);
     List<Planned> all = new ArrayList<>();
     for (XmlElement object : objects) {
       String key = object.textOf("Key");
@@ -68,7 +71,7 @@ final class MultiDelete {
             new Planned(
                 key,
                 ObjectDeletion.of(
-                    request, key, object.textOf("VersionId"), object.textOf("ETag"))));
+                    request, key, object.textOf("VersionId"), object.textOf("ETag"), readsNull)));
       } catch (S3Exception error) {
         addError(key, error);
       } catch (DefiniteFailure e) {

@@ -16,16 +16,21 @@ import sandstore.wire.DefiniteFailure;
  * deleted.
  *
  * @param id of a version or a delete marker; empty for the object
+ * @param noNullVersion whether a read has just found no version {@code null}
  */
-record ObjectDeletion(ObjectChange change, String id, boolean conditional) {
+record ObjectDeletion(ObjectChange change, String id, boolean conditional, boolean noNullVersion) {
   private static final String UNKNOWN_NULL_VERSION =
-      "Nothing was deleted: the store does not know since when this bucket has versions, and so"
-          + " which one is null. ListObjectVersions shows the ids.";
+      "Nothing was deleted: the versioning of the bucket changed meanwhile. Send the request again.";
+
+  private ObjectDeletion(ObjectChange change, String id, boolean conditional) {
+    this(change, id, conditional, false);
+  }
 
   static S3Response one(S3Request request) throws IOException, InterruptedException {
     S3Target target = request.target;
-    ObjectDeletion deletion =
-        of(request, target.key(), target.parameter("versionId"), request.header("if-match"));
+    String id = target.parameter("versionId");
+    boolean readsNull = id.equals(ObjectVersions.NULL) && ObjectVersions.haveUnknownStart(request);
+    ObjectDeletion deletion = of(request, target.key(), id, request.header("if-match"), readsNull);
     if (!deletion.id.isEmpty()) {
       request.backend.allowAll();
     }
@@ -40,9 +45,13 @@ record ObjectDeletion(ObjectChange change, String id, boolean conditional) {
   }
 
   /**
+   * Plans a deletion. Nothing changes yet.
+   *
    * @param match the ETag that the object must have; empty for any
+   * @param readsNull whether only a read finds the version {@code null} in this bucket
    */
-  static ObjectDeletion of(S3Request request, String key, String id, String match)
+  static ObjectDeletion of(
+      S3Request request, String key, String id, String match, boolean readsNull)
       throws InterruptedException {
     ObjectName name = request.target.object(key);
     if (id.isEmpty() && (match.isEmpty() || match.equals("*"))) {
@@ -62,10 +71,12 @@ record ObjectDeletion(ObjectChange change, String id, boolean conditional) {
       if (id.isEmpty()) {
         return new ObjectDeletion(ObjectChange.remove(name, version.getEtag()), id, true);
       }
-      // In a bucket with versions, a read of null can be a guess. Only the store may refuse that.
-      if (!version.getVersioned() || version.getNullVersion()) {
+      if (!version.getVersioned() || version.getNullVersion() || id.equals(ObjectVersions.NULL)) {
         return new ObjectDeletion(ObjectChange.removeVersion(name, version.getEtag()), id, true);
       }
+    }
+    if (readsNull && id.equals(ObjectVersions.NULL)) {
+      return ofNullAsRead(request, name);
     }
     return new ObjectDeletion(
         id.equals(ObjectVersions.NULL)
@@ -73,6 +84,22 @@ record ObjectDeletion(ObjectChange change, String id, boolean conditional) {
             : ObjectChange.removeVersion(name, ObjectVersions.parse(id)),
         id,
         false);
+  }
+
+  /** Deletes by its number the version that a read of {@code null} returns. */
+  private static ObjectDeletion ofNullAsRead(S3Request request, ObjectName name)
+      throws InterruptedException {
+    try {
+      long etag = request.objects.openNullVersion(name).getInfo().getEtag();
+      return new ObjectDeletion(ObjectChange.removeVersion(name, etag), ObjectVersions.NULL, false);
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.NOT_FOUND) {
+        throw e;
+      }
+      // The store finds a delete marker that is null by itself.
+      return new ObjectDeletion(
+          ObjectChange.removeNullVersion(name), ObjectVersions.NULL, false, true);
+    }
   }
 
   /** The headers for the result of the change. It is versioned if a marker came or went. */
@@ -89,10 +116,9 @@ record ObjectDeletion(ObjectChange change, String id, boolean conditional) {
 
   /** The headers for a refusal that counts as a success. Any other is thrown. */
   Map<String, String> headers(DefiniteFailure refusal) {
-    S3Error.INVALID_ARGUMENT.unless(
-        refusal.code() != Failure.Code.BAD_REQUEST || !id.equals(ObjectVersions.NULL),
-        UNKNOWN_NULL_VERSION);
-    if (conditional || refusal.code() != Failure.Code.NOT_FOUND) {
+    if (refusal.code() == Failure.Code.BAD_REQUEST && id.equals(ObjectVersions.NULL)) {
+      S3Error.INVALID_ARGUMENT.unless(noNullVersion, UNKNOWN_NULL_VERSION);
+    } else if (conditional || refusal.code() != Failure.Code.NOT_FOUND) {
       throw refusal;
     }
     return headers(FileInfo.getDefaultInstance());

@@ -51,6 +51,16 @@ final class ObjectVersions {
     return request.objects.bucket(bucket).getPolicy().getVersions() > 0;
   }
 
+  /**
+   * Whether the store does not know since when the bucket has versions. A read of {@code null} then
+   * returns the first version of a key, but a log entry must name that version by its number.
+   */
+  static boolean haveUnknownStart(S3Request request) throws InterruptedException {
+    StatResponse bucket = request.objects.bucket(request.target.folder());
+    List<Long> switches = bucket.getInfo().getBucket().getSwitchesList();
+    return switches.isEmpty() ? bucket.getPolicy().getVersions() > 0 : switches.get(0) == 0;
+  }
+
   /** A bucket that keeps versions already keeps its number of them. */
   static S3Response configure(S3Request request) throws IOException, InterruptedException {
     XmlElement settings = request.document("VersioningConfiguration");

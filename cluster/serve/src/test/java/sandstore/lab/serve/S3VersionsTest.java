@@ -74,15 +74,24 @@ final class S3VersionsTest {
   }
 
   @Test
-  void theStoreDeletesNoVersionThatItMustGuess() throws IOException {
-    lab.ok(
-        "mkdir -p /in/guess; put --text old /in/guess/k; policy /in/guess --versions 2; mv /in/guess /guess");
-    assertThat(lab.s3("GET", "/guess/k?versionId=null", "").body()).isEqualTo("old");
-    assertThat(lab.s3("DELETE", "/guess/k?versionId=null", "").status()).isEqualTo(400);
-    String list = "<Delete><Object><Key>k</Key><VersionId>null</VersionId></Object></Delete>";
-    assertThat(lab.s3("POST", "/guess?delete=", list).body())
-        .contains("Nothing was deleted")
-        .doesNotContain("<Deleted>");
+  void aDeletionOfNullTakesWhatAReadOfNullReturns() throws IOException {
+    lab.ok("mkdir -p /in/early; put --text old /in/early/j; put --text old /in/early/k");
+    lab.ok("policy /in/early --versions 2; mv /in/early /early; put --text new /early/k");
+    assertThat(lab.s3("GET", "/early/k?versionId=null", "").body()).isEqualTo("old");
+
+    for (int attempt = 1; attempt <= 2; attempt++) {
+      assertThat(lab.s3("DELETE", "/early/k?versionId=null", "").head())
+          .contains(" 204 ", "x-amz-version-id: null");
+      assertThat(lab.s3("GET", "/early/k?versionId=null", "").body()).contains("NoSuchVersion");
+      assertThat(lab.s3("GET", "/early/k", "").body()).isEqualTo("new");
+    }
+    String object = "<Object><Key>KEY</Key><VersionId>null</VersionId></Object>";
+    String list =
+        "<Delete>" + object.replace("KEY", "j") + object.replace("KEY", "k") + "</Delete>";
+    assertThat(lab.s3("POST", "/early?delete=", list).body())
+        .contains("<Deleted>")
+        .doesNotContain("<Error>");
+    assertThat(listed("/early")).extracting(VersionPage.Entry::key).containsExactly("k");
   }
 
   @Test
