@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import sandstore.gateway.auth.Payload;
 import sandstore.gateway.http.Exchange;
@@ -25,6 +26,10 @@ import sandstore.gateway.protocol.XmlWriter;
  */
 record FormUpload(Map<String, String> fields, InputStream file) {
   static final String OPERATION = "PostObject";
+
+  /** The fields that change the object or the answer, and are no headers of a put. */
+  static final Set<String> OPTIONS =
+      Set.of("tagging", "redirect", "success_action_redirect", "success_action_status");
 
   /** Reads the fields. The file follows in the body. */
   static FormUpload read(Exchange exchange, String bucket) throws IOException {
@@ -68,7 +73,7 @@ record FormUpload(Map<String, String> fields, InputStream file) {
                   request.header("tagging").getBytes(StandardCharsets.ISO_8859_1), "Tagging")));
     }
     Payload payload = new Payload(request.signed, true, Optional.of(ChecksumAlgorithm.DEFAULT));
-    return answer(request, ObjectWrites.store(request, payload, attributes).headers());
+    return ObjectWrites.store(request, payload, attributes, FormUpload::answer);
   }
 
   private static S3Response answer(S3Request request, Map<String, String> stored) {

@@ -22,6 +22,11 @@ import sandstore.proto.Policy;
 final class ObjectWrites {
   private static final long MAX_PUT_BYTES = 5L << 30;
 
+  /** Makes the answer to a put from the headers that describe the new object. */
+  interface Answer {
+    S3Response of(S3Request request, Map<String, String> headers);
+  }
+
   private ObjectWrites() {}
 
   static S3Response put(S3Request request) throws IOException, InterruptedException {
@@ -29,25 +34,30 @@ final class ObjectWrites {
         !request.target.query().containsKey("partNumber"), "A part needs an uploadId.");
     Map<String, String> attributes = ObjectMetadata.requested(request);
     attributes.putAll(ObjectTags.requested(request));
-    return store(request, payload(request, Optional.of(ChecksumAlgorithm.DEFAULT)), attributes);
+    return store(
+        request,
+        payload(request, Optional.of(ChecksumAlgorithm.DEFAULT)),
+        attributes,
+        (r, headers) -> S3Response.of(200, headers));
   }
 
   /** Stores the body as the object, and adds its ETag and checksum to the attributes. */
-  static S3Response store(S3Request request, Payload payload, Map<String, String> attributes)
+  static S3Response store(
+      S3Request request, Payload payload, Map<String, String> attributes, Answer answer)
       throws IOException, InterruptedException {
     if (request.objects.takesSmall(payload.length()) && !WriteConditions.arePresent(request)) {
-      return storeSmall(request, payload, attributes);
+      return storeSmall(request, payload, attributes, answer);
     }
     Long ifEtag = checkTarget(request, payload.length());
     CommitFile upload = request.objects.upload(request.target.object(), payload, payload.length());
     Map<String, String> sums = verify(payload, upload.getSha256().toByteArray(), attributes);
     ObjectChange change = ObjectChange.put(upload, attributes, ifEtag);
-    return request.commit(r -> stored(r.objects.send(change), sums));
+    return request.commit(r -> answer.of(r, headers(r.objects.send(change), sums)));
   }
 
   /** Sends the bytes with the commit. If the leader does not store them, it uploads them. */
   private static S3Response storeSmall(
-      S3Request request, Payload payload, Map<String, String> attributes)
+      S3Request request, Payload payload, Map<String, String> attributes, Answer answer)
       throws IOException, InterruptedException {
     ObjectName name = request.target.object();
     byte[] bytes = payload.readNBytes((int) payload.length() + 1); // to its end, for the trailer
@@ -57,12 +67,12 @@ final class ObjectWrites {
         request,
         ObjectChange.putSmall(name, bytes, sha256, attributes),
         Set.of(Failure.Code.BAD_REQUEST),
-        (r, object) -> stored(object, sums),
+        (r, object) -> answer.of(r, headers(object, sums)),
         r -> {
           var unused = checkTarget(r, bytes.length);
           CommitFile upload = r.objects.upload(name, new ByteArrayInputStream(bytes), bytes.length);
           ObjectChange change = ObjectChange.put(upload, attributes, null);
-          return r.commit(same -> stored(same.objects.send(change), sums));
+          return r.commit(same -> answer.of(same, headers(same.objects.send(change), sums)));
         });
   }
 
@@ -74,10 +84,10 @@ final class ObjectWrites {
     return sums;
   }
 
-  private static S3Response stored(FileInfo object, Map<String, String> sums) {
+  private static Map<String, String> headers(FileInfo object, Map<String, String> sums) {
     Map<String, String> headers = new TreeMap<>(sums);
     headers.putAll(ObjectVersions.header(object));
-    return S3Response.of(200, headers);
+    return headers;
   }
 
   /** The body of an object or a part. */

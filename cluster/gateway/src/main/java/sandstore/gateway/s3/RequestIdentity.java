@@ -19,8 +19,8 @@ final class RequestIdentity {
 
   /** Whether the client marks the request as new. Older SDKs count in {@code amz-sdk-retry}. */
   static boolean isFirstAttempt(S3Request request) {
-    return FIRST_ATTEMPT.matcher(request.header("amz-sdk-request")).find()
-        || request.header("amz-sdk-retry").startsWith("0/");
+    return FIRST_ATTEMPT.matcher(request.exchange.header("amz-sdk-request")).find()
+        || request.exchange.header("amz-sdk-retry").startsWith("0/");
   }
 
   /** A hash of the id, the copy source, the conditions, the metadata and all other options. */
@@ -47,6 +47,7 @@ final class RequestIdentity {
         ? !PER_ATTEMPT.matcher(header).matches()
         : header.startsWith("if-")
             || header.equals("content-md5")
+            || FormUpload.OPTIONS.contains(header)
             || ObjectMetadata.isHeader(header);
   }
 }

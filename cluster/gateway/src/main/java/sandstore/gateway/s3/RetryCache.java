@@ -38,7 +38,7 @@ final class RetryCache {
           .concurrencyLevel(1)
           .expireAfterWrite(LIFETIME)
           .maximumWeight(MAX_BYTES)
-          .weigher((String id, S3Response answer) -> ANSWER_BYTES + answer.xml().length())
+          .weigher((String id, S3Response answer) -> weight(answer))
           .build();
   private final Cache<String, S3Request.Action> unsettled =
       CacheBuilder.newBuilder()
@@ -75,6 +75,13 @@ final class RetryCache {
         RequestIdentity.isFirstAttempt(request) ? lock.readLock() : lock.writeLock(),
         request,
         r -> answer(identity, r, action));
+  }
+
+  /** A form can ask for a long redirect. */
+  private static int weight(S3Response answer) {
+    return ANSWER_BYTES
+        + answer.xml().length()
+        + answer.headers().getOrDefault("location", "").length();
   }
 
   /** Runs one action with this id at a time. */

@@ -183,7 +183,7 @@ public final class S3Handler implements AutoCloseable {
     if (form != null) {
       form.applyTo(request);
     }
-    return run(request, route, faults.usesRetryCache() && form == null, event);
+    return run(request, route, faults.usesRetryCache(), event);
   }
 
   private static void describe(RequestServed.Builder event, S3Target target) {

@@ -163,6 +163,37 @@ final class BrowserRequestsTest {
     assertThat(stored.head()).contains("x-amz-meta-note: hi").doesNotContain("unsigned");
   }
 
+  private static ServedLab.Answer postWithId(String form, String attempt) throws IOException {
+    return lab.send(
+        "POST",
+        "/forms",
+        Map.of(
+            "content-type",
+            "multipart/form-data; boundary=B",
+            "amz-sdk-invocation-id",
+            "same",
+            "amz-sdk-request",
+            attempt),
+        form);
+  }
+
+  @Test
+  void aRetryOfAFormTakesEffectOnce() throws IOException {
+    String form = form("", file("retried", "first"));
+    assertThat(postWithId(form, "attempt=1").status()).isEqualTo(204);
+    lab.ok("put --text later /forms/up/retried");
+
+    assertThat(postWithId(form, "attempt=2").status()).isEqualTo(204);
+    assertThat(lab.s3("GET", "/forms/up/retried", "").body()).isEqualTo("later");
+
+    assertThat(postWithId(form, "attempt=1").status()).isEqualTo(204);
+    assertThat(lab.s3("GET", "/forms/up/retried", "").body()).isEqualTo("first");
+    assertThat(postWithId(form("", file("retried", "other")), "").status()).isEqualTo(204);
+    assertThat(lab.s3("GET", "/forms/up/retried", "").body()).isEqualTo("other");
+    String otherStatus = form(field("success_action_status", "201"), file("retried", "other"));
+    assertThat(postWithId(otherStatus, "").status()).isEqualTo(201);
+  }
+
   static Stream<Arguments> badForms() {
     String file = file("bad", "hello");
     return Stream.of(
