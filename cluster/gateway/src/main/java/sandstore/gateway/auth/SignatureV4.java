@@ -63,7 +63,7 @@ public final class SignatureV4 {
   public static Map<String, String> signedHeaders(
       AccessKey key, String method, URI address, Map<String, String> given, Instant now) {
     String time = SigningTime.format(now);
-    String scope = time.substring(0, 8) + "/" + REGION + "/s3/aws4_request";
+    String scope = scope(time);
     Map<String, String> headers = new TreeMap<>(given);
     headers.put("host", address.getRawAuthority());
     headers.put("x-amz-date", time);
@@ -88,6 +88,11 @@ public final class SignatureV4 {
             + ", Signature="
             + signature);
     return headers;
+  }
+
+  /** The scope of a signature that a client makes at this time. */
+  static String scope(String time) {
+    return time.substring(0, 8) + "/" + REGION + "/s3/aws4_request";
   }
 
   static String canonicalQuery(Map<String, String> query) {

@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
+import sandstore.client.ObjectName;
+import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.S3Exception;
 
 /** Sends signed requests to an S3 server, as any client would. It does not retry an upload. */
@@ -33,22 +35,58 @@ public record SignedClient(String address, AccessKey key, Optional<SSLContext> t
   public HttpURLConnection open(String method, String target, Map<String, String> headers)
       throws IOException {
     URI uri = URI.create(address + target);
+    return connect(
+        method, uri, SignatureV4.signedHeaders(key, method, uri, headers, Instant.now()));
+  }
+
+  /**
+   * Prepares the request for {@link #sendForm}. The signature is in the form, so its headers have
+   * none.
+   */
+  public HttpURLConnection openForm(String bucket, Map<String, String> headers) throws IOException {
+    return connect("POST", URI.create(address + "/" + UriText.encode(bucket)), headers);
+  }
+
+  private HttpURLConnection connect(String method, URI uri, Map<String, String> headers)
+      throws IOException {
     var request = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
     if (request instanceof HttpsURLConnection secure) {
       secure.setSSLSocketFactory(tls.orElseThrow().getSocketFactory());
     }
     request.setRequestMethod(method);
-    SignatureV4.signedHeaders(key, method, uri, headers, Instant.now())
-        .forEach(request::setRequestProperty);
+    headers.forEach(request::setRequestProperty);
     return request;
+  }
+
+  /** Sends a file of this many bytes in a signed form, as a browser does. */
+  public void sendForm(
+      HttpURLConnection request,
+      ObjectName object,
+      InputStream file,
+      long length,
+      LongConsumer progress)
+      throws IOException {
+    var form = new SignedForm(key, object.bucket().substring(1), object.key(), Instant.now());
+    sendAs(
+        form.contentType(),
+        request,
+        form.body(file),
+        length + form.overhead(),
+        done -> progress.accept(Math.min(done, length)));
   }
 
   /** Sends a body of this many bytes. {@code progress} gets the bytes so far. */
   public static void send(
       HttpURLConnection request, InputStream body, long length, LongConsumer progress)
       throws IOException {
+    sendAs("application/octet-stream", request, body, length, progress);
+  }
+
+  private static void sendAs(
+      String type, HttpURLConnection request, InputStream body, long length, LongConsumer progress)
+      throws IOException {
     request.setDoOutput(true);
-    request.setRequestProperty("content-type", "application/octet-stream");
+    request.setRequestProperty("content-type", type);
     request.setFixedLengthStreamingMode(length);
     try (OutputStream out = request.getOutputStream()) {
       copy(body, out, length, progress);

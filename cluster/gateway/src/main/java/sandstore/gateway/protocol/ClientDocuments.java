@@ -28,6 +28,15 @@ public final class ClientDocuments {
         XmlWriter.of("Tagging").begin("TagSet").begin("Tag").add("Key", key).add("Value", value));
   }
 
+  /** Replaces all CORS rules by one that admits each request from pages of this origin. */
+  public static byte[] cors(String origin) {
+    XmlWriter xml =
+        XmlWriter.of("CORSConfiguration").begin("CORSRule").add("AllowedOrigin", origin);
+    List.of("GET", "PUT", "POST", "DELETE", "HEAD")
+        .forEach(method -> xml.add("AllowedMethod", method));
+    return bytes(xml.add("AllowedHeader", "*").add("ExposeHeader", "ETag"));
+  }
+
   /** Completes an upload whose parts have the numbers 1, 2, 3 and these ETags. */
   public static byte[] completion(List<String> etags) {
     XmlWriter xml = XmlWriter.of("CompleteMultipartUpload");

@@ -40,6 +40,8 @@ import sandstore.lab.syntax.UsageException;
       "  s3 cp s3://demo/note s3://demo/copy",
       "  s3 versioning s3://demo Suspended",
       "  s3 tag s3://demo team=blue",
+      "  s3 cors s3://demo https://shop.example",
+      "  s3 cors s3://demo off",
       "  s3 rm s3://demo/note"
     })
 public final class S3Command implements LabCommand {
@@ -47,7 +49,7 @@ public final class S3Command implements LabCommand {
       index = "0",
       paramLabel = "ACTION",
       completionCandidates = Actions.class,
-      description = "put, get, ls, cp, rm, mb, versioning or tag")
+      description = "put, get, ls, cp, rm, mb, versioning, tag or cors")
   private String action = "";
 
   @Parameters(index = "1", arity = "0..1", paramLabel = "OBJECT", description = "s3://BUCKET/KEY")
@@ -96,11 +98,14 @@ public final class S3Command implements LabCommand {
   @Option(names = "--multipart", description = "with put: upload it in parts of 8 MiB")
   private boolean multipart;
 
+  @Option(names = "--form", description = "with put: upload it in a signed form, as a browser does")
+  private boolean form;
+
   /** For completion. */
   static final class Actions implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return List.of("put", "get", "ls", "cp", "rm", "mb", "versioning", "tag").iterator();
+      return List.of("put", "get", "ls", "cp", "rm", "mb", "versioning", "tag", "cors").iterator();
     }
   }
 
@@ -146,6 +151,7 @@ public final class S3Command implements LabCommand {
       case "cp" -> requests.copyTo(second());
       case "versioning" -> requests.setVersioning(Objects.requireNonNull(local));
       case "tag" -> requests.setTag(Objects.requireNonNull(local));
+      case "cors" -> requests.setCors(Objects.requireNonNull(local));
       case "rm" -> {
         if (local == null) {
           requests.remove();
@@ -160,6 +166,8 @@ public final class S3Command implements LabCommand {
                 : LocalSource.open(context, local)) {
           if (multipart) {
             requests.putInParts(source);
+          } else if (form) {
+            requests.putInForm(source);
           } else {
             requests.put(source);
           }
@@ -195,21 +203,34 @@ public final class S3Command implements LabCommand {
                   && local != null
                   && local.matches("(?i)enabled|suspended");
           case "tag" -> key.isEmpty() && text == null && local != null && local.contains("=");
+          case "cors" ->
+              key.isEmpty()
+                  && text == null
+                  && local != null
+                  && local.matches("off|\\*|https?://[!-~&&[^/]]+");
           default -> nothingElse;
         };
     if (!fits || !address.startsWith("s3://") || (bucket.isEmpty() && !action.equals("ls"))) {
-      String form =
+      String example =
           switch (action) {
             case "mb" -> "";
             case "put" -> "/KEY --text hello";
             case "cp" -> "/KEY s3://BUCKET/COPY";
             case "versioning" -> " Enabled";
             case "tag" -> " team=blue";
+            case "cors" -> " https://shop.example";
             default -> "/KEY";
           };
       throw new UsageException(
           "these arguments do not fit s3 " + action,
-          "like this: s3 " + action + " s3://BUCKET" + form);
+          "like this: s3 " + action + " s3://BUCKET" + example);
+    }
+    checkOptions(bucket, key);
+  }
+
+  private void checkOptions(String bucket, String key) {
+    if (form && (!action.equals("put") || multipart || !(ifMatch + ifNoneMatch).isEmpty())) {
+      throw new UsageException("--form is for a put without parts and conditions");
     }
     if (multipart && !action.equals("put")) {
       throw new UsageException("--multipart is for put");

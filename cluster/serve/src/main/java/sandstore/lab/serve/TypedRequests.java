@@ -20,6 +20,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
+import sandstore.client.ObjectName;
 import sandstore.gateway.auth.SignedClient;
 import sandstore.gateway.http.UriText;
 import sandstore.gateway.protocol.ClientDocuments;
@@ -181,6 +182,33 @@ record TypedRequests(
     HttpURLConnection request = connect("PUT", path() + "?tagging=", headers);
     var unused = send(request, ClientDocuments.tagging(parts[0], parts[1]));
     reply(request, "the bucket has only this tag now", "");
+  }
+
+  /** Replaces all CORS rules of the bucket by one for this origin; {@code off} removes them. */
+  void setCors(String origin) throws IOException, InterruptedException {
+    if (origin.equals("off")) {
+      HttpURLConnection request = connect("DELETE", path() + "?cors=", headers);
+      var unused = body(request);
+      reply(request, "the bucket has no CORS rules now", "");
+    } else {
+      HttpURLConnection request = connect("PUT", path() + "?cors=", headers);
+      var unused = send(request, ClientDocuments.cors(origin));
+      reply(request, "the bucket admits only pages of " + origin + " now", "");
+    }
+  }
+
+  void putInForm(LocalSource source) throws IOException, InterruptedException {
+    HttpURLConnection request = client.openForm(bucket, headers);
+    request.setRequestProperty("Connection", "close");
+    ObjectName object = new ObjectName("/" + bucket, key);
+    await(
+        request,
+        () -> {
+          client.sendForm(
+              request, object, source.stream(), source.length(), progress(source.length()));
+          return SignedClient.receive(request, OutputStream.nullOutputStream(), done -> {});
+        });
+    reply(request, "stored " + Quantities.bytes(source.length()), "");
   }
 
   /** After a failure, the server removes the parts within a day. */

@@ -96,6 +96,16 @@ final class BrowserRequestsTest {
     assertThat(lab.s3("GET", "/rules?cors=", "").body()).contains("NoSuchCORSConfiguration");
   }
 
+  @Test
+  void theLabSetsARuleAndSendsAForm() throws IOException {
+    lab.ok("mkdir /typed; s3 cors s3://typed " + PAGE);
+    lab.ok("s3 put 's3://typed/grüße \"${filename}\"' --text hello --form");
+    String object = UriText.encodePath("/typed/grüße \"${filename}\"");
+    assertThat(lab.s3("GET", object, "", "origin", PAGE).body()).isEqualTo("hello");
+    lab.ok("s3 cors s3://typed off");
+    assertThat(lab.s3("GET", object, "", "origin", PAGE).status()).isEqualTo(403);
+  }
+
   /** A form that may store 2 to 99 bytes below {@code up/}, with any status and any note. */
   private static String form(String pair, String expiration, String more, String file) {
     AccessKey key = lab.key(pair);
