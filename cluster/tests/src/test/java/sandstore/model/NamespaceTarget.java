@@ -94,8 +94,9 @@ final class NamespaceTarget implements ModelTarget {
   }
 
   @Override
-  public boolean splitsUploads() {
-    return true;
+  public boolean admits(String bucket, String origin) {
+    return stat(bucket).getBucket().getAttributesList().stream()
+        .anyMatch(a -> a.getName().equals("cors") && a.getValue().contains(">" + origin + "<"));
   }
 
   boolean lags() {
@@ -175,7 +176,7 @@ final class NamespaceTarget implements ModelTarget {
   private FileInfo runOnce(ModelStep step, ModelBytes bytes, long id) throws InterruptedException {
     String path = step.path();
     return switch (step.kind()) {
-      case PUT, S3_PUT -> put(path, step.kind().isS3() ? 1 : 0, bytes);
+      case PUT, S3_PUT, S3_FORM -> put(path, step.kind().isS3() ? 1 : 0, bytes);
       case APPEND -> append(path, bytes);
       case CONVERT -> convert(path);
       case S3_DELETE -> delete(Operation.newBuilder().setRemove(removal(path)));
@@ -203,16 +204,23 @@ final class NamespaceTarget implements ModelTarget {
                 .setSetPolicy(
                     SetPolicy.newBuilder().setPath(path).setChanges(policy).setSuspend(true)));
       }
-      case S3_TAG -> {
-        var tag =
-            Attribute.newBuilder().setName("tags").setValue("<Value>" + step.number() + "</Value>");
-        yield apply(
-            Operation.newBuilder()
-                .setSetBucketAttribute(
-                    SetBucketAttribute.newBuilder().setPath(path).setAttribute(tag)));
-      }
+      case S3_TAG -> setAttribute(path, "tags", "<Value>" + step.number() + "</Value>");
+      case S3_CORS ->
+          setAttribute(
+              path,
+              "cors",
+              "<AllowedOrigin>" + ModelStep.origin(step.number()) + "</AllowedOrigin>");
+      case S3_CORS_OFF -> setAttribute(path, "cors", "");
       default -> apply(step.operation());
     };
+  }
+
+  private FileInfo setAttribute(String bucket, String name, String value) {
+    var attribute = Attribute.newBuilder().setName(name).setValue(value);
+    return apply(
+        Operation.newBuilder()
+            .setSetBucketAttribute(
+                SetBucketAttribute.newBuilder().setPath(bucket).setAttribute(attribute)));
   }
 
   private static Remove.Builder removal(String path) {

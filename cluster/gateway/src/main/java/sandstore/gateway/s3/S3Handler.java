@@ -46,11 +46,17 @@ public final class S3Handler implements AutoCloseable {
   private final Semaphore running = new Semaphore(MAX_RUNNING, true);
   private final CopyLimit copies = new CopyLimit();
   private final RetryCache retries = new RetryCache();
-  private final S3Routes routes = new S3Routes(retries);
+  private final S3Routes routes;
   private final ScheduledExecutorService timer =
       Executors.newScheduledThreadPool(2, new DaemonThreads("s3-timer"));
 
   public S3Handler(S3Backend backend, List<AccessKey> keys) {
+    this(backend, keys, UploadCompletion.MIN_PART_BYTES);
+  }
+
+  /** Accepts parts of uploads from this size on, instead of S3's 5 MiB. */
+  public S3Handler(S3Backend backend, List<AccessKey> keys, long minPartBytes) {
+    this.routes = new S3Routes(retries, minPartBytes);
     this.backend = backend;
     this.keys = List.copyOf(keys);
   }
@@ -63,7 +69,7 @@ public final class S3Handler implements AutoCloseable {
 
   /** The names of all operations, sorted. */
   public static List<String> operations() {
-    return new S3Routes(new RetryCache()).names();
+    return new S3Routes(new RetryCache(), UploadCompletion.MIN_PART_BYTES).names();
   }
 
   /** Whether a request carries a signature of S3, right or wrong. */

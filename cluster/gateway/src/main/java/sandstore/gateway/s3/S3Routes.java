@@ -23,7 +23,7 @@ final class S3Routes {
 
   private final Map<String, Route> routes = new HashMap<>();
 
-  S3Routes(RetryCache retries) {
+  S3Routes(RetryCache retries, long minPartBytes) {
     add("GET /", "ListBuckets", Buckets::list);
     add("PUT bucket", "CreateBucket", Buckets::create);
     add("HEAD bucket", "HeadBucket", Buckets::head);
@@ -78,7 +78,10 @@ final class S3Routes {
         r ->
             retries.alone(
                 r.target.parameter("uploadId"), r, same -> MultipartUpload.of(same).abort()));
-    add("POST key?uploadId", "CompleteMultipartUpload", r -> UploadCompletion.run(r, retries));
+    add(
+        "POST key?uploadId",
+        "CompleteMultipartUpload",
+        r -> UploadCompletion.run(r, retries, minPartBytes));
   }
 
   List<String> names() {

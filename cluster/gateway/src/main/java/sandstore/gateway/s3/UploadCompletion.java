@@ -37,16 +37,17 @@ import sandstore.proto.Policy;
  * their bytes if they are not whole chunks, or if their checksums do not give that of the object.
  */
 final class UploadCompletion {
-  private static final long MIN_PART_BYTES = 5 << 20;
+  static final long MIN_PART_BYTES = 5 << 20;
 
   private final S3Request request;
   private final SortedMap<Integer, XmlElement> listed = new TreeMap<>();
   private final SortedMap<Integer, FileInfo> parts = new TreeMap<>();
   private final String id;
+  private final long minPartBytes;
 
-  static S3Response run(S3Request request, RetryCache retries)
+  static S3Response run(S3Request request, RetryCache retries, long minPartBytes)
       throws IOException, InterruptedException {
-    var completion = new UploadCompletion(request);
+    var completion = new UploadCompletion(request, minPartBytes);
     request.takesLong = true;
     return retries.alone(
         request.target.parameter("uploadId"),
@@ -54,7 +55,8 @@ final class UploadCompletion {
         same -> retries.once(completion.id, same, r -> completion.completeOnce()));
   }
 
-  private UploadCompletion(S3Request request) throws IOException {
+  private UploadCompletion(S3Request request, long minPartBytes) throws IOException {
+    this.minPartBytes = minPartBytes;
     this.request = request;
     byte[] body = new Payload(request.signed, false, Optional.empty()).document();
     List<XmlElement> all = XmlElement.parse(body, "CompleteMultipartUpload").all("Part");
@@ -119,7 +121,7 @@ final class UploadCompletion {
     List<Long> sizes = parts.values().stream().map(FileInfo::getLength).toList();
     long length = sizes.stream().mapToLong(Long::longValue).sum();
     S3Error.ENTITY_TOO_SMALL.unless(
-        sizes.stream().limit(sizes.size() - 1L).allMatch(size -> size >= MIN_PART_BYTES),
+        sizes.stream().limit(sizes.size() - 1L).allMatch(size -> size >= minPartBytes),
         "Each part but the last has at least 5 MiB.");
     requireLength(length);
     Long ifEtag = ObjectWrites.checkTarget(request, length);

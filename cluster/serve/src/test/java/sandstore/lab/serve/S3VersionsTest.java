@@ -15,10 +15,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.client.Call;
 import sandstore.gateway.s3.VersionPage;
+import sandstore.lab.chaos.model.ClusterTarget;
 import sandstore.lab.chaos.model.ModelFeatures;
+import sandstore.lab.chaos.model.ModelRun;
 import sandstore.lab.chaos.model.ModelStep;
 import sandstore.lab.chaos.model.RandomSteps;
+import sandstore.lab.cluster.Cluster;
+import sandstore.proto.Policy;
+import sandstore.wire.object.ObjectKeys;
 
 /** Versions and delete markers where S3 meets policies and quotas. */
 @Tag("slow")
@@ -160,8 +166,36 @@ final class S3VersionsTest {
   }
 
   @Test
+  void theModelSendsPartsFormsAndCorsRulesToACluster() throws Exception {
+    lab.ok("mkdir /steps");
+    Cluster cluster = lab.lab.cluster().orElseThrow();
+    int chunkSize = cluster.spec().chunkSize();
+    Policy small = Policy.newBuilder().setChunkSize(64 << 10).setVersions(2).build();
+    Policy none = Policy.getDefaultInstance();
+    cluster.format().require(ObjectKeys.BUCKET_FORMAT);
+    try (var store = new ClusterTarget(cluster.client(), Call.DEFAULT, chunkSize)) {
+      ModelRun run = new ModelRun(store, "/steps", chunkSize);
+      for (ModelStep step :
+          List.of(
+              new ModelStep(ModelStep.Kind.POLICY, "/steps", "", 0, small),
+              new ModelStep(ModelStep.Kind.S3_CORS, "/steps", "", 1, none),
+              new ModelStep(ModelStep.Kind.S3_FORM, "/steps/k", "", 0, none),
+              new ModelStep(ModelStep.Kind.S3_FORM, "/steps/k", "", 70 << 10, none),
+              new ModelStep(ModelStep.Kind.S3_UPLOAD, "/steps/k", "", 200 << 10, none),
+              new ModelStep(ModelStep.Kind.S3_CORS_OFF, "/steps", "", 0, none))) {
+        assertThat(run.run(step)).as(step.line()).isTrue();
+        run.compareChanges();
+      }
+      assertThat(store.manifest("/steps/k", 3).getChunksList())
+          .map(chunk -> chunk.getId().getUpload())
+          .hasSize(4)
+          .doesNotHaveDuplicates();
+    }
+  }
+
+  @Test
   void eachStepOfTheModelIsALineOfTheLab() {
-    RandomSteps random = new RandomSteps(1, "/model", ModelFeatures.PLAIN);
+    RandomSteps random = new RandomSteps(43, "/model", ModelFeatures.PLAIN);
     List<ModelStep> steps = Stream.generate(random::next).limit(500).toList();
     List<String> script = ModelStep.script("/model", steps).lines().toList();
     script.subList(2, script.size() - steps.size()).forEach(lab::ok); // up and serve have run

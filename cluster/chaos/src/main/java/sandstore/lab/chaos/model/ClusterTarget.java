@@ -4,12 +4,14 @@ package sandstore.lab.chaos.model;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
+import sandstore.client.ObjectName;
 import sandstore.client.Progress;
 import sandstore.client.Range;
 import sandstore.client.StoreClient;
@@ -28,17 +30,21 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
 
   private final StoreClient client;
   private final Call call;
+  private final int chunkSize;
   private final PrivateS3 s3;
   private long invocation;
   private String uploadTarget = "";
-  private String partEtag = "";
+  private int partBytes;
+  private final List<String> partEtags = new ArrayList<>();
 
   /**
    * Starts an S3 server for the client. The home must have the format of policies.
    *
    * @param client no other code may use it, because this class settles its unknown outcomes
+   * @param chunkSize that of the cluster, in bytes
    */
-  public ClusterTarget(StoreClient client, Call call) throws IOException {
+  public ClusterTarget(StoreClient client, Call call, int chunkSize) throws IOException {
+    this.chunkSize = chunkSize;
     this.client = client;
     this.call = call;
     this.s3 = new PrivateS3(client);
@@ -109,23 +115,35 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
       case S3_TAG ->
           change(
               path + "?tagging=", ClientDocuments.tagging("tag", Integer.toString(step.number())));
+      case S3_FORM -> succeeded(s3.sendForm(object(path), bytes.toArray(), invocation));
+      case S3_CORS ->
+          change(path + "?cors=", ClientDocuments.cors(ModelStep.origin(step.number())));
+      case S3_CORS_OFF -> change(path + "?cors=", null);
     };
   }
 
-  /** Only a success ends an invocation. The server keeps no refusal, so its id can serve again. */
+  private static ObjectName object(String path) {
+    int slash = path.indexOf('/', 1);
+    return new ObjectName(path.substring(0, slash), path.substring(slash + 1));
+  }
+
   private FileInfo change(String target, byte @Nullable [] body) {
     return send(body == null ? "DELETE" : "PUT", target, Map.of(), body);
   }
 
   private FileInfo send(
       String method, String target, Map<String, String> headers, byte @Nullable [] body) {
-    long id = s3.send(method, target, headers, body, invocation).versionId();
-    invocation++;
-    return FileInfo.newBuilder().setEtag(id).build();
+    return succeeded(s3.send(method, target, headers, body, invocation));
   }
 
-  /** A repeated step has the same invocation, so it finds the same upload and its part. */
-  private FileInfo upload(String path, byte[] bytes) {
+  /** Only a success ends an invocation. The server keeps no refusal, so its id can serve again. */
+  private FileInfo succeeded(PrivateS3.Answer answer) {
+    invocation++;
+    return FileInfo.newBuilder().setEtag(answer.versionId()).build();
+  }
+
+  /** A repeated step has the same invocation, so it finds the same upload and its parts. */
+  private FileInfo upload(String path, byte[] bytes) throws InterruptedException {
     try {
       if (uploadTarget.isEmpty()) {
         byte[] begun =
@@ -135,12 +153,16 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
                 + "?uploadId="
                 + XmlElement.parse(begun, "InitiateMultipartUploadResult").textOf("UploadId");
       }
-      if (partEtag.isEmpty()) {
-        partEtag =
-            s3.send("PUT", uploadTarget + "&partNumber=1", Map.of(), bytes, invocation).etag();
+      if (partBytes == 0) {
+        int own = client.objects(call.timeout()).form(object(path)).chunkSize();
+        partBytes = own == 0 ? chunkSize : own;
       }
-      FileInfo object =
-          send("POST", uploadTarget, Map.of(), ClientDocuments.completion(List.of(partEtag)));
+      for (int at = partEtags.size() * partBytes; at < Math.max(1, bytes.length); at += partBytes) {
+        byte[] part = Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + partBytes));
+        String target = uploadTarget + "&partNumber=" + (partEtags.size() + 1);
+        partEtags.add(s3.send("PUT", target, Map.of(), part, invocation).etag());
+      }
+      FileInfo object = send("POST", uploadTarget, Map.of(), ClientDocuments.completion(partEtags));
       endUpload();
       return object;
     } catch (DefiniteFailure refusal) {
@@ -152,7 +174,8 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
 
   private void endUpload() {
     uploadTarget = "";
-    partEtag = "";
+    partBytes = 0;
+    partEtags.clear();
   }
 
   private FileInfo convert(String folder) throws InterruptedException {
@@ -213,6 +236,11 @@ public final class ClusterTarget implements ModelTarget, AutoCloseable {
     byte[] expected = bytes.toArray();
     return Arrays.equals(expected, read.toByteArray())
         && Arrays.equals(expected, s3.get(info.getPath() + "?versionId=" + info.getEtag()));
+  }
+
+  @Override
+  public boolean admits(String bucket, String origin) {
+    return s3.admits(bucket, origin);
   }
 
   @Override

@@ -42,6 +42,9 @@ public final class ModelRun {
   private long steps;
   private boolean converted;
 
+  /** The key of the last step, if that was an accepted multipart upload; otherwise empty. */
+  private String uploaded = "";
+
   /**
    * Starts with an empty top-level folder that no other client changes.
    *
@@ -49,7 +52,7 @@ public final class ModelRun {
    */
   public ModelRun(ModelTarget store, String bucket, int chunkSize) {
     this.store = store;
-    this.model = new StoreModel(bucket, chunkSize, store.hasBucketFormat(), store.splitsUploads());
+    this.model = new StoreModel(bucket, chunkSize, store.hasBucketFormat());
     this.comparison = new StateComparison(store, bucket);
   }
 
@@ -78,6 +81,7 @@ public final class ModelRun {
       expected = refusal(e);
     }
     check("the answer" + reason, expected, answer);
+    uploaded = step.kind() == ModelStep.Kind.S3_UPLOAD && answer.equals(OK) ? step.path() : "";
     if (info.getEtag() != 0) {
       String key = ModelState.key(step.to().isEmpty() ? step.path() : step.to());
       List<ModelVersion> history = model.state().history(key);
@@ -116,12 +120,27 @@ public final class ModelRun {
    */
   public void compareChanges() throws InterruptedException {
     try {
+      followUpload();
       followSharing();
       comparison.compare(model.state(), compared);
     } catch (DefiniteFailure e) {
       check("a read (" + e.getMessage() + ")", OK, refusal(e));
     }
     compared = model.state();
+  }
+
+  /**
+   * After a fault, the store may read the parts and store them again. Then it has their SHA-256.
+   */
+  private void followUpload() throws InterruptedException {
+    if (uploaded.isEmpty() || store.alwaysShares()) {
+      return;
+    }
+    String path = model.state().pathOf(uploaded);
+    long number = Objects.requireNonNull(model.state().files.get(path)).number();
+    if (!store.manifest(uploaded, number).getInfo().getSha256().isEmpty()) {
+      model.addHash(path);
+    }
   }
 
   /**

@@ -39,6 +39,9 @@ final class ModelState {
   /** The value of the bucket's one tag; -1 if it has none. */
   int tag = -1;
 
+  /** The origin that the bucket's one CORS rule admits; empty if it has none. */
+  String origin = "";
+
   /** A folder's own policy and quota. */
   record Settings(@Nullable StoragePolicy policy, Quota quota) {
     static final Settings NONE = new Settings(null, Quota.getDefaultInstance());
@@ -57,6 +60,7 @@ final class ModelState {
     copy.gaveIds = gaveIds;
     copy.suspended = suspended;
     copy.tag = tag;
+    copy.origin = origin;
     return copy;
   }
 

@@ -13,11 +13,14 @@ import sandstore.proto.Quota;
  * One operation of a sequence. It names no etag, so it can run in any state and on any store.
  *
  * @param to the second path of a copy, a move or a deletion of two; otherwise empty
- * @param number bytes to write, a limit, a version (0: the default), or a position among the
- *     versions and delete markers of a key (1: the newest)
+ * @param number bytes to write, a limit, a version (0: the default), a position among the versions
+ *     and delete markers of a key (1: the newest), a tag, or one of the origins
  * @param policy the changes of {@link Kind#POLICY}
  */
 public record ModelStep(Kind kind, String path, String to, int number, Policy policy) {
+  /** The web pages have the numbers from 0 to just below this. */
+  static final int ORIGINS = 3;
+
   /** The operations, each with its line in a script and its share of a random sequence. */
   public enum Kind {
     MKDIR("mkdir -p PATH", 7),
@@ -48,7 +51,10 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
     S3_UPLOAD("s3 put s3:/PATH NUMBER.bin --multipart", 4),
     S3_DELETE_TWO("s3 rm s3:/PATH s3:/TO", 3),
     S3_SUSPEND("s3 versioning s3:/PATH Suspended", 2),
-    S3_TAG("s3 tag s3:/PATH tag=NUMBER", 1);
+    S3_TAG("s3 tag s3:/PATH tag=NUMBER", 1),
+    S3_FORM("s3 put s3:/PATH NUMBER.bin --form", 3),
+    S3_CORS("s3 cors s3:/PATH https://pageNUMBER.example", 2),
+    S3_CORS_OFF("s3 cors s3:/PATH off", 1);
 
     private final String line;
     final int weight;
@@ -104,6 +110,11 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
     return entry;
   }
 
+  /** The origin of the web page with this number. */
+  public static String origin(int number) {
+    return "https://page" + number + ".example";
+  }
+
   Quota quota() {
     return switch (kind) {
       case QUOTA_FILES -> Quota.newBuilder().setFiles(number).build();
@@ -126,7 +137,8 @@ public record ModelStep(Kind kind, String path, String to, int number, Policy po
         steps.stream()
             .filter(
                 step ->
-                    Set.of(Kind.PUT, Kind.APPEND, Kind.S3_PUT, Kind.S3_UPLOAD).contains(step.kind))
+                    Set.of(Kind.PUT, Kind.APPEND, Kind.S3_PUT, Kind.S3_UPLOAD, Kind.S3_FORM)
+                        .contains(step.kind))
             .map(step -> "sample " + step.number + "B " + step.number + ".bin")
             .distinct();
     return Stream.concat(samples, steps.stream().map(ModelStep::line))

@@ -20,7 +20,7 @@ public interface ModelTarget {
 
   /**
    * Runs a step. After a failure that is no refusal, the next call has the same arguments, and the
-   * step must take effect once.
+   * step must take effect once. A multipart upload has one part for each chunk.
    *
    * @param bytes what the step writes
    * @param id of the version or delete marker that it deletes; 0 for {@code null}
@@ -46,6 +46,9 @@ public interface ModelTarget {
   /** Reads a version, and returns whether it has these bytes. */
   boolean holds(Manifest version, ModelBytes bytes) throws InterruptedException;
 
+  /** Whether the CORS rules of a bucket let a page of this origin post a form. */
+  boolean admits(String bucket, String origin);
+
   /** False if a fault or a lag can make a file keep its own chunks beside an equal one. */
   default boolean alwaysShares() {
     return false;
@@ -54,11 +57,6 @@ public interface ModelTarget {
   /** False if its entries are from before format 6, which has null versions and stacked markers. */
   default boolean hasBucketFormat() {
     return true;
-  }
-
-  /** Whether a multipart upload has one part for each chunk. S3 allows no parts that small. */
-  default boolean splitsUploads() {
-    return false;
   }
 
   /** All files and folders below a folder. */

@@ -41,7 +41,7 @@ public final class RandomSteps {
         new Random(new SplittableRandom(seed).nextLong()); // near seeds must differ at once
     this.bucket = bucket;
     this.features = features;
-    this.model = new StoreModel(bucket, StoragePolicy.MIN_CHUNK_SIZE, features.buckets(), false);
+    this.model = new StoreModel(bucket, StoragePolicy.MIN_CHUNK_SIZE, features.buckets());
   }
 
   /** The next step. Most steps succeed. */
@@ -72,8 +72,8 @@ public final class RandomSteps {
           case REMOVE_TREE -> mostly(state.folders.tailMap(bucket, false).keySet());
           case RESTORE -> mostly(Sets.union(state.older.keySet(), state.removals.keySet()));
           case RESTORE_VERSION -> state.pathOf(mostly(state.older.keySet()));
-          case S3_SUSPEND, S3_TAG -> bucket;
-          case S3_PUT, S3_DELETE, S3_DELETE_VERSION, S3_COPY, S3_UPLOAD, S3_DELETE_TWO ->
+          case S3_SUSPEND, S3_TAG, S3_CORS, S3_CORS_OFF -> bucket;
+          case S3_PUT, S3_FORM, S3_DELETE, S3_DELETE_VERSION, S3_COPY, S3_UPLOAD, S3_DELETE_TWO ->
               mostly(state.keys());
           default -> mostly(state.files.keySet());
         };
@@ -89,11 +89,12 @@ public final class RandomSteps {
     List<ModelVersion> history = state.history(ModelState.key(path));
     int number =
         switch (kind) {
-          case PUT, S3_PUT, S3_UPLOAD -> random.nextInt(12) == 0 ? 0 : length();
+          case PUT, S3_PUT, S3_FORM, S3_UPLOAD -> random.nextInt(12) == 0 ? 0 : length();
           case APPEND -> length();
           case RESTORE_VERSION -> history.isEmpty() ? 1 : Math.max(1, (int) any(history).number());
           case S3_DELETE_VERSION -> 1 + random.nextInt(1 + random.nextInt(history.size() + 1));
           case QUOTA_FILES, S3_TAG -> random.nextInt(6);
+          case S3_CORS -> random.nextInt(ModelStep.ORIGINS);
           case QUOTA_BYTES -> Math.max(0, (int) state.bytesWithin(path) + length() - length());
           default -> 0;
         };

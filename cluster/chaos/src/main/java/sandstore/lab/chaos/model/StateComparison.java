@@ -86,6 +86,9 @@ final class StateComparison {
     compareTree(state);
     compareVersions(state);
     compareHistories(state);
+    if (!state.origin.equals(known.origin)) {
+      compareOrigins(state);
+    }
     for (String key : state.keys()) {
       List<ModelVersion> read = known.history(key);
       for (ModelVersion version : state.history(key)) {
@@ -116,6 +119,13 @@ final class StateComparison {
         state.tag >= 0,
         top.getBucket().getAttributesList().stream()
             .anyMatch(a -> a.getValue().contains(">" + state.tag + "<")));
+    check(
+        "the CORS rules",
+        state.origin.isEmpty() ? List.of() : List.of(true),
+        top.getBucket().getAttributesList().stream()
+            .filter(a -> a.getName().equals("cors"))
+            .map(a -> a.getValue().contains(">" + state.origin + "<"))
+            .toList());
     checkEach("the folder ", state.folders, folders);
     checkEach(
         "the current version of ", Maps.transformValues(state.files, ModelVersion::number), files);
@@ -123,6 +133,16 @@ final class StateComparison {
         "the bytes for a quota",
         state.bytesWithin(bucket),
         top.getBytesBelow() + top.getOlderBytes());
+  }
+
+  private void compareOrigins(ModelState state) {
+    for (int i = 0; i < ModelStep.ORIGINS; i++) {
+      String origin = ModelStep.origin(i);
+      check(
+          "whether " + origin + " is admitted",
+          origin.equals(state.origin),
+          store.admits(bucket, origin));
+    }
   }
 
   private static void checkEach(String what, Map<String, ?> model, Map<String, ?> store) {

@@ -45,12 +45,11 @@ final class StoreModel {
   private @Nullable ModelVersion copied;
 
   private final boolean bucketFormat;
-  private final boolean splitsUploads;
 
-  /** The two flags are as in {@link ModelTarget}. */
-  StoreModel(String bucket, int defaultChunkSize, boolean bucketFormat, boolean splitsUploads) {
+  /** The flag is as in {@link ModelTarget}. */
+  StoreModel(String bucket, int defaultChunkSize, boolean bucketFormat) {
     this.bucketFormat = bucketFormat;
-    this.splitsUploads = splitsUploads;
+
     this.bucket = bucket;
     this.defaultChunkSize = defaultChunkSize;
     state.folders.put(bucket, Settings.NONE);
@@ -124,6 +123,11 @@ final class StoreModel {
     state.files.put(path, file(path).with(equal.chunks(), file(path).hashed() && equal.hashed()));
   }
 
+  /** Completes an upload whose parts the store has not joined, but stored again. */
+  void addHash(String path) {
+    state.files.put(path, file(path).with(file(path).chunks(), true));
+  }
+
   private void dispatch(ModelStep step, String path) {
     switch (step.kind()) {
       case MKDIR -> {
@@ -158,7 +162,7 @@ final class StoreModel {
         require(state.folders.containsKey(path), Code.NOT_FOUND);
         within(state.files, path).forEach(this::convert);
       }
-      case S3_PUT -> put(replaceObject(path), step.number());
+      case S3_PUT, S3_FORM -> put(replaceObject(path), step.number());
       case S3_UPLOAD -> upload(replaceObject(path), step.number());
       case S3_COPY -> copyObject(path, step.to());
       case S3_DELETE -> deleteObject(path);
@@ -172,6 +176,8 @@ final class StoreModel {
         state.suspended = true;
       }
       case S3_TAG -> state.tag = step.number();
+      case S3_CORS -> state.origin = ModelStep.origin(step.number());
+      case S3_CORS_OFF -> state.origin = "";
     }
   }
 
@@ -486,11 +492,10 @@ final class StoreModel {
     return makeRoomFor(key);
   }
 
-  /** An object of several parts has no SHA-256, unless its folder needs one. */
+  /** Each chunk is a part. An object of several has no SHA-256, unless its folder needs one. */
   private void upload(String path, int length) {
     put(path, length);
-    boolean joined =
-        splitsUploads && file(path).chunks().size() > 1 && state.dedupFolder(path).isEmpty();
+    boolean joined = file(path).chunks().size() > 1 && state.dedupFolder(path).isEmpty();
     state.files.put(path, file(path).with(file(path).chunks(), !joined));
   }
 

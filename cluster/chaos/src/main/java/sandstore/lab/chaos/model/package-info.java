@@ -10,8 +10,8 @@
  * in memory, for {@code ReferenceModelTest}. The workload is part of the product, so the sequences
  * come from no test library.
  *
- * <p>Left out: concurrent clients, which the other workloads have; times, tags and multipart
- * uploads; and the places of replicas, which the invariants check.
+ * <p>Left out: concurrent clients, which the other workloads have; times, and the metadata and tags
+ * of objects; and the places of replicas, which the invariants check.
  */
 @NullMarked
 package sandstore.lab.chaos.model;

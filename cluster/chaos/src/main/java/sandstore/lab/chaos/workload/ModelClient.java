@@ -39,7 +39,9 @@ final class ModelClient implements AutoCloseable {
           ModelStep.Kind.CONVERT,
           ModelStep.Kind.S3_DELETE_VERSION,
           ModelStep.Kind.S3_SUSPEND,
-          ModelStep.Kind.S3_TAG);
+          ModelStep.Kind.S3_TAG,
+          ModelStep.Kind.S3_CORS,
+          ModelStep.Kind.S3_CORS_OFF);
 
   private enum Phase {
     MAKE_BUCKET,
@@ -74,7 +76,7 @@ final class ModelClient implements AutoCloseable {
     this.chunkSize = chunkSize;
     this.features = features;
     try {
-      store = new ClusterTarget(actions.client(), ClientActions.CALL);
+      store = new ClusterTarget(actions.client(), ClientActions.CALL, chunkSize);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
