@@ -196,18 +196,19 @@ public final class ObjectClient {
   /** Like {@link #upload(ObjectName, InputStream, long)}, with changes to the folder's policy. */
   public CommitFile upload(ObjectName name, InputStream from, long length, Policy changes)
       throws InterruptedException {
-    ChunkedUpload.Stored stored;
     if (length == 0) {
       ChunkedUpload.requireEmpty(from);
-      stored =
-          new ChunkedUpload.Stored(
-              List.of(), 0, 0, ByteString.copyFrom(Sha256.begin().digest()), StoragePolicy.DEFAULT);
     } else {
-      stored =
+      ChunkedUpload.Stored stored =
           new ChunkedUpload(client, call(), name.path(), changes)
               .store(from, length, 0, 0, Progress.NONE);
+      if (stored.length() > 0) { // a stream of unknown length can be empty too
+        return ObjectChange.commitOf(name, stored).build();
+      }
     }
-    return ObjectChange.commitOf(name, stored).build();
+    ByteString sha256 = ByteString.copyFrom(Sha256.begin().digest());
+    var empty = new ChunkedUpload.Stored(List.of(), 0, 0, sha256, StoragePolicy.DEFAULT);
+    return ObjectChange.commitOf(name, empty).build();
   }
 
   /** Like {@link StoreClient#put}, but the timeout limits each step and not the whole transfer. */
