@@ -115,6 +115,9 @@ record Export(EventTimeline timeline, FrameSize size, ViewOptions options) {
   }
 
   private void png(Path file, Canvas canvas) throws IOException {
+    if (ModuleLayer.boot().findModule("java.desktop").isEmpty()) { // as in the container image
+      throw new UsageException("this Java cannot draw a .png", "use .svg");
+    }
     Font font = new Font("DejaVu Sans Mono", Font.PLAIN, FONT_SIZE);
     FontMetrics metrics =
         new BufferedImage(1, 1, BufferedImage.TYPE_INT_RGB).createGraphics().getFontMetrics(font);
