@@ -76,6 +76,7 @@
     <!-- The newest that run on Java 17. -->
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+    <jib.version>0.28.1</jib.version>
     <junit.version>5.14.4</junit.version>
     <!-- Newer ones need Maven 3.9. -->
     <license-plugin.version>2.7.1</license-plugin.version>
@@ -456,6 +457,19 @@
         <artifactId>auto-service-annotations</artifactId>
         <version>${auto-service.version}</version>
         <scope>provided</scope>
+      </dependency>
+
+      <!-- writes the container image, without a Docker engine -->
+      <dependency>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-core</artifactId>
+        <version>${jib.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.j2objc</groupId>
+            <artifactId>j2objc-annotations</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
 
       <!-- tests -->
@@ -853,6 +867,17 @@
     <!-- One zip for those who have Java and nothing else: mvn -Pdist package -->
     <profile>
       <id>dist</id>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+
+    <!-- The zip, and a container image of it: mvn -Pimage package -->
+    <profile>
+      <id>image</id>
+      <modules>
+        <module>lab-shell/image</module>
+      </modules>
       <properties>
         <skipTests>true</skipTests>
       </properties>
