@@ -45,7 +45,7 @@ interface MachineMode {
     }
     return Optional.of(
         call -> {
-          call.out().print(parser.getUsageMessage());
+          call.out().println(parser.getUsageMessage());
           return 0;
         });
   }

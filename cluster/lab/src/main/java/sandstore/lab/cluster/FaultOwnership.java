@@ -49,7 +49,7 @@ final class FaultOwnership {
           + ")";
   private volatile @Nullable Lease lease;
   private volatile String otherHolder = "";
-  private long lastId;
+  private final long lab = new SecureRandom().nextLong();
   private long usedAt;
   private boolean closed;
 
@@ -75,9 +75,14 @@ final class FaultOwnership {
       return;
     }
     follow();
-    lastId = new SecureRandom().nextLong() | 1;
+    long id = new SecureRandom().nextLong() | 1;
     Lease wanted =
-        Lease.newBuilder().setId(lastId).setHolder(name).setMillis((int) length.toMillis()).build();
+        Lease.newBuilder()
+            .setId(id)
+            .setLab(lab)
+            .setHolder(name)
+            .setMillis((int) length.toMillis())
+            .build();
     Orders none = withoutFaults(faults.config());
     Optional<String> refusal = sendAndWait(none, wanted);
     if (refusal.isPresent()) {
@@ -152,20 +157,30 @@ final class FaultOwnership {
   synchronized void tick() {
     Lease own = lease;
     List<Long> holders =
-        active().filter(Orders::hasLease).map(orders -> orders.getLease().getId()).toList();
-    if (own == null || (!holders.isEmpty() && !holders.contains(own.getId()))) {
+        active().filter(Orders::hasLease).map(orders -> orders.getLease().getLab()).toList();
+    if (own == null || (!holders.isEmpty() && !holders.contains(lab))) {
       lease = null; // this lab may have been suspended for longer than its lease
       follow();
+      // A node that was starting has missed the release.
+      active().filter(this::isOwn).map(Orders::getLease).distinct().forEach(this::release);
     } else if (hasFaults() || System.nanoTime() - usedAt < IDLE_NANOS) {
       push(faults.config());
     } else {
       lease = null;
-      var unused =
-          send(
-              withoutFaults(faults.config()).toBuilder()
-                  .setLease(own.toBuilder().setMillis(0))
-                  .build());
+      release(own);
     }
+  }
+
+  private void release(Lease own) {
+    var unused =
+        send(
+            withoutFaults(faults.config()).toBuilder()
+                .setLease(own.toBuilder().setMillis(0))
+                .build());
+  }
+
+  private boolean isOwn(Orders orders) {
+    return orders.hasLease() && orders.getLease().getLab() == lab;
   }
 
   /** Whether this lab has set a fault that is in force. */
@@ -183,7 +198,7 @@ final class FaultOwnership {
   }
 
   private void follow() {
-    if (active().anyMatch(orders -> orders.hasLease() && orders.getLease().getId() == lastId)) {
+    if (active().anyMatch(this::isOwn)) {
       return; // these answers are older than the lab's own release
     }
     active()

@@ -48,11 +48,15 @@ final class FaultLease {
     if (lease.getId() == releasedId) {
       return; // the release has overtaken it
     }
-    if (orders.hasLease() && orders.getLease().getId() != lease.getId()) {
+    if (orders.hasLease() && orders.getLease().getLab() != lease.getLab()) {
       throw new DefiniteFailure(
           Failure.Code.BAD_REQUEST, orders.getLease().getHolder() + " holds the faults");
     }
-    if (!orders.hasLease() || sent.getVersion() >= orders.getVersion()) {
+    boolean other = orders.getLease().getId() != lease.getId();
+    if (other && orders.hasLease() && lease.getMillis() == 0) {
+      return; // a late release of its old lease
+    }
+    if (other || sent.getVersion() >= orders.getVersion()) {
       orders = sent.toBuilder().clearAddresses().clearFormat().clearSites().build();
     }
     untilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(lease.getMillis());
