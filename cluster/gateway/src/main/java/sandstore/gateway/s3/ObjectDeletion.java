@@ -81,7 +81,7 @@ record ObjectDeletion(ObjectChange change, String id, boolean conditional, boole
     return new ObjectDeletion(
         id.equals(ObjectVersions.NULL)
             ? ObjectChange.removeNullVersion(name)
-            : ObjectChange.removeVersion(name, ObjectVersions.parse(id)),
+            : ObjectChange.removeVersion(name, ObjectVersions.number(request, name, id)),
         id,
         false);
   }

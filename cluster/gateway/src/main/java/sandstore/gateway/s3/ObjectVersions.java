@@ -47,6 +47,11 @@ final class ObjectVersions {
     return bucket.getInfo().getBucket().getSuspended() ? "Suspended" : "Enabled";
   }
 
+  /** Whether a new version in the request's bucket gets an id other than {@code null}. */
+  static boolean giveIds(S3Request request) throws InterruptedException {
+    return status(request.objects.bucket(request.target.folder())).equals("Enabled");
+  }
+
   static boolean areKept(S3Request request, String bucket) throws InterruptedException {
     return request.objects.bucket(bucket).getPolicy().getVersions() > 0;
   }
@@ -111,6 +116,11 @@ final class ObjectVersions {
     return isNull ? NULL : Long.toString(number);
   }
 
+  /** The number of a version, also by its {@link EarlyVersionId}. */
+  static long number(S3Request request, ObjectName name, String id) throws InterruptedException {
+    return EarlyVersionId.isOne(id) ? EarlyVersionId.resolve(request, name, id) : parse(id);
+  }
+
   static long parse(String id) {
     S3Error.INVALID_ARGUMENT.unless(id.matches("[1-9][0-9]{0,17}"), "This is no version id.");
     return Long.parseLong(id);
@@ -146,7 +156,7 @@ final class ObjectVersions {
     try {
       return id.equals(NULL)
           ? request.objects.openNullVersion(name)
-          : request.objects.open(name, parse(id));
+          : request.objects.open(name, number(request, name, id));
     } catch (DefiniteFailure e) {
       if (e.code() != Failure.Code.NOT_FOUND
           || isMarker(e)

@@ -129,6 +129,7 @@ final class ObjectWrites {
     ObjectName name = request.target.object();
     FileInfo info = source.version().getInfo();
     Map<String, String> attributes = ObjectMetadata.of(info);
+    attributes.remove(EarlyVersionId.ATTRIBUTE);
     boolean newMetadata = replaces(request, "x-amz-metadata-directive");
     if (newMetadata) {
       attributes.keySet().removeIf(ObjectMetadata::isHeader);
@@ -156,7 +157,9 @@ final class ObjectWrites {
         r -> copyBytes(r, source, algorithm.orElse(ChecksumAlgorithm.DEFAULT), attributes, ifEtag);
     if (!algorithm.equals(before)) {
       keepOnlyMetadata(attributes);
+      request.beginVersion();
       source.computeChecksums(request, algorithm.orElse(ChecksumAlgorithm.DEFAULT), attributes);
+      request.endVersion(attributes);
     } // otherwise the copy has the ETag of its source, and its checksum or none
     attributes.remove(ObjectMetadata.COMPLETION);
     return Shortcut.join(
@@ -174,6 +177,7 @@ final class ObjectWrites {
       @Nullable Long ifEtag)
       throws IOException, InterruptedException {
     keepOnlyMetadata(attributes);
+    request.beginVersion();
     CommitFile upload =
         source.upload(
             request,
@@ -182,6 +186,7 @@ final class ObjectWrites {
             Policy.getDefaultInstance(),
             Optional.of(algorithm),
             attributes);
+    request.endVersion(attributes);
     return CopySource.commit(
         request, ObjectChange.put(upload, attributes, ifEtag), "CopyObjectResult");
   }

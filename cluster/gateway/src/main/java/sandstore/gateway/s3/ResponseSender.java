@@ -3,9 +3,11 @@ package sandstore.gateway.s3;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.gateway.http.Exchange;
 import sandstore.gateway.protocol.XmlWriter;
@@ -22,6 +24,8 @@ final class ResponseSender {
   private @Nullable Future<?> ticks;
   private @Nullable OutputStream early;
   private boolean ended;
+  private Supplier<Optional<EarlyVersionId>> source = Optional::empty;
+  private Optional<EarlyVersionId> earlyId = Optional.empty();
 
   ResponseSender(Exchange exchange, ScheduledExecutorService timer) {
     this.exchange = exchange;
@@ -40,12 +44,29 @@ final class ResponseSender {
     }
   }
 
+  /** Sets where an early answer gets its version id. */
+  synchronized void offerEarlyId(Supplier<Optional<EarlyVersionId>> from) {
+    source = from;
+  }
+
+  /** The id that the early answer has sent. */
+  synchronized Optional<EarlyVersionId> earlyId() {
+    return earlyId;
+  }
+
   private synchronized void tick() {
     if (ended || exchange.faults().mayDisturbAnswer()) {
       return;
     }
     try {
       if (early == null) {
+        Optional<EarlyVersionId> offered = source.get();
+        Optional<String> id = offered.flatMap(EarlyVersionId::send);
+        if (offered.isPresent() && id.isEmpty()) {
+          return; // the commit has begun, so the usual answer is near
+        }
+        earlyId = offered;
+        id.ifPresent(value -> exchange.set(ObjectVersions.ID, value));
         early = exchange.set("content-type", XmlWriter.TYPE).begin(200, -1);
         early.write(XmlWriter.DECLARATION.getBytes(StandardCharsets.UTF_8));
       }

@@ -94,6 +94,7 @@ final class RetryCache {
       throws IOException, InterruptedException {
     if (!lock.tryLock()) {
       if (request.takesLong) {
+        request.sender.offerEarlyId(() -> EarlyVersionId.running(request));
         request.sender.keepAlive(true);
       }
       lock.lockInterruptibly();

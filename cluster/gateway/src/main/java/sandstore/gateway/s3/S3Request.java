@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +40,7 @@ final class S3Request {
   final Call call;
   final ResponseSender sender;
   private final CopyLimit copies;
+  private Optional<EarlyVersionId> earlyId = Optional.empty();
 
   /** The headers, and the parameters of a presigned address that stand for headers. */
   final SortedMap<String, String> headers = new TreeMap<>();
@@ -115,11 +117,27 @@ final class S3Request {
   }
 
   /**
-   * Keeps the client waiting during a long copy. The early answer has no version id, so a bucket
-   * with versions begins it as late as clients allow.
+   * Keeps the client waiting during a long copy. The early answer cannot have the usual version id,
+   * so a bucket with versions begins it as late as clients allow.
    */
   void keepAlive() throws InterruptedException {
     sender.keepAlive(ObjectVersions.areKept(this, target.folder()));
+  }
+
+  /**
+   * Offers an early answer the id of the version that this request writes from bytes of the store.
+   */
+  void beginVersion() throws InterruptedException {
+    if (ObjectVersions.giveIds(this)) {
+      Optional<EarlyVersionId> begun = Optional.of(EarlyVersionId.begin(this));
+      earlyId = begun;
+      sender.offerEarlyId(() -> begun);
+    }
+  }
+
+  /** Call it when the bytes are read, with the attributes of the new version. */
+  void endVersion(Map<String, String> attributes) {
+    earlyId.ifPresent(id -> id.addTo(attributes));
   }
 
   void requireBucket() throws InterruptedException {

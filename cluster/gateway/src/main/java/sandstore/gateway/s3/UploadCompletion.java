@@ -191,6 +191,7 @@ final class UploadCompletion {
       Map<String, String> attributes,
       @Nullable Long ifEtag)
       throws IOException, InterruptedException {
+    attempt.beginVersion();
     attempt.keepAlive();
     boolean known = attributes.containsKey(ObjectMetadata.CHECKSUM_TYPE);
     MessageDigest digest = checksum.algorithm.begin();
@@ -204,6 +205,7 @@ final class UploadCompletion {
     if (!known) {
       checksum.add(digest.digest(), attributes);
     }
+    attempt.endVersion(attributes);
     ObjectChange change = ObjectChange.put(copy, attributes, ifEtag);
     return attempt.commit(r -> finish(r, r.objects.send(change)));
   }
