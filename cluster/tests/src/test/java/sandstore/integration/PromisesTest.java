@@ -36,17 +36,22 @@ final class PromisesTest {
               "the data survives the loss of any two zones",
               "available only for the loss of any one zone (needs 3 of 5 voters)");
 
-      lab.ok("kill zone2; wait underReplicated == 0 within 60s; status");
-      assertThat(promise(lab, "status"))
-          .isEqualTo("{bytes={nodes=1, zones=0}, available={nodes=0, zones=0}}");
+      lab.ok("kill zone2");
+      awaitStatus(
+          lab,
+          () ->
+              assertThat(promise(lab, "status"))
+                  .isEqualTo("{bytes={nodes=1, zones=0}, available={nodes=0, zones=0}}"));
 
       lab.ok("start zone2; wait underReplicated == 0 within 60s");
       var unused = lab.run("invariants judge");
       assertThat(text(lab, "invariants")).contains("I10  holds", "I11  holds");
-      lab.ok("wait underReplicated == 0 within 60s; status");
-      assertThat(text(lab, "status"))
-          .contains("all data survives the loss of any one zone")
-          .doesNotContain("available");
+      awaitStatus(
+          lab,
+          () ->
+              assertThat(text(lab, "status"))
+                  .contains("all data survives the loss of any one zone")
+                  .doesNotContain("available"));
 
       lab.ok("repair --grace 1h; kill zone1; wait leader != '' within 60s");
       for (String source : List.of("/coded", "/two", "/three", "/three --version 1")) {
@@ -64,8 +69,8 @@ final class PromisesTest {
       lab.ok("up raft --zones 2 --chunk-size 128KiB");
       lab.awaitHeartbeats();
       assertThat(lab.run("put --text x /x --code 2+2").message()).contains("2+2 needs 4 nodes");
-      lab.ok(
-          "put --text kept /sound; policy /; chunks /sound; wait underReplicated == 0 within 60s; status");
+      lab.ok("put --text kept /sound; policy /; chunks /sound");
+      awaitStatus(lab, () -> assertThat(lab.result("status").fields()).containsKey("survives"));
       for (String command : List.of("put", "policy", "chunks", "status")) {
         assertThat(promise(lab, command))
             .as(command)
@@ -102,6 +107,20 @@ final class PromisesTest {
                     .doesNotContain("cannot repair");
               });
     }
+  }
+
+  /**
+   * Repeats {@code status} until it passes a check. A repair or an election makes the leader's
+   * count out of date, also right after a {@code wait}, and then {@code status} promises nothing.
+   */
+  private static void awaitStatus(TestLab lab, Runnable check) {
+    await()
+        .atMost(BOUND)
+        .untilAsserted(
+            () -> {
+              lab.ok("wait underReplicated == 0 within 60s; status");
+              check.run();
+            });
   }
 
   private static String promise(TestLab lab, String command) {
