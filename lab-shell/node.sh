@@ -136,7 +136,7 @@ run_loop() {
     child=
     rm -f "$run/paused" "$run/ready" "$run/pid"
   done
-  kill $timer
+  kill $timer 2>/dev/null
   rm -f "$run/loop"
   [ $stopping = no ] || exit 0
   sed 's/^/lab: /' "$run/errors" >&2

@@ -104,7 +104,11 @@ final class RemoteNode {
   private void watch() {
     try {
       while (!closed) {
-        ask();
+        try {
+          ask();
+        } catch (RuntimeException e) {
+          LOG.error("failed to follow {}", entry.id(), e);
+        }
         Thread.sleep(POLL_MILLIS);
       }
     } catch (InterruptedException e) {

@@ -16,6 +16,7 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.standalone.ClusterFile;
 
@@ -57,6 +58,10 @@ public record NodeLaunch(Path folder, ClusterFile file, ClusterFile.Entry node) 
   public void check() throws IOException {
     file.credentials(node.id()).check();
     var unused = file.token();
+    if (!PlacementName.all().contains(file.settings().placement())) {
+      throw new IOException(
+          file.file() + ": placement must be one of " + String.join(", ", PlacementName.all()));
+    }
     if (Files.exists(folder.resolve("data").resolve(NodeSettings.RETIRED_FILE))) {
       throw new IOException(
           node.id()

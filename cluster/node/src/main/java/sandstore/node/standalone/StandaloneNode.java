@@ -216,17 +216,20 @@ public final class StandaloneNode implements AutoCloseable {
     }
   }
 
-  /** A follower knows a leader only while that one's messages reach it. */
-  private static boolean hasCaughtUp(
-      Journal journal, long committed, Map<NodeId, HelloResponse> answers) {
+  /**
+   * A follower knows a leader only while that one's messages reach it. A ready node stays ready if
+   * only the leader's {@code Hello} is late.
+   */
+  private boolean hasCaughtUp(Journal journal, long committed, Map<NodeId, HelloResponse> answers) {
     if (journal.group().isEmpty()) {
       return false; // in quarantine
     }
-    NodeId leader = journal.leader();
-    return journal.isCaughtUpLeader()
-        || (leader != null
-            && answers.containsKey(leader)
-            && journal.readLocal().appliedIndex() >= committed);
+    if (journal.leader() == null || journal.leads()) {
+      return journal.isCaughtUpLeader();
+    }
+    return Hellos.leader(answers).isEmpty()
+        ? ready
+        : journal.readLocal().appliedIndex() >= committed;
   }
 
   private boolean join(NodeId leader, Seat seat, boolean caughtUp) {

@@ -3,6 +3,7 @@ package sandstore.wire.server;
 
 import io.grpc.Context;
 import io.grpc.Contexts;
+import io.grpc.ForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -13,12 +14,14 @@ import io.grpc.Status;
 import java.util.Set;
 import javax.net.ssl.SSLSession;
 import sandstore.proto.AdminServiceGrpc;
+import sandstore.proto.BeginRequest;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ClusterServiceGrpc;
 import sandstore.proto.FileServiceGrpc;
 import sandstore.proto.MemberServiceGrpc;
 import sandstore.proto.MetadataServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc;
+import sandstore.proto.RepairServiceGrpc;
 import sandstore.proto.StandaloneServiceGrpc;
 import sandstore.wire.transport.Headers;
 
@@ -63,11 +66,44 @@ public final class ClientRights implements ServerInterceptor {
         || isPrivileged(call, headers)) {
       return next.startCall(call, headers);
     }
+    if (method.getFullMethodName().equals(RepairServiceGrpc.getBeginMethod().getFullMethodName())) {
+      return onlyAbortOfUpload(call, next.startCall(call, headers));
+    }
+    deny(call);
+    return new ServerCall.Listener<A>() {};
+  }
+
+  private static void deny(ServerCall<?, ?> call) {
     call.close(
         Status.PERMISSION_DENIED.withDescription(
             "nothing was changed: this call needs the certificate of the lab"),
         new Metadata());
-    return new ServerCall.Listener<A>() {};
+  }
+
+  /**
+   * Of all repair work, a client may only have the chunks of an upload collected that it gives up.
+   */
+  private static <A> ServerCall.Listener<A> onlyAbortOfUpload(
+      ServerCall<A, ?> call, ServerCall.Listener<A> handler) {
+    return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(handler) {
+      private boolean allowed;
+
+      @Override
+      public void onMessage(A message) {
+        allowed =
+            message instanceof BeginRequest request && !request.getCollect().getUpload().isEmpty();
+        super.onMessage(message);
+      }
+
+      @Override
+      public void onHalfClose() {
+        if (allowed) {
+          super.onHalfClose(); // only this runs the handler
+        } else {
+          deny(call);
+        }
+      }
+    };
   }
 
   /**

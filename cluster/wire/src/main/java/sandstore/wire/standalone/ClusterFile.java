@@ -80,10 +80,11 @@ public record ClusterFile(
     }
 
     private static Settings read(KeyValueFile values) throws IOException {
-      String placement = values.text("placement", DEFAULT.placement).toLowerCase(Locale.ROOT);
-      if (!PlacementName.all().contains(placement)) {
-        throw values.problem("placement must be one of " + String.join(", ", PlacementName.all()));
-      }
+      // Only a node has the policies, so a client cannot check the name.
+      String placement =
+          values
+              .text("placement", DEFAULT.placement, "[A-Za-z]+", DEFAULT.placement)
+              .toLowerCase(Locale.ROOT);
       return new Settings(
           values.number("format", DEFAULT.format, OLDEST_FORMAT, NodeSettings.NEWEST_FORMAT),
           values.number("replicas", DEFAULT.replicas, 1, MAX_NODES),
