@@ -101,11 +101,11 @@ show_build_progress() {
   progress "$why${step:+: $step}"
 }
 
-# A training run that does not end would hold up the start.
+# A training run that does not end would hold up the start. The build of the image waits longer.
 show_training_progress() {
   progress "$why: warming up"
   ticks=$((ticks + 1))
-  [ "$ticks" -lt 300 ] || kill "$child" 2>/dev/null
+  [ "$ticks" -lt "${LAB_TRAINING_TICKS:-300}" ] || kill "$child" 2>/dev/null
 }
 
 # --- building ----------------------------------------------------------------------------------
