@@ -69,8 +69,8 @@ public final class ComposePlatform implements Platform {
             DeployFiles.fill(
                 "compose.yaml",
                 Map.of(
-                    "CLUSTER",
-                    file.cluster(),
+                    "GATEWAY_HOSTS",
+                    String.join(",", options.gatewayHosts()),
                     "IMAGE",
                     options.image(),
                     "USER",
@@ -91,6 +91,8 @@ public final class ComposePlatform implements Platform {
                   options.port() + node.number())));
     }
     DeployFiles.write(folder.resolve("compose.yaml"), text.toString());
+    DeployFiles.write(
+        folder.resolve(".env"), "COMPOSE_PROJECT_NAME=sandstore-" + file.cluster() + "\n");
   }
 
   @Override

@@ -71,6 +71,7 @@ public final class KubernetesPlatform implements Platform {
     values.put("NODES", options.nodes());
     values.put("PORT", options.port());
     values.put("GATEWAY_PORT", Deployment.GATEWAY_PORT);
+    values.put("GATEWAY_HOSTS", String.join(",", options.gatewayHosts()));
     values.put("DISK", options.disk());
     values.put(
         "CLUSTER_FILE",

@@ -1,8 +1,8 @@
 # lab deploy writes this file again each time. Put your own changes into compose.override.yaml.
-name: sandstore-@CLUSTER@
+# The name of the project is in .env.
 
 x-lab: &lab
-  image: @IMAGE@
+  image: "@IMAGE@"
   user: "@USER@"
   read_only: true
   tmpfs: ["/tmp:exec,mode=1777"] # the library for TLS loads from here
@@ -17,5 +17,6 @@ services:
     <<: *lab
     command: [gateway, /etc/sandstore, --bind, 0.0.0.0]
     environment: {HOME: /tmp}
+    labels: {sandstore.hosts: "@GATEWAY_HOSTS@"} # a change restarts it, with its new certificate
     volumes: ["./config/gateway:/etc/sandstore:ro"]
     ports: ["127.0.0.1:@GATEWAY_PORT@:@GATEWAY_PORT@"]

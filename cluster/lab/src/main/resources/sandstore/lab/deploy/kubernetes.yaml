@@ -3,6 +3,7 @@ apiVersion: v1
 kind: Namespace
 metadata:
   name: "@NAMESPACE@"
+  labels: {pod-security.kubernetes.io/enforce: restricted}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -131,6 +132,7 @@ spec:
   template:
     metadata:
       labels: {app: sandstore-gateway}
+      annotations: {sandstore/hosts: "@GATEWAY_HOSTS@"} # a change restarts it, with its new certificate
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
