@@ -99,7 +99,10 @@ public final class JoinedCluster {
             node ->
                 node.entry().id()
                     + ": "
-                    + node.problem().map(HelloProblem::text).orElse("it does not answer"))
+                    + nodes
+                        .forwardProblem(node.entry().id())
+                        .or(() -> node.problem().map(HelloProblem::text))
+                        .orElse("it does not answer"))
         .findFirst()
         .orElse("");
   }

@@ -60,7 +60,7 @@ final class JoinedNodes implements NodeHosts {
   private final CertificateExpiries expiries;
   private final Watchdog watchdog;
   private final SortedMap<NodeId, RemoteNode> nodes = new ConcurrentSkipListMap<>();
-  private final List<PortForward> forwards = new ArrayList<>();
+  private final Map<NodeId, PortForward> forwards = new ConcurrentSkipListMap<>();
   private long followedIndex;
   private boolean closed;
 
@@ -93,7 +93,8 @@ final class JoinedNodes implements NodeHosts {
         .filter(node -> !node.forward().isEmpty())
         .forEach(
             node ->
-                forwards.add(
+                forwards.put(
+                    node.id(),
                     new PortForward(node.forward(), file.file().resolveSibling(""), watchdog)));
     addresses.set(file.addresses());
     addresses.awaitLookups();
@@ -156,6 +157,11 @@ final class JoinedNodes implements NodeHosts {
 
   ClusterFile file() {
     return context.file();
+  }
+
+  /** Why the port of a node is not forwarded. */
+  Optional<String> forwardProblem(NodeId node) {
+    return Optional.ofNullable(forwards.get(node)).flatMap(PortForward::problem);
   }
 
   FaultOwnership ownership() {
@@ -299,7 +305,7 @@ final class JoinedNodes implements NodeHosts {
     } catch (InterruptedException e) {
       interrupted = true;
     }
-    forwards.forEach(PortForward::close);
+    forwards.values().forEach(PortForward::close);
     addresses.close();
     if (interrupted) {
       Thread.currentThread().interrupt();

@@ -1,13 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.cluster;
 
+import com.google.common.collect.Streams;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.process.DetachedCommand;
 import sandstore.lab.process.Watchdog;
+import sandstore.lab.reply.Style;
+import sandstore.wire.error.ErrorText;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -15,38 +23,75 @@ import sandstore.wire.transport.DaemonThreads;
  * node dead. The watchdog ends the command if the lab is killed.
  */
 final class PortForward implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PortForward.class);
   private static final long PAUSE_MILLIS = 500;
 
+  /** A command that has run this long has overcome the problem of the one before. */
+  private static final long STEADY_SECONDS = 5;
+
+  private final ProcessBuilder command;
+  private final Watchdog watchdog;
   private final Thread thread;
+  private volatile Optional<String> problem = Optional.empty();
 
   /** Starts a shell line in a folder. */
   PortForward(String line, Path folder, Watchdog watchdog) {
-    ProcessBuilder command =
+    this.watchdog = watchdog;
+    command =
         new ProcessBuilder(DetachedCommand.of(List.of("sh", "-c", "exec " + line)))
             .directory(folder.toFile())
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.DISCARD);
-    thread = new DaemonThreads("port-forward").newThread(() -> repeat(command, watchdog));
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    thread = new DaemonThreads("port-forward").newThread(this::repeat);
     thread.start();
   }
 
-  private static void repeat(ProcessBuilder command, Watchdog watchdog) {
+  /** The last error of the command, while it keeps ending. */
+  Optional<String> problem() {
+    return problem;
+  }
+
+  private void repeat() {
     try {
-      while (true) {
-        Process process = command.start();
-        try {
-          watchdog.add(process.pid());
-          process.waitFor();
-        } finally {
-          process.destroyForcibly();
-          watchdog.forget(process.pid());
+      Path errors = Files.createTempFile("sandstore-forward", "");
+      try {
+        command.redirectError(errors.toFile());
+        while (true) {
+          runOnce();
+          problem = lastLine(errors);
+          Thread.sleep(PAUSE_MILLIS);
         }
-        Thread.sleep(PAUSE_MILLIS);
+      } finally {
+        Files.deleteIfExists(errors);
       }
     } catch (IOException e) {
-      LoggerFactory.getLogger(PortForward.class).warn("failed to forward a port", e);
+      LOG.warn("failed to forward a port", e);
+      problem = Optional.of(ErrorText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private void runOnce() throws IOException, InterruptedException {
+    Process process = command.start();
+    try {
+      watchdog.add(process.pid());
+      if (!process.waitFor(STEADY_SECONDS, TimeUnit.SECONDS)) {
+        problem = Optional.empty();
+        process.waitFor();
+      }
+    } finally {
+      process.destroyForcibly();
+      watchdog.forget(process.pid());
+    }
+  }
+
+  private static Optional<String> lastLine(Path file) {
+    try {
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      return Streams.findLast(text.lines().filter(line -> !line.isBlank())).map(Style::sanitize);
+    } catch (IOException e) {
+      LOG.debug("failed to read {}", file, e);
+      return Optional.empty();
     }
   }
 
