@@ -883,6 +883,18 @@
       </properties>
     </profile>
 
+    <!-- The image on a real, confined Kubernetes; needs root: mvn -Pkubernetes verify -->
+    <profile>
+      <id>kubernetes</id>
+      <modules>
+        <module>lab-shell/image</module>
+        <module>lab-shell/kubernetes</module>
+      </modules>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+
     <!-- Downloads HDFS, starts it beside a cluster of ours, and compares the two; minutes:
          mvn -q -Phdfs -pl lab-shell/hdfs verify -->
     <profile>

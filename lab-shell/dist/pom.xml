@@ -58,7 +58,7 @@
   </dependencies>
 
   <build>
-    <!-- The steps that make the zip. The profiles dist and image run them. -->
+    <!-- The steps that make the zip. The profiles dist, image and kubernetes run them. -->
     <pluginManagement>
       <plugins>
         <plugin>
@@ -229,6 +229,24 @@
     <!-- The image is made from the zip, and one profile cannot activate another. -->
     <profile>
       <id>image</id>
+      <properties>
+        <licence-texts.phase>prepare-package</licence-texts.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <profile>
+      <id>kubernetes</id>
       <properties>
         <licence-texts.phase>prepare-package</licence-texts.phase>
       </properties>
