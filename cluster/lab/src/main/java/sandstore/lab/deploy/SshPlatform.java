@@ -26,6 +26,9 @@ public class SshPlatform implements Platform {
   /** The script that copies, starts and stops. */
   public static final String SCRIPT = "hosts.sh";
 
+  /** The script writes this file before it starts the first node. */
+  public static final String STARTED = "started";
+
   @Override
   public String name() {
     return "ssh";
@@ -59,7 +62,7 @@ public class SshPlatform implements Platform {
               DeployFiles.address(
                   node, host, options.port() + Collections.frequency(hosts.subList(0, at), host)),
               "zone" + (distinct.indexOf(host) + 1),
-              "ssh -o BatchMode=yes -o ConnectTimeout=5 %s %s/lab/lab-shell/lab node %s/%s"
+              "ssh -o BatchMode=yes -o ConnectTimeout=5 -o ServerAliveInterval=5 %s %s/lab/lab-shell/lab node %s/%s"
                   .formatted(options.hosts().get(at), remote, remote, node),
               ""));
     }

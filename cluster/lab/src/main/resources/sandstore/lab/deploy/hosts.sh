@@ -15,95 +15,144 @@ platform='@PLATFORM@' # ssh or systemd
 
 refuse() { printf 'lab: %s\n' "$*" >&2; exit 2; }
 
-# Runs a shell line on the host. Sets said to its last line of output.
+# Runs a line on the host, in sh whatever the user's shell is. Sets said to its last line of output.
+# The line has no single quote. A link that fails ends the call after 30 seconds.
 on_host() {
-  said=$(ssh -o BatchMode=yes -o ConnectTimeout=5 "$host" "$1" 2>&1)
+  said=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=10 "$host" "sh -c '$1'" 2>&1)
   result=$?
   said=$(printf '%s\n' "$said" | tr -d '\r' | tail -n 1)
   said=${said#lab: }
+  said=${said%.}
   return $result
 }
 
-each_node() {
-  for entry in $nodes; do
-    node=${entry%%=*}
-    host=${entry#*=}
-    lab_node="$remote/lab/lab-shell/lab node $remote/$node"
-    unit=sandstore-${remote##*/}-$node.service
-    $1
-  done
+choose() {
+  node=${1%%=*}
+  host=${1#*=}
+  lab_node="$remote/lab/lab-shell/lab node $remote/$node"
+  unit=sandstore-${remote##*/}-$node.service
 }
+
+# Runs a step for all nodes at once, and waits for all. A step that fails prints why, and problem is
+# set to the first such reason.
+at_once() {
+  for entry in $nodes; do
+    choose "$entry"
+    $1 3>&1 >"$scratch/$node" </dev/null &
+    steps="$steps $!"
+  done
+  wait
+  steps=
+  problem=$(for entry in $nodes; do cat "$scratch/${entry%%=*}"; done | head -n 1)
+  [ -z "$problem" ]
+}
+
+announce() { echo "$*" >&3; }
+give_up() { printf '%s\n' "$*" && exit 1; }
 
 check_host() {
-  echo "checking $host"
+  announce "checking $host"
   # shellcheck disable=SC2016 # the host expands it
-  on_host '"${JAVA_HOME:+$JAVA_HOME/bin/}java" -version 2>&1 | grep " version "; exit 0' </dev/null ||
-    refuse "ssh cannot log in to $host without a password: $said; nothing was started"
+  on_host '"${JAVA_HOME:+$JAVA_HOME/bin/}java" -version 2>&1 | grep " version "; exit 0' || case $said in
+    'Host key verification failed') give_up "ssh does not know the key of $host, or it has changed; try ssh $host" ;;
+    *'Permission denied'*) give_up "ssh cannot log in to $host without a password; ssh-copy-id $host allows that" ;;
+    *) give_up "ssh cannot reach $host: ${said#ssh: }" ;;
+  esac
   version=${said#* version \"}
   major=${version%%[!0-9]*}
-  [ "${major:-0}" -ge 17 ] || refuse "$host has no Java 17 or later in the PATH of ssh; nothing was started"
-  [ $platform = ssh ] || on_host 'systemctl --user show-environment' </dev/null ||
-    refuse "$host has no systemd for this user: $said; nothing was started"
+  [ "${major:-0}" -ge 17 ] || give_up "$host has no Java 17 or later in the PATH of ssh"
+  [ $platform = ssh ] || on_host 'systemctl --user show-environment' ||
+    give_up "$host has no systemd for this user: $said"
+  check_names
 }
 
-# Each file is renamed into place, so a node that runs keeps the ones that it has opened.
+# The nodes call each other by these names, so each host must know them too.
+check_names() {
+  names=
+  for other in $nodes; do
+    other=${other#*=}
+    case ${other#*@} in
+      "${host#*@}") ;;
+      localhost | 127.*) give_up "$host cannot reach this machine as ${other#*@}; use its name in the network" ;;
+      *[!0-9.]*) names="$names ${other#*@}" ;;
+    esac
+  done
+  # Status 2 of getent means not found. Some systems have no getent.
+  on_host "for name in $names; do getent hosts \$name; [ \$? != 2 ] || { echo \$name; exit 3; }; done"
+  [ $? != 3 ] || give_up "$host does not know the name $said; use names or addresses that all hosts know"
+}
+
+# Each file is renamed into place, so a node that runs keeps the ones that it has opened. Each node
+# has its own folder for that, because hosts may share their homes.
 copy() {
-  echo "copying to $host"
+  announce "copying to $host"
   files="sandstore.cluster keys/authority.pem keys/token keys/$node.pem keys/$node.key"
   files="$files lab/lab-shell/lab lab/lab-shell/node.sh"
   [ $platform = ssh ] || files="$files $unit"
-  on_host "cksum <$remote/lab/lab.jar" </dev/null
-  [ "$said" = "$(cksum <lab/lab.jar)" ] || files="$files lab/lab.jar"
+  on_host "cksum <$remote/lab/lab.jar"
+  [ "$said" = "$checksum" ] || files="$files lab/lab.jar"
+  for file in $files; do
+    [ -r "$file" ] || give_up "$PWD/$file is missing; lab deploy writes it again"
+  done
+  incoming=incoming-$node
+  line="umask 077 && mkdir -p $remote && cd $remote && mkdir -p $incoming keys lab/lab-shell || exit"
+  line="$line; trap \"rm -rf $incoming\" EXIT; tar xmf - -C $incoming || exit"
+  line="$line; for file in $files; do mv -f $incoming/\$file \$file || exit; done"
   # shellcheck disable=SC2086 # the names are words
-  tar cf copy.tar $files || refuse "a file of $PWD is missing; lab deploy writes it again"
-  on_host "umask 077 && mkdir -p $remote && cd $remote && mkdir -p incoming keys lab/lab-shell &&
-    tar xf - -C incoming && for file in $files; do mv -f incoming/\$file \$file || exit; done" <copy.tar ||
-    refuse "cannot copy to $host: $said; nothing was started"
+  tar cf - $files 2>/dev/null | { on_host "$line" || give_up "cannot copy to $host: $said"; }
 }
 
 check_node() {
-  echo "checking $node"
-  on_host "$lab_node check" </dev/null || refuse "$node cannot start on $host: $said; nothing was started"
+  announce "checking $node"
+  on_host "$lab_node check" || give_up "$node cannot start on $host: $said"
 }
 
 start_node() {
-  on_host "$lab_node status" </dev/null
+  on_host "$lab_node status"
   case $said in state=running* | state=paused*) return ;; esac
-  echo "starting $node"
-  started="$started $node=$host"
+  announce "starting $node"
+  echo "$node=$host" >>"$scratch/started"
   if [ $platform = ssh ]; then
     on_host "$lab_node start"
   else
-    on_host "systemctl --user enable \"\$HOME/$remote/$unit\" && systemctl --user daemon-reload &&
-      systemctl --user start $unit"
-  fi </dev/null && return
-  problem="$node did not start on $host: $said"
-  nodes=$started
-  each_node stop_node >/dev/null
-  refuse "$problem; the nodes that were just started are stopped again"
+    on_host "systemctl --user enable \"\$HOME/$remote/$unit\" && systemctl --user daemon-reload && systemctl --user start $unit"
+  fi || give_up "$node did not start on $host: $said"
 }
 
 stop_node() {
-  echo "stopping $node"
-  if [ $platform = ssh ]; then on_host "$lab_node quit"; else on_host "systemctl --user disable --now $unit"; fi </dev/null ||
-    silent="$silent $host"
+  announce "stopping $node"
+  if [ $platform = ssh ]; then
+    on_host "[ ! -d $remote/$node ] || $lab_node quit"
+  else
+    on_host "systemctl --user disable --now $unit"
+  fi && return
+  echo "$host" >>"$scratch/silent"
+  give_up "${said#ssh: }"
 }
 
-started=
-silent=
-umask 077
-trap 'rm -f copy.tar' EXIT
-trap 'exit 130' INT TERM
+stop_all() {
+  at_once stop_node || refuse "$1nodes may still run on $(sort -u "$scratch/silent" | paste -s -d , -): $problem"
+}
+
+start_all() {
+  checksum=$(cksum 2>/dev/null <lab/lab.jar) || refuse "$PWD/lab/lab.jar is missing; lab deploy writes it again"
+  for step in check_host copy check_node; do
+    at_once $step || refuse "$problem; nothing was started"
+  done
+  touch started # from now on, up keeps the settings and the number of nodes
+  at_once start_node && return
+  reason=$problem
+  nodes=$(cat "$scratch/started")
+  stop_all "$reason; " >/dev/null
+  refuse "$reason; the nodes that were just started are stopped again"
+}
+
+scratch=$(mktemp -d) || refuse "cannot write a temporary folder"
+trap 'rm -rf "$scratch"' EXIT
+steps=
+trap 'kill $steps 2>/dev/null; exit 130' INT TERM # Ctrl-C does not reach them
 case ${1:-} in
-  start)
-    each_node check_host
-    each_node copy
-    each_node check_node
-    each_node start_node
-    ;;
-  stop)
-    each_node stop_node
-    [ -z "$silent" ] || refuse "nodes may still run on$silent: $said"
-    ;;
+  start) start_all ;;
+  stop) stop_all '' ;;
   *) refuse "say hosts.sh start, or hosts.sh stop" ;;
 esac

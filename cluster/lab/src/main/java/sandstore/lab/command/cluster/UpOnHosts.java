@@ -39,8 +39,10 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
     context.lab().lifecycle().requireDown();
     Path folder = context.lab().home().resolve("hosts");
     Path unfounded = folder.resolve("unfounded");
+    boolean neverStarted =
+        Files.exists(unfounded) && !Files.exists(folder.resolve(SshPlatform.STARTED));
     Deployment deployment =
-        Deployment.plan("ssh", folder, Map.of("on", String.join(",", hosts)), false);
+        Deployment.plan("ssh", folder, Map.of("on", String.join(",", hosts)), neverStarted);
     requireSameHosts(deployment, Files.exists(unfounded));
     for (String login : deployment.options().hosts()) {
       if (new InetSocketAddress(SshPlatform.hostOf(login), 0).isUnresolved()) {
@@ -49,16 +51,10 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
             "use a name or an address that all hosts know");
       }
     }
-    deployment.write(
-        usual ->
-            new ClusterFile.Settings(
-                usual.format(),
-                spec.replicas(),
-                spec.placement(),
-                spec.chunkSize(),
-                spec.electionTimeout(),
-                usual.repairGrace(),
-                usual.lease()));
+    if (neverStarted) {
+      deployment = withSettings(deployment, spec);
+    }
+    deployment.write(usual -> settings(usual, spec));
     if (deployment.isNew()) {
       LabHome.replace(unfounded, new byte[0]);
     }
@@ -77,6 +73,35 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
         "it goes on without the lab; to stop it: sh "
             + CommandLineParser.quoted(folder.resolve(SshPlatform.SCRIPT).toString())
             + " stop");
+  }
+
+  private static ClusterFile.Settings settings(ClusterFile.Settings usual, ClusterSpec spec) {
+    return new ClusterFile.Settings(
+        usual.format(),
+        spec.replicas(),
+        spec.placement(),
+        spec.chunkSize(),
+        spec.electionTimeout(),
+        usual.repairGrace(),
+        usual.lease());
+  }
+
+  /** After a refused first start only the id and the keys stay, so hosts keep their copies. */
+  private static Deployment withSettings(Deployment deployment, ClusterSpec spec) {
+    return new Deployment(
+        deployment.platform(),
+        deployment.folder(),
+        deployment.options(),
+        deployment
+            .before()
+            .map(
+                file ->
+                    new ClusterFile(
+                        file.file(),
+                        file.cluster(),
+                        file.keys(),
+                        settings(file.settings(), spec),
+                        file.nodes())));
   }
 
   /** Another host would get an empty node, and the leader would give up the data of the old one. */
