@@ -895,6 +895,17 @@
       </properties>
     </profile>
 
+    <!-- The zip on three hosts with a real sshd, in namespaces; Linux and root: mvn -Phosts verify -->
+    <profile>
+      <id>hosts</id>
+      <modules>
+        <module>lab-shell/hosts</module>
+      </modules>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+    </profile>
+
     <!-- Downloads HDFS, starts it beside a cluster of ours, and compares the two; minutes:
          mvn -q -Phdfs -pl lab-shell/hdfs verify -->
     <profile>

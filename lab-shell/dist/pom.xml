@@ -262,5 +262,24 @@
         </plugins>
       </build>
     </profile>
+
+    <!-- The test on hosts runs the zip, too. -->
+    <profile>
+      <id>hosts</id>
+      <properties>
+        <licence-texts.phase>prepare-package</licence-texts.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
