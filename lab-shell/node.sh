@@ -41,7 +41,7 @@ runs() {
 }
 
 jvm_runs() { runs pid "$main $folder "; }
-loop_runs() { runs loop "/node.sh "; }
+loop_runs() { runs loop "/node.sh " && [ "$id" != $$ ]; } # after a reboot, this shell may have that id
 
 # Prints one line about the JVM. With the argument `events`, the event log of an exited one follows.
 status() {
@@ -108,7 +108,7 @@ run_loop() {
   child=
   stopping=no
   trap stop_loop TERM INT HUP
-  ! loop_runs || [ "$id" = $$ ] || refuse "a node runs in $folder already, in process $id"
+  ! loop_runs || refuse "a node runs in $folder already, in process $id"
   "$lab" node-task prepare "$folder" "$@" </dev/null || exit
   enter_folder
   echo $$ >"$run/loop"
