@@ -90,6 +90,9 @@ final class CommandOutcomes {
     }
     if (thrown instanceof UnknownOutcome e) {
       String more = message.contains("may have happened") ? "" : " (it may have happened)";
+      if (message.contains(" may have happened on node")) { // an action on its host
+        return new CommandResult(3, message, "status shows it when the host answers again");
+      }
       return withMissingQuorum(new CommandResult(3, message + more, LOOK_AT_IT), e);
     }
     if (thrown instanceof StatusRuntimeException e) {
