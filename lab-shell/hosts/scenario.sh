@@ -135,17 +135,23 @@ killed_lab() {
   must 'isolate node1' heal
 }
 
+# shellcheck disable=SC2016 # the lab expands $i
 rolling_restart() {
   step 'a rolling restart'
-  local node
+  local node job
   await_health
-  must "${workload/registers/files}" "$workload"
+  # The clients of a workload give up early. These jobs have the default timeout, and end at a failure.
+  must "$workload" 'repeat --quiet 1000000 put --text $i /rolling-$i &' 'repeat --quiet 1000000 cat /after-kill &'
   for node in node1 node2 node3; do
     must "stop $node"
     start_node $node
-    must "put --text $node /after-$node"
   done
-  must_show 'workload status' '.workloads | all(.refused == 0 and .unknown == 0)'
+  must 'expect !job(1).done && !job(2).done'
+  for job in 1 2; do
+    try "cancel $job" || true
+    try "wait job $job" || true
+  done
+  must 'cat /rolling-1'
   judge
 }
 
