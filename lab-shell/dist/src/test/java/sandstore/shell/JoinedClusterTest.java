@@ -206,6 +206,8 @@ final class JoinedClusterTest {
       nodes.startNode(3);
       awaitReady(3);
       awaitText("member", "node3 +voter +generation 1");
+      nodes.edit(text -> text.replaceFirst("node3.command.*", ""));
+      await().atMost(BOUND).until(() -> joined().file().nodes().get(2).command().isEmpty());
       assertThat(refused("kill node3")).contains("no node3.command");
       ok(
           "put --text three /three --copies 3 --timeout 60s; wait underReplicated == 0 && files == 1 within 120s; kill node1");

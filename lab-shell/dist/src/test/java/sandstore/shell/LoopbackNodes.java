@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -19,6 +20,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import sandstore.lab.process.LabHome;
 import sandstore.shell.warmup.OneJar;
 import sandstore.wire.standalone.ClusterFile;
 
@@ -100,7 +102,7 @@ final class LoopbackNodes implements AutoCloseable {
 
   void edit(UnaryOperator<String> change) throws IOException {
     Path file = folder.resolve(ClusterFile.NAME);
-    Files.writeString(file, change.apply(Files.readString(file)));
+    LabHome.replace(file, change.apply(Files.readString(file)).getBytes(StandardCharsets.UTF_8));
   }
 
   /** Starts {@code lab node} in the foreground. */

@@ -173,10 +173,13 @@ public final class JoinedCluster {
                     .setZone(node.zone())
                     .getAddressBuilder()
                     .setNode(node.id().name()));
+    boolean accepted = false;
     for (var node : answers().entrySet()) {
-      if (node.getValue().getIncarnation() == 0) {
-        found(node.getKey(), request.build());
-      }
+      accepted |= node.getValue().getIncarnation() > 0 || found(node.getKey(), request.build());
+    }
+    if (!accepted) {
+      throw new UsageException(
+          "the cluster exists already, on nodes that the file lacks; nothing was changed");
     }
     if (!await(() -> ready().size() == nodes.all().size(), START_TIMEOUT, progress)) {
       throw new UnknownOutcome(
@@ -214,16 +217,17 @@ public final class JoinedCluster {
     return answers().values().stream().anyMatch(hello -> hello.getTerm() > 0);
   }
 
-  private void found(NodeId node, InitRequest request) {
+  /** Returns false if the node has seen an election. Then it joins by itself. */
+  private boolean found(NodeId node, InitRequest request) {
     try {
       var unused =
           StandaloneServiceGrpc.newBlockingStub(channels.free(node))
               .withDeadlineAfter(STATE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
               .init(request);
+      return true;
     } catch (StatusRuntimeException e) {
       StoreException failure = Failures.fromStatus(e, true);
-      if (failure.code()
-          != Failure.Code.BAD_REQUEST) { // else it has seen the first election, and joins
+      if (failure.code() != Failure.Code.BAD_REQUEST) {
         throw new UnknownOutcome(
             Failure.Code.UNREACHABLE,
             "init may have reached "
@@ -231,6 +235,7 @@ public final class JoinedCluster {
                 + ", and init goes on: "
                 + failure.failure().getMessage());
       }
+      return false;
     }
   }
 

@@ -5,6 +5,8 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.DiskDamage;
@@ -61,6 +64,8 @@ final class JoinedNodes implements NodeHosts {
   private final Watchdog watchdog;
   private final SortedMap<NodeId, RemoteNode> nodes = new ConcurrentSkipListMap<>();
   private final Map<NodeId, PortForward> forwards = new ConcurrentSkipListMap<>();
+  private volatile ClusterFile file;
+  private FileTime fileModified = FileTime.fromMillis(0);
   private long followedIndex;
   private boolean closed;
 
@@ -74,6 +79,7 @@ final class JoinedNodes implements NodeHosts {
       Watchdog watchdog) {}
 
   JoinedNodes(ClusterFile file, ClusterStateFile stateFile, Parts lab) {
+    this.file = file;
     this.stateFile = stateFile;
     faults = lab.faults();
     watchdog = lab.watchdog();
@@ -87,19 +93,40 @@ final class JoinedNodes implements NodeHosts {
 
   /** Starts to watch the nodes of the file. */
   synchronized void start() {
-    ClusterFile file = context.file();
+
     faults.guard(ownership::acquire);
-    file.nodes().stream()
-        .filter(node -> !node.forward().isEmpty())
-        .forEach(
-            node ->
-                forwards.put(
-                    node.id(),
-                    new PortForward(node.forward(), file.file().resolveSibling(""), watchdog)));
+    openForwards();
     addresses.set(file.addresses());
     addresses.awaitLookups();
     file.nodes().forEach(this::watch);
     var unused = context.timer().scheduleWithFixedDelay(ownership::tick, 1, 1, TimeUnit.SECONDS);
+  }
+
+  private void openForwards() {
+    for (ClusterFile.Entry node : file.nodes()) {
+      if (!node.forward().isEmpty() && !forwards.containsKey(node.id())) {
+        forwards.put(
+            node.id(), new PortForward(node.forward(), file.file().resolveSibling(""), watchdog));
+      }
+    }
+  }
+
+  /** A deployment with more nodes brings their addresses and commands. */
+  private void readFileIfChanged() {
+    try {
+      FileTime modified = Files.getLastModifiedTime(file.file());
+      if (!modified.equals(fileModified)) {
+        ClusterFile now = ClusterFile.read(file.file());
+        fileModified = modified;
+        if (now.cluster().equals(file.cluster())) {
+          file = file.withNodes(now.nodes());
+          nodes.forEach((id, node) -> now.entry(id).ifPresent(node::setEntry));
+          openForwards();
+        }
+      }
+    } catch (IOException e) {
+      LoggerFactory.getLogger(JoinedNodes.class).debug("the lab keeps the nodes that it knows", e);
+    }
   }
 
   private void watch(ClusterFile.Entry entry) {
@@ -112,12 +139,13 @@ final class JoinedNodes implements NodeHosts {
     expiries.put(node, Instant.ofEpochMilli(hello.getCertificateExpiryMillis()));
     if (!closed && hello.getLeads() && hello.getCommitIndex() >= followedIndex) {
       followedIndex = hello.getCommitIndex();
+      readFileIfChanged();
       followMembers(hello);
     }
   }
 
   private void followMembers(HelloResponse leader) {
-    SortedMap<NodeId, Address> now = Hellos.addresses(context.file(), leader);
+    SortedMap<NodeId, Address> now = Hellos.addresses(file, leader);
     Map<String, KnownMember> known =
         Maps.uniqueIndex(leader.getMembersList(), member -> member.getAddress().getNode());
     List<NodeId> voters = context.feed().view().voters();
@@ -127,10 +155,7 @@ final class JoinedNodes implements NodeHosts {
         (id, address) -> {
           KnownMember member = known.getOrDefault(id.name(), KnownMember.getDefaultInstance());
           var entry =
-              context
-                  .file()
-                  .entry(id)
-                  .orElse(new ClusterFile.Entry(address, member.getZone(), "", ""));
+              file.entry(id).orElse(new ClusterFile.Entry(address, member.getZone(), "", ""));
           String zone = member.getZone().isEmpty() ? entry.zone() : member.getZone();
           members.put(
               id,
@@ -156,7 +181,7 @@ final class JoinedNodes implements NodeHosts {
   }
 
   ClusterFile file() {
-    return context.file();
+    return file;
   }
 
   /** Why the port of a node is not forwarded. */
@@ -258,9 +283,8 @@ final class JoinedNodes implements NodeHosts {
 
   @Override
   public void retire(NodeId id, long generation) throws InterruptedException {
-    ClusterFile.Entry entry = context.file().entry(id).orElseThrow();
-    var unused =
-        new NodeCommand(entry, context.file().file().resolveSibling("")).lines(List.of(), "retire");
+    ClusterFile.Entry entry = file.entry(id).orElseThrow();
+    var unused = new NodeCommand(entry, file.file().resolveSibling("")).lines(List.of(), "retire");
     var unusedLeft = context.feed().await(view -> view.node(id).isEmpty(), LEFT_TIMEOUT);
   }
 

@@ -50,8 +50,7 @@ final class RemoteNode {
       BiConsumer<NodeId, HelloResponse> onAnswer) {}
 
   private final Context context;
-  private final ClusterFile.Entry entry;
-  private final NodeCommand command;
+  private volatile ClusterFile.Entry entry;
   private final Thread thread;
 
   /**
@@ -78,7 +77,7 @@ final class RemoteNode {
   RemoteNode(Context context, ClusterFile.Entry entry) {
     this.context = context;
     this.entry = entry;
-    command = new NodeCommand(entry, context.file().file().resolveSibling(""));
+
     reports = new RemoteReports(entry.id(), context.labEvents()::report, this::subscribe);
     thread = new DaemonThreads("watch-" + entry.id()).newThread(this::watch);
   }
@@ -136,7 +135,7 @@ final class RemoteNode {
     String text = found.text();
     answer = Optional.empty();
     apply(before, () -> reports.silent(text));
-    if (command.exists() && System.nanoTime() - askHostAt >= 0) {
+    if (command().exists() && System.nanoTime() - askHostAt >= 0) {
       askHost(text);
     }
     problem = Optional.of(found);
@@ -167,8 +166,8 @@ final class RemoteNode {
     try {
       var host =
           held
-              ? command.state(NO_INPUT, "renew", leaseSeconds())
-              : command.state(NO_INPUT, "status", subscription.isPresent() ? "events" : "");
+              ? command().state(NO_INPUT, "renew", leaseSeconds())
+              : command().state(NO_INPUT, "status", subscription.isPresent() ? "events" : "");
       apply(before, () -> reports.hostSays(host));
     } catch (StoreException | UsageException e) {
       LOG.debug("the host of {} does not answer", entry.id(), e);
@@ -219,7 +218,7 @@ final class RemoteNode {
   void end(String verb, String cause) throws InterruptedException {
     act(
         () -> {
-          var host = command.state(NO_INPUT, verb, leaseSeconds(), "events");
+          var host = command().state(NO_INPUT, verb, leaseSeconds(), "events");
           held = true;
           answer = Optional.empty();
           reports.exited(host.status(), cause, true, host.events());
@@ -229,7 +228,7 @@ final class RemoteNode {
   void setPaused(boolean paused) throws InterruptedException {
     act(
         () -> {
-          var unused = command.state(NO_INPUT, paused ? "pause" : "resume", leaseSeconds());
+          var unused = command().state(NO_INPUT, paused ? "pause" : "resume", leaseSeconds());
           held = paused;
           answer = Optional.empty();
           reports.setPaused(paused);
@@ -240,7 +239,7 @@ final class RemoteNode {
   void spawn(Orders faults) throws InterruptedException {
     act(
         () -> {
-          var host = command.state(faults.toByteArray(), "start", "-");
+          var host = command().state(faults.toByteArray(), "start", "-");
           held = false;
           reports.started(host.pid());
           reports.hostSays(host);
@@ -251,7 +250,7 @@ final class RemoteNode {
   void release() throws InterruptedException {
     try {
       if (held) {
-        var unused = command.state(NO_INPUT, "release");
+        var unused = command().state(NO_INPUT, "release");
         held = false;
       }
     } catch (StoreException | UsageException e) {
@@ -272,8 +271,13 @@ final class RemoteNode {
     return entry;
   }
 
+  /** Takes another address and command for the same node. */
+  void setEntry(ClusterFile.Entry changed) {
+    entry = changed;
+  }
+
   NodeCommand command() {
-    return command;
+    return new NodeCommand(entry, context.file().file().resolveSibling(""));
   }
 
   RemoteReports.State state() {
