@@ -289,6 +289,11 @@ final class JoinedNodes implements NodeHosts {
   }
 
   @Override
+  public Duration startTimeout() {
+    return RemoteReports.START_TIMEOUT;
+  }
+
+  @Override
   public void requireCertificate(NodeId node) {
     // The node checks its own.
   }

@@ -41,6 +41,9 @@ interface NodeHosts {
 
   CertificateExpiries expiries();
 
+  /** How long a process may take from its start to its first state. */
+  Duration startTimeout();
+
   /**
    * Waits until all events that the nodes have emitted so far are submitted, or until the timeout.
    * Skips nodes that cannot answer.

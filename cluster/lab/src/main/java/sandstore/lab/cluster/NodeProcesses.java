@@ -315,6 +315,11 @@ final class NodeProcesses implements NodeHosts {
   }
 
   @Override
+  public Duration startTimeout() {
+    return Duration.ofSeconds(30);
+  }
+
+  @Override
   public void retire(NodeId node, long generation) throws IOException {
     home.retire(node, generation);
   }

@@ -24,7 +24,6 @@ import sandstore.wire.error.ErrorText;
  */
 public final class ProcessControl implements NodeControl {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
   /** A process that is killed during an fsync exits only when the disk is done. */
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
@@ -98,7 +97,7 @@ public final class ProcessControl implements NodeControl {
     }
     feed.awaitOrFail(
         view -> ClusterStartup.hasStartedOrExited(view, process),
-        START_TIMEOUT,
+        processes.startTimeout(),
         node + " has not started");
     NodeView now = feed.view().nodes().get(node);
     if (now == null || now.process() == Process.EXITED) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.cluster;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +24,11 @@ import sandstore.wire.NodeId;
  * node's events. Not thread-safe.
  */
 final class RemoteReports {
-  /** A process that was just started counts as starting for this long. */
-  private static final long START_NANOS = TimeUnit.SECONDS.toNanos(45);
+  /**
+   * A new process counts as starting for this long. A host may be slow, and has no archive of
+   * classes.
+   */
+  static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
   private static final long STREAM_END_MILLIS = 300;
 
@@ -110,7 +114,8 @@ final class RemoteReports {
 
   /** The node has not answered. */
   void silent(String problem) {
-    boolean starts = state == State.STARTING && System.nanoTime() - startedAt < START_NANOS;
+    boolean starts =
+        state == State.STARTING && System.nanoTime() - startedAt < START_TIMEOUT.toNanos();
     if (state == State.UNKNOWN || state == State.SERVING || (state == State.STARTING && !starts)) {
       unreachable(problem);
     }
