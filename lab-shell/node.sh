@@ -150,7 +150,7 @@ launch_loop() {
     set -- --cluster "$cluster" --name "$name"
   fi
   output=$(mktemp) || refuse "cannot write a temporary file"
-  if command -v setsid >/dev/null; then detach=setsid; else detach=nohup; fi
+  if command -v setsid >/dev/null; then detach='setsid'; else detach='nohup'; fi
   $detach sh "$0" "$lab" "$folder" "$@" </dev/null >/dev/null 2>"$output" &
   launched=$!
   until { enter_folder && jvm_runs; } || ! kill -0 $launched 2>/dev/null; do tick; done
