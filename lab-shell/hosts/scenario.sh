@@ -99,7 +99,7 @@ event_times() {
 
 # Stops the workload. Its history must be linearizable, and it must have lost no write.
 judge() {
-  must 'workload stop'
+  must 'workload stop registers'
   must_show 'workload status' '.workloads | all(.acknowledged > 0)'
   must_show check '.verdict == "linearizable"'
   echo "        $(field .operations) operations are linearizable"
@@ -112,7 +112,7 @@ judge() {
 killed_lab() {
   step 'a lab is killed while it holds a partition and a dead node'
   open_lab second --join first/hosts
-  must "${workload/registers/names}"
+  must "$workload"
   use first
   must 'kill node3' 'partition node1 | node2,node3'
   use second

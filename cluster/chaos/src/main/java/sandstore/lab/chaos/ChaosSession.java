@@ -3,6 +3,7 @@ package sandstore.lab.chaos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.Lab;
@@ -53,7 +54,8 @@ public final class ChaosSession implements AutoCloseable {
   }
 
   /**
-   * Starts a workload. A second run of the same workload gets a number: {@code registers-2}.
+   * Starts a workload. A second run of the same workload gets a number: {@code registers-2}. On a
+   * joined cluster each run gets a random number.
    *
    * @throws sandstore.wire.StoreException if its folder could not be made
    */
@@ -71,6 +73,9 @@ public final class ChaosSession implements AutoCloseable {
   }
 
   private synchronized String uniqueName(String workload) {
+    if (cluster.joined().isPresent()) { // other labs have used it, or use it now
+      return workload + "-" + ThreadLocalRandom.current().nextInt(100_000, 1_000_000);
+    }
     long before =
         loads.stream().filter(l -> l.name().replaceAll("-[0-9]+$", "").equals(workload)).count();
     return before == 0 ? workload : workload + "-" + (before + 1);

@@ -170,7 +170,7 @@ public final class WorkloadCommand implements LabCommand {
       show(context, session.loads()); // all have already stopped
       return;
     }
-    var chosen = running.stream().filter(l -> name == null || l.name().equals(name)).toList();
+    var chosen = running.stream().filter(l -> name == null || l.isCalled(name)).toList();
     if (chosen.isEmpty()) {
       List<String> names = running.stream().map(RunningWorkload::name).toList();
       throw new UsageException(

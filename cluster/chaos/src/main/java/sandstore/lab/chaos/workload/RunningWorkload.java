@@ -134,6 +134,11 @@ public final class RunningWorkload implements AutoCloseable {
     return name;
   }
 
+  /** Whether a user means it by this word, which may lack the random number on a joined cluster. */
+  public boolean isCalled(String word) {
+    return name.equals(word) || name.replaceFirst("-[0-9]{6}$", "").equals(word);
+  }
+
   public boolean running() {
     return endNanos == 0;
   }
