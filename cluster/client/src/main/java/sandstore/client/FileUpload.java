@@ -75,6 +75,15 @@ record FileUpload(
       if (shared != null) {
         return shared;
       }
+      Stored stored = store(source.open(), length, ifEtag, changes);
+      try {
+        return commit(stored.commit(), stored.chunkTime());
+      } catch (DefiniteFailure e) {
+        if (e.code() != Failure.Code.INSUFFICIENT_REPLICAS) {
+          throw e;
+        }
+      }
+      // A node has gone between the upload and the commit, so the chunks need other nodes.
       return upload(source.open(), length, ifEtag, changes);
     } catch (IOException e) {
       throw ChunkedUpload.unreadable(e);
@@ -107,6 +116,15 @@ record FileUpload(
 
   private Written upload(InputStream from, long length, @Nullable Long ifEtag, Policy changes)
       throws InterruptedException {
+    Stored stored = store(from, length, ifEtag, changes);
+    return commit(stored.commit(), stored.chunkTime());
+  }
+
+  /** Chunks that are on the nodes, and the commit that would make them a file. */
+  private record Stored(CommitFile.Builder commit, Duration chunkTime) {}
+
+  private Stored store(InputStream from, long length, @Nullable Long ifEtag, Policy changes)
+      throws InterruptedException {
     CommitFile.Builder commit;
     Stopwatch chunkTime = Stopwatch.createUnstarted();
     if (length == 0) {
@@ -120,7 +138,7 @@ record FileUpload(
               .store(from, length, 0, 0, progress)
               .toCommit();
     }
-    return commit(ifEtag == null ? commit : commit.setIfEtag(ifEtag), chunkTime.elapsed());
+    return new Stored(ifEtag == null ? commit : commit.setIfEtag(ifEtag), chunkTime.elapsed());
   }
 
   /**

@@ -69,6 +69,23 @@ class HeldMessagesTest {
     }
   }
 
+  @Test
+  void aPutSendsItsBytesAgainIfANodeGoesBeforeTheCommit() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up raft --replicas 2 --pace slow; transfer node1");
+      lab.awaitHeartbeats();
+      lab.ok("hold CommitFile client -> node1; put --text twice /twice --timeout 120s &");
+      lab.ok(
+          "wait held.exists(h, h.kind == 'CommitFile') && nodes.filter(n, n.chunks > 0).size() == 2 within 60s");
+      lab.ok(
+          lab.run("expect node('node2').chunks > 0").status() == 0 ? "kill node2" : "kill node3");
+
+      lab.ok("heal; wait job 1; get /twice copy");
+
+      assertThat(lab.path("copy")).hasContent("twice");
+    }
+  }
+
   /** After each rejected heartbeat, JRaft probes for the index at which the logs diverge. */
   @Test
   void aHeldProbeIsNotRepeated() throws Exception {
