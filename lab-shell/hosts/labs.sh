@@ -81,7 +81,7 @@ await_health() {
 
 # On a busy machine a node can need more time than start gives it.
 start_node() {
-  try "start $1" || [[ $answer = *'has not started after'* ]] || fail "start $1 failed: $answer"
+  must "start $1"
   await_health
 }
 
