@@ -79,7 +79,6 @@ await_health() {
   await_that "nodes.all(n, n.appliedIndex >= $(field '[.nodes[].commitIndex] | max'))"
 }
 
-# On a busy machine a node can need more time than start gives it.
 start_node() {
   must "start $1"
   await_health

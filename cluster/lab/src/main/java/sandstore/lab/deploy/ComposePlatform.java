@@ -97,6 +97,6 @@ public final class ComposePlatform implements Platform {
 
   @Override
   public String startLine(String folder) {
-    return "docker compose --project-directory " + folder + " up --detach";
+    return "docker compose --project-directory %s up --detach".formatted(folder);
   }
 }

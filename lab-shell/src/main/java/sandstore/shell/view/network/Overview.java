@@ -42,8 +42,7 @@ public final class Overview implements View {
   public List<LegendEntry> legend() {
     return List.of(
         new LegendEntry("★ ● ◇", "a leader, a follower or backup, a candidate"),
-        new LegendEntry(
-            "✖ ‖ … ! ○ ?", "dead, paused, starting, damaged data, a learner, unreachable"),
+        new LegendEntry("✖ ‖ … ! ○ ?", "dead, paused, starting, damaged, a learner, unreachable"),
         new LegendEntry("t3", "the node is in term 3"),
         new LegendEntry("log 8", "its log, a numbered list of changes, ends at entry 8"),
         new LegendEntry("commit 7, (7)", "it knows that a majority has entry 7: it is committed"),
