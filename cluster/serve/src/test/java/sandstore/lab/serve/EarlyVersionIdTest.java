@@ -32,7 +32,7 @@ final class EarlyVersionIdTest {
               .body()
               .replaceFirst("(?s).*<UploadId>(.*)</UploadId>.*", "$1");
       String parts = part(lab, upload, 1, "a".repeat(5 << 20)) + part(lab, upload, 2, "b");
-      lab.ok("inject timeout 5m; hold ReadChunk from s3");
+      lab.ok("inject timeout 5m; hold ReadChunk s3 -> node1");
 
       var copy =
           begin(

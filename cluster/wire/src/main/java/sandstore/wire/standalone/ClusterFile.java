@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -154,7 +154,7 @@ public record ClusterFile(
             .normalize();
     KeyValueFile values = new KeyValueFile(file);
     String cluster = values.text("cluster", "", "[a-zA-Z][a-zA-Z0-9]{0,39}", "c1f2e3");
-    SortedSet<NodeId> names = new TreeSet<>();
+    Set<NodeId> names = new TreeSet<>();
     values.keys().stream()
         .map(key -> new NodeId(key.replaceFirst("\\..*", "")))
         .filter(NodeId::isNode)
