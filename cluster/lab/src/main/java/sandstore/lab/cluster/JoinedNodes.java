@@ -62,7 +62,7 @@ final class JoinedNodes implements NodeHosts {
   private final ResolvedAddresses addresses;
   private final CertificateExpiries expiries;
   private final Watchdog watchdog;
-  private final SortedMap<NodeId, RemoteNode> nodes = new ConcurrentSkipListMap<>();
+  private final Map<NodeId, RemoteNode> nodes = new ConcurrentSkipListMap<>();
   private final Map<NodeId, PortForward> forwards = new ConcurrentSkipListMap<>();
   private volatile ClusterFile file;
   private FileTime fileModified = FileTime.fromMillis(0);

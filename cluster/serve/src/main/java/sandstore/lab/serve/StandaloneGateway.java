@@ -80,7 +80,7 @@ public final class StandaloneGateway implements AutoCloseable {
         new S3Handler(
             new Backend(), List.of(new AccessKey(secrets.accessKey(), secrets.secretKey(), false)));
     // The route needs no key, so its callers must not multiply the calls to the nodes.
-    problem = Suppliers.memoizeWithExpiration(() -> problem(file), Duration.ofSeconds(1))::get;
+    problem = Suppliers.memoizeWithExpiration(() -> problem(file), Duration.ofSeconds(1));
     CompletableFuture<HostNames> known = new CompletableFuture<>();
     try {
       listener =

@@ -32,18 +32,10 @@ final class EarlyVersionIdTest {
               .body()
               .replaceFirst("(?s).*<UploadId>(.*)</UploadId>.*", "$1");
       String parts = part(lab, upload, 1, "a".repeat(5 << 20)) + part(lab, upload, 2, "b");
-      lab.ok("inject timeout 5m; hold ReadChunk s3 -> node1");
+      // The copy has another storage form than its source, so it must move the bytes.
+      lab.ok("policy /demo --compress; inject timeout 5m; hold PlanUpload s3 -> node1");
 
-      var copy =
-          begin(
-              lab,
-              "PUT",
-              "/demo/copied",
-              "",
-              "x-amz-copy-source",
-              "/demo/source",
-              "x-amz-checksum-algorithm",
-              "SHA1");
+      var copy = begin(lab, "PUT", "/demo/copied", "", "x-amz-copy-source", "/demo/source");
       var completion =
           begin(
               lab,
@@ -55,10 +47,12 @@ final class EarlyVersionIdTest {
       lab.ok("heal");
 
       for (var write : early.entrySet()) {
-        String id = write.getValue().headers().firstValue("x-amz-version-id").orElseThrow();
+        String id = write.getValue().headers().firstValue("x-amz-version-id").orElse("");
         String version = write.getKey() + "?versionId=" + id;
         try (InputStream body = write.getValue().body()) {
-          assertThat(new String(body.readAllBytes(), StandardCharsets.UTF_8)).contains("<ETag>");
+          assertThat(new String(body.readAllBytes(), StandardCharsets.UTF_8))
+              .as(write.getKey())
+              .contains("<ETag>");
         }
         lab.ok("s3 put s3:/" + write.getKey() + " --text later");
         assertThat(id).startsWith("e");
