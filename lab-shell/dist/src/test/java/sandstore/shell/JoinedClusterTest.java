@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,17 +92,17 @@ final class JoinedClusterTest {
   }
 
   private String ok(String line) {
-    StringBuffer text = new StringBuffer();
+    List<String> text = new CopyOnWriteArrayList<>();
     CommandResult result =
         lab.run(
             line,
             reply -> {
               if (reply instanceof Reply.Result shown) {
-                shown.text().forEach(each -> text.append(Style.strip(each)).append('\n'));
+                shown.text().forEach(each -> text.add(Style.strip(each) + "\n"));
               }
             });
     assertThat(result.status()).as("%s: %s", line, result.message()).isZero();
-    return text.toString();
+    return String.join("", text);
   }
 
   private String refused(String line) {
