@@ -417,6 +417,8 @@ public final class Prompt {
     Optional<String> host = lab.host();
     if (host.isPresent()) {
       output.printAbove(Welcome.attached(host.get()));
+    } else if (lab instanceof Lab own && own.lifecycle().joined().isPresent()) {
+      output.printAbove(Welcome.joined());
     } else if (isNew()) {
       Welcome.lines(stored).forEach(output::printAbove);
     } else {

@@ -32,4 +32,9 @@ final class Welcome {
     return Style.DIM.of(
         "attached to the lab of " + host + "; Ctrl-D leaves it, and its cluster stays up");
   }
+
+  /** For a user who has joined a cluster. */
+  static String joined() {
+    return Style.DIM.of("help says what you can type; Ctrl-D leaves, and the cluster stays up");
+  }
 }

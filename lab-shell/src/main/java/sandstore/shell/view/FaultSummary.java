@@ -33,6 +33,7 @@ public final class FaultSummary {
     count(words, view, NodeSymbol.GONE);
     count(words, view, NodeSymbol.PAUSED);
     count(words, view, NodeSymbol.QUARANTINED);
+    count(words, view, NodeSymbol.UNREACHABLE);
     view.nodeFaults().stream()
         .filter(NodeFault::isFault)
         .forEach(
