@@ -131,21 +131,21 @@ class MistakesTest {
             refused: --chunk-size: "big" is not a size; sizes look like 64KiB, 8MiB, 300MB
               usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
              [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
-             [--witness=SITE] [--zones=N] [TOPOLOGY] (more: help up)
+             [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: --nodes: 'two' is not a whole number, or far too large
               usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
              [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
-             [--witness=SITE] [--zones=N] [TOPOLOGY] (more: help up)
+             [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: there is no pace quick
               paces are fast, real, slow, manual
             refused: there is no option --colour
               usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
              [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
-             [--witness=SITE] [--zones=N] [TOPOLOGY] (more: help up)
+             [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: 'raft' does not belong here
               usage: up [--lasting] [--survivors] [--bandwidth=SIZE] [--bind=ADDRESS] [--chunk-size=SIZE] [--nodes=N] [--pace=PACE]\
              [--placement=POLICY] [--replicas=N] [--rtt=TIME] [--sites=N+N+N] [--tls=DIR]\
-             [--witness=SITE] [--zones=N] [TOPOLOGY] (more: help up)
+             [--witness=SITE] [--zones=N] [--on=HOST[,HOST...]]... [TOPOLOGY] (more: help up)
             refused: SIZE: "10XB" is not a size; sizes look like 64KiB, 8MiB, 300MB
               usage: sample [--kind=KIND] SIZE [LOCAL] (more: help sample)
             refused: SIZE: 99999999999999999999 is too large; sizes look like 64KiB, 8MiB, 300MB

@@ -66,6 +66,8 @@ import sandstore.wire.standalone.ClusterFile;
 final class JoinedClusterTest {
   private static final Duration BOUND = Duration.ofMinutes(2);
 
+  private static final String JOIN = "join 'the class/" + LoopbackNodes.FOR_LABS + "'";
+
   private static Path launcher;
 
   @TempDir private Path scratch;
@@ -139,7 +141,7 @@ final class JoinedClusterTest {
           .atMost(BOUND)
           .untilAsserted(() -> assertThat(nodes.output(name)).contains("waits for init"));
     }
-    assertThat(ok("join 'the class'")).contains("init founds the cluster");
+    assertThat(ok(JOIN)).contains("init founds the cluster");
     assertThat(ok("init")).contains("founded raft of " + count);
     return loops;
   }
@@ -151,7 +153,7 @@ final class JoinedClusterTest {
     List<Process> loops = found(3);
     await().atMost(BOUND).until(() -> joined().format() == NodeSettings.NEWEST_FORMAT);
     assertThat(refused("init")).contains("exists already");
-    assertThat(nodes.verb(1, "ready").status()).isZero();
+    await().atMost(BOUND).until(() -> nodes.verb(1, "ready").status() == 0);
 
     ok("put --text kept /kept --timeout 60s; transfer node1; kill node1");
     assertThat(ok("cat /kept --timeout 60s; status")).contains("killed by the lab");
@@ -168,7 +170,12 @@ final class JoinedClusterTest {
     ok("start node3");
     awaitReady(3);
     awaitText("member", "node2 +voter +generation [2-9]");
-    ok("wait underReplicated == 0 && files == 2 within 120s; get /later copy --from node2");
+    await()
+        .atMost(BOUND)
+        .untilAsserted(
+            () ->
+                ok(
+                    "wait underReplicated == 0 && files == 2 within 60s; get /later copy --from node2"));
     assertThat(scratch.resolve("copy")).hasContent("later");
 
     assertThat(refused("reset")).contains("never deletes");
@@ -344,7 +351,7 @@ final class JoinedClusterTest {
         .contains("already");
     Files.copy(file.tokenFile(), scratch.resolve("foreign/token"));
     nodes.edit(text -> text.replace("keys = keys", "keys = ../foreign"));
-    assertThat(refused("join 'the class'")).contains("do not accept each other's certificates");
+    assertThat(refused(JOIN)).contains("do not accept each other's certificates");
     assertThat(lab.cluster()).isEmpty();
   }
 

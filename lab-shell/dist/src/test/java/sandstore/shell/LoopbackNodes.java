@@ -31,6 +31,12 @@ final class LoopbackNodes implements AutoCloseable {
 
   private static final int PORT_BLOCKS = 1_000;
 
+  /**
+   * A copy of the cluster file that never has a command with ssh, because a joined lab would run
+   * it.
+   */
+  static final String FOR_LABS = "loopback.cluster";
+
   final Path folder;
   private final Path launcher;
   private final int port = freePorts();
@@ -94,15 +100,19 @@ final class LoopbackNodes implements AutoCloseable {
             "--on",
             String.join(",", Collections.nCopies(nodes, "localhost")));
     assertThat(deployed.status()).as(deployed.output()).isZero();
-    edit(
-        text ->
-            text.replaceAll("command = ssh.*/(node[0-9])", "command = '" + launcher + "' node $1"));
-    return ClusterFile.read(folder);
+    String text = Files.readString(folder.resolve(ClusterFile.NAME));
+    write(text.replaceAll("command = ssh.*/(node[0-9])", "command = '" + launcher + "' node $1"));
+    return ClusterFile.read(folder.resolve(FOR_LABS));
   }
 
   void edit(UnaryOperator<String> change) throws IOException {
-    Path file = folder.resolve(ClusterFile.NAME);
-    LabHome.replace(file, change.apply(Files.readString(file)).getBytes(StandardCharsets.UTF_8));
+    write(change.apply(Files.readString(folder.resolve(FOR_LABS))));
+  }
+
+  private void write(String text) throws IOException {
+    for (String name : List.of(ClusterFile.NAME, FOR_LABS)) {
+      LabHome.replace(folder.resolve(name), text.getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   /** Starts {@code lab node} in the foreground. */
