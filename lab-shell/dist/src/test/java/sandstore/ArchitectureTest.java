@@ -31,6 +31,10 @@ import java.util.List;
 final class ArchitectureTest {
   private static final String RAFT = "sandstore.node.raft..";
   private static final String DISK = "sandstore.node.disk..";
+
+  /** It keeps the files that a lab would keep for the node. No disk fault may reach these. */
+  private static final String STANDALONE = "sandstore.node.standalone..";
+
   private static final String METADATA = "sandstore.node.metadata..";
   private static final String PLACEMENT = "sandstore.node.placement..";
   private static final String RULES = "sandstore.node.rule..";
@@ -62,7 +66,7 @@ final class ArchitectureTest {
           .that()
           .resideInAPackage("sandstore.node..")
           .and()
-          .resideOutsideOfPackage(DISK)
+          .resideOutsideOfPackages(DISK, STANDALONE)
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName("java.nio.file.Files")
@@ -137,7 +141,7 @@ final class ArchitectureTest {
   /** A rule about a package that was renamed would check nothing. */
   @ArchTest
   static void everyPackageOfARuleExists(JavaClasses all) {
-    assertThat(List.of(RAFT, DISK, METADATA, PLACEMENT, LAB, CLUSTER))
+    assertThat(List.of(RAFT, DISK, STANDALONE, METADATA, PLACEMENT, LAB, CLUSTER))
         .allMatch(name -> all.stream().anyMatch(resideInAPackage(name)));
   }
 }
