@@ -29,6 +29,7 @@ import sandstore.proto.BackupServiceGrpc;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.LabServiceGrpc;
 import sandstore.proto.ObserveServiceGrpc;
+import sandstore.proto.StandaloneServiceGrpc;
 import sandstore.proto.StateRequest;
 import sandstore.wire.Token;
 
@@ -149,7 +150,8 @@ final class AuthenticationTest {
     for (MethodDescriptor<?, ?> method : GeneratedServices.methods()) {
       boolean backups = BackupServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
       boolean labs = LabServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
-      if (!labs && (!backups || topology.equals("replicated"))) {
+      boolean withoutLab = StandaloneServiceGrpc.SERVICE_NAME.equals(method.getServiceName());
+      if (!labs && !withoutLab && (!backups || topology.equals("replicated"))) {
         methods.add(new Method(method.getFullMethodName(), method.getType()));
       }
     }

@@ -28,6 +28,7 @@ import sandstore.lab.view.NodeView;
 import sandstore.proto.BackupServiceGrpc;
 import sandstore.proto.FaultServiceGrpc;
 import sandstore.proto.LabServiceGrpc;
+import sandstore.proto.StandaloneServiceGrpc;
 
 /**
  * A caller with the token sends random requests. The node answers or refuses each, and keeps
@@ -136,6 +137,7 @@ final class FuzzedRequestsTest {
     methods.removeIf(
         m ->
             LabServiceGrpc.SERVICE_NAME.equals(m.getServiceName())
+                || StandaloneServiceGrpc.SERVICE_NAME.equals(m.getServiceName())
                 || BackupServiceGrpc.SERVICE_NAME.equals(m.getServiceName()));
     return methods;
   }

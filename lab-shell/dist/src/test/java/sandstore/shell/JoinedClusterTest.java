@@ -218,7 +218,7 @@ final class JoinedClusterTest {
       await().atMost(BOUND).until(() -> joined().file().nodes().get(2).command().isEmpty());
       assertThat(refused("kill node3")).contains("no node3.command");
       ok(
-          "put --text three /three --copies 3 --timeout 60s; wait underReplicated == 0 && files == 1 within 120s; kill node1");
+          "put --text three /three --copies 3 --timeout 60s; wait underReplicated == 0 && files == 1 within 120s; transfer node3; kill node1");
       assertThat(program.get("/three")).asString().isEqualTo("three");
       Call fromNode3 = new Call(Optional.of(NodeId.of(3)), BOUND, false);
       await()

@@ -137,7 +137,14 @@ final class JoinedNodes implements NodeHosts {
 
   private synchronized void answered(NodeId node, HelloResponse hello) {
     expiries.put(node, Instant.ofEpochMilli(hello.getCertificateExpiryMillis()));
-    if (!closed && hello.getLeads() && hello.getCommitIndex() >= followedIndex) {
+    // The leader may be a member that the lab does not know yet.
+    boolean informed =
+        hello.getLeads()
+            || (hello.getReady()
+                && nodes.values().stream()
+                    .flatMap(other -> other.answer().stream())
+                    .noneMatch(HelloResponse::getLeads));
+    if (!closed && informed && hello.getCommitIndex() >= followedIndex) {
       followedIndex = hello.getCommitIndex();
       readFileIfChanged();
       followMembers(hello);

@@ -73,9 +73,13 @@ public final class ClusterConnection implements AutoCloseable {
     return Hellos.askAll(channels, nodes(), HelloRequest.getDefaultInstance(), timeout);
   }
 
-  /** Only the leader's members count, because a follower may be far behind. */
+  /**
+   * The leader's members count. If the leader is not known yet, those of a follower that has caught
+   * up.
+   */
   private void askLeader() {
     List<NodeId> all = nodes;
+    HelloResponse follower = null;
     for (int asked = 0; asked < all.size(); asked++, turn++) {
       NodeId node = all.get(Math.floorMod(turn, all.size()));
       HelloResponse answer =
@@ -89,6 +93,12 @@ public final class ClusterConnection implements AutoCloseable {
         follow(answer);
         return;
       }
+      if (answer != null && answer.getReady()) {
+        follower = answer;
+      }
+    }
+    if (follower != null) {
+      follow(follower);
     }
   }
 
