@@ -2,8 +2,10 @@ package sandstore.client;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Failure;
+import sandstore.proto.Shortage;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
@@ -81,7 +83,7 @@ final class AttemptHistory {
       }
       case NO_LEADER, LEADER_STEPPED_DOWN, UNREACHABLE, TIMEOUT, CANCELLED, QUARANTINED -> retry();
       case INTERNAL, UNSUPPORTED, INSUFFICIENT_REPLICAS ->
-          ++unexpected < MAX_UNEXPECTED ? retry() : Next.STOP;
+          ++unexpected < MAX_UNEXPECTED && shortage().isEmpty() ? retry() : Next.STOP;
       // The node refused before it proposed anything. If an earlier attempt may have succeeded,
       // only a result of the state machine settles the outcome.
       default -> mayHaveHappened ? retry() : Next.STOP;
@@ -92,6 +94,14 @@ final class AttemptHistory {
     redirects = 0;
     pauses++;
     return Next.ANOTHER;
+  }
+
+  /** After {@link Next#STOP}: the chunks to store again, if the commit may have another attempt. */
+  Optional<Shortage> shortage() {
+    return Optional.ofNullable(last)
+        .map(StoreException::failure)
+        .filter(failure -> failure.hasShortage() && !oneNode && unexpected < MAX_UNEXPECTED)
+        .map(Failure::getShortage);
   }
 
   boolean mayHaveHappened() {

@@ -42,7 +42,11 @@ record ChunkedUpload(
 
   /** An upload with a random id. */
   ChunkedUpload(ClientResources client, CallContext call, String path, Policy changes) {
-    this(client, call, path, changes, HexFormat.of().toHexDigits(RANDOM.nextLong()));
+    this(client, call, path, changes, newId());
+  }
+
+  static String newId() {
+    return HexFormat.of().toHexDigits(RANDOM.nextLong());
   }
 
   /**
@@ -58,10 +62,16 @@ record ChunkedUpload(
       if (!policy.isDefault()) {
         commit.setPolicy(policy.toProto());
       }
-      return chunks.size() > PackedChunkList.MAX_UNPACKED
-          ? commit.setPacked(PackedChunkList.pack(chunks))
-          : commit.addAllChunks(chunks);
+      return withChunks(commit, chunks);
     }
+  }
+
+  /** Replaces the chunks of a commit. */
+  static CommitFile.Builder withChunks(CommitFile.Builder commit, List<ChunkRef> chunks) {
+    commit.clearChunks().clearPacked();
+    return chunks.size() > PackedChunkList.MAX_UNPACKED
+        ? commit.setPacked(PackedChunkList.pack(chunks))
+        : commit.addAllChunks(chunks);
   }
 
   /**

@@ -3,7 +3,6 @@ package sandstore.client;
 import com.google.common.base.Stopwatch;
 import com.google.protobuf.ByteString;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -22,7 +21,6 @@ import sandstore.proto.Operation;
 import sandstore.proto.Policy;
 import sandstore.proto.StatResponse;
 import sandstore.wire.DefiniteFailure;
-import sandstore.wire.checksum.Crc32c;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.StoragePolicy;
 
@@ -83,7 +81,7 @@ record FileUpload(
           throw e;
         }
       }
-      // A node has gone between the upload and the commit, so the chunks need other nodes.
+      // A chunk has lost all its nodes before the commit. Only the source has its bytes.
       return upload(source.open(), length, ifEtag, changes);
     } catch (IOException e) {
       throw ChunkedUpload.unreadable(e);
@@ -230,23 +228,8 @@ record FileUpload(
   }
 
   private InputStream readChunk(ChunkRef chunk, int index) throws InterruptedException {
-    PieceReader reader =
-        new PieceReader(client, ManifestRequest.newBuilder().setPath(path).build(), call);
-    Manifest alone = Manifest.newBuilder().addChunks(chunk).build();
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(Math.toIntExact(chunk.getLength()));
-    for (Piece piece : Piece.of(alone)) {
-      byte[] buffer = new byte[piece.bufferBytes()];
-      var unused = reader.fetch(piece, buffer);
-      bytes.write(buffer, 0, piece.length());
-    }
-    byte[] whole = bytes.toByteArray();
-    if (chunk.getPlain() == 0
-        && Crc32c.of(whole) != chunk.getCrc32C()
-        && client.verifyChecksums().get()) {
-      throw new DefiniteFailure(
-          Failure.Code.CHUNK_CORRUPT, "chunk " + index + " is not what the manifest lists");
-    }
-    return new ByteArrayInputStream(whole);
+    var file = ManifestRequest.newBuilder().setPath(path).build();
+    return new ByteArrayInputStream(new PieceReader(client, file, call).fetchChunk(chunk, index));
   }
 
   private Written commit(CommitFile.Builder commit, Duration chunkTime)

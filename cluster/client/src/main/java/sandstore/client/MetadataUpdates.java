@@ -7,6 +7,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.proto.ProposeResponse;
+import sandstore.proto.Shortage;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
@@ -18,7 +19,10 @@ import sandstore.wire.chunk.PackedChunkList;
  * @param limit how long to wait for the reply of one node
  */
 record MetadataUpdates(
-    RetryLoop loop, ClientSessions sessions, UnknownOperations unknownOperations, Duration limit) {
+    ClientResources client,
+    ClientSessions sessions,
+    UnknownOperations unknownOperations,
+    Duration limit) {
   /** A commit takes longer: the leader first checks all replicas, and waits for silent ones. */
   private static final Duration EXTRA_PER_COMMIT = Duration.ofMillis(1500);
 
@@ -79,7 +83,7 @@ record MetadataUpdates(
 
   private ProposeResponse send(Operation operation, CallContext call, AttemptHistory history)
       throws InterruptedException {
-    ProposeResponse response = loop.propose(operation, call, attemptLimit(operation), history);
+    ProposeResponse response = deliver(operation, call, history);
     OperationResult result = response.getResult();
     if (!result.hasFailure()) {
       return response;
@@ -90,6 +94,39 @@ record MetadataUpdates(
           failure.getCode(), "the session expired after an attempt that may have succeeded");
     }
     throw new DefiniteFailure(failure);
+  }
+
+  /**
+   * Stores chunks again if the leader finds too few replicas of them. The new commit has the same
+   * ids and the same content, so it does not matter which attempt takes effect.
+   */
+  private ProposeResponse deliver(Operation first, CallContext call, AttemptHistory history)
+      throws InterruptedException {
+    Operation operation = first;
+    while (true) {
+      try {
+        return client.loop().propose(operation, call, attemptLimit(operation), history);
+      } catch (StoreException refusal) {
+        if (refusal.code() != Failure.Code.INSUFFICIENT_REPLICAS) {
+          throw refusal;
+        }
+        Shortage shortage = history.shortage().orElseThrow(() -> refusal);
+        shortage
+            .getNodesList()
+            .forEach(node -> call.trace().retried(node, "it did not verify its chunks"));
+        try {
+          var rewrite = new ChunkRewrite(client, call, operation.getCommitFile(), shortage);
+          operation = operation.toBuilder().setCommitFile(rewrite.run()).build();
+        } catch (DefiniteFailure e) { // the next attempt shows whether the nodes are back
+          if (call.deadline().passed()) {
+            refusal.addSuppressed(e);
+            throw refusal;
+          }
+        } catch (InterruptedException e) {
+          throw RetryLoop.interrupted(history, e);
+        }
+      }
+    }
   }
 
   private Duration attemptLimit(Operation operation) {

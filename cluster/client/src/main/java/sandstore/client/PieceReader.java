@@ -7,9 +7,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
+import sandstore.proto.Manifest;
 import sandstore.proto.ManifestRequest;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.chunk.ChunkRefs;
 
 /** Reads the plain bytes of pieces, however their chunks are stored. Thread-safe. */
 final class PieceReader {
@@ -56,6 +59,27 @@ final class PieceReader {
     meter.moved(piece.length(), piece.index(), from);
     call.trace().transferred(piece.length(), from);
     return from;
+  }
+
+  /**
+   * Returns the verified plain bytes of a whole chunk.
+   *
+   * @param index its position in the file, for messages
+   */
+  byte[] fetchChunk(ChunkRef chunk, int index) throws InterruptedException {
+    byte[] whole = new byte[Math.toIntExact(ChunkRefs.plainLength(chunk))];
+    for (Piece piece : Piece.of(Manifest.newBuilder().addChunks(chunk).build())) {
+      byte[] buffer = new byte[piece.bufferBytes()];
+      var unused = fetch(piece, buffer);
+      System.arraycopy(buffer, 0, whole, (int) piece.offset(), piece.length());
+    }
+    if (chunk.getPlain() == 0
+        && Crc32c.of(whole) != chunk.getCrc32C()
+        && client.verifyChecksums().get()) {
+      throw new DefiniteFailure(
+          Failure.Code.CHUNK_CORRUPT, "chunk " + index + " is not what the manifest lists");
+    }
+    return whole;
   }
 
   private List<NodeId> fetchStored(Piece piece, byte[] buffer) throws InterruptedException {

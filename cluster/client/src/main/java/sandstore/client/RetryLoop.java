@@ -144,7 +144,8 @@ record RetryLoop(Channels channels, LeaderFinder finder, RetryBudget budget) {
     return next;
   }
 
-  private static InterruptedException interrupted(AttemptHistory history, InterruptedException e) {
+  /** Throws an unknown outcome instead, if an attempt may have succeeded. */
+  static InterruptedException interrupted(AttemptHistory history, InterruptedException e) {
     if (history.mayHaveHappened()) {
       throw new UnknownOutcome(
           Failure.Code.CANCELLED, "cancelled while an answer was awaited; it may have happened", e);

@@ -103,7 +103,7 @@ public final class StoreClient implements AutoCloseable {
     var verify = new AtomicBoolean(true);
     this.resources = new ClientResources(channels, loop, workers, latencies, new Hedging(), verify);
     this.reads = new MetadataReads(loop);
-    this.updates = new MetadataUpdates(loop, sessions, unknownOperations, attemptTimeout);
+    this.updates = new MetadataUpdates(resources, sessions, unknownOperations, attemptTimeout);
     this.recorder = new OperationRecorder(listener);
   }
 

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import sandstore.proto.Failure;
+import sandstore.proto.Shortage;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.GoldenFile;
 import sandstore.wire.StoreException;
+import sandstore.wire.UnknownOutcome;
 
 /** Traces: attempts go in on the left, what the client does next comes out on the right. */
 class AttemptHistoryTest {
@@ -25,6 +29,25 @@ class AttemptHistoryTest {
     AttemptHistory history = new AttemptHistory(true, false);
     history.failed(failure("NO_LEADER"));
     assertThat(history.timedOut("1 s")).hasMessageContaining("nothing was proposed");
+  }
+
+  @Test
+  void aShortageStopsForTwoRewritesAndAnUnknownOutcomeStaysUnknown() {
+    Shortage shortage = Shortage.newBuilder().addNodes("node2").build();
+    var refusal =
+        new DefiniteFailure(
+            Failure.newBuilder()
+                .setCode(Failure.Code.INSUFFICIENT_REPLICAS)
+                .setShortage(shortage)
+                .build());
+    AttemptHistory history = new AttemptHistory(true, false);
+    history.abandoned(true);
+    for (int attempt = 1; attempt <= 3; attempt++) {
+      assertThat(history.failed(refusal)).isEqualTo(AttemptHistory.Next.STOP);
+      assertThat(history.shortage())
+          .isEqualTo(attempt < 3 ? Optional.of(shortage) : Optional.empty());
+      assertThat(history.finalFailure()).isInstanceOf(UnknownOutcome.class);
+    }
   }
 
   @Test

@@ -65,11 +65,7 @@ record ChunkVerification(Channels channels, int minReplicas) {
           }
         });
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-        .thenApply(
-            done ->
-                with(
-                    commit,
-                    chunks.stream().map(chunk -> keepSound(chunk, sound, namespace)).toList()));
+        .thenApply(done -> with(commit, keepSound(chunks, sound, namespace)));
   }
 
   /** A client of the first release drops the redundancy of the chunks that an append keeps. */
@@ -120,42 +116,39 @@ record ChunkVerification(Channels channels, int minReplicas) {
     }
   }
 
-  private ChunkRef keepSound(
-      ChunkRef chunk, Map<String, Map<ChunkId, Integer>> sound, Namespace namespace) {
-    Redundancy redundancy = Redundancy.of(chunk);
-    List<String> nodes = new ArrayList<>();
-    Map<Integer, Integer> checksums = new HashMap<>();
-    for (String node : chunk.getReplicasList()) {
-      Integer crc32c = sound.getOrDefault(node, Map.of()).get(chunk.getId());
-      if (crc32c != null && !nodes.contains(node)) {
-        nodes.add(node);
-        checksums.put(nodes.size(), crc32c);
-      } else if (redundancy.isCoded()) {
-        nodes.add("");
+  /** A chunk that a file has already only must be readable: the commit does not change its risk. */
+  private List<ChunkRef> keepSound(
+      List<ChunkRef> chunks, Map<String, Map<ChunkId, Integer>> sound, Namespace namespace) {
+    List<ChunkRef> verified = new ArrayList<>();
+    ShortChunks lacking = new ShortChunks(minReplicas);
+    for (ChunkRef chunk : chunks) {
+      Redundancy redundancy = Redundancy.of(chunk);
+      List<String> nodes = new ArrayList<>();
+      Map<Integer, Integer> checksums = new HashMap<>();
+      for (String node : chunk.getReplicasList()) {
+        Integer crc32c = sound.getOrDefault(node, Map.of()).get(chunk.getId());
+        if (crc32c != null && !nodes.contains(node)) {
+          nodes.add(node);
+          checksums.put(nodes.size(), crc32c);
+        } else if (redundancy.isCoded()) {
+          nodes.add("");
+        }
       }
+      ChunkRef kept = chunk.toBuilder().clearReplicas().addAllReplicas(nodes).build();
+      boolean isNew = !namespace.isReferenced(chunk.getId());
+      int needed = isNew ? redundancy.neededToCommit(minReplicas) : redundancy.needed();
+      if (checksums.size() < needed) {
+        lacking.add(chunk, kept, needed);
+      } else if (redundancy.isCoded() && isNew && !FragmentChecksums.fit(chunk, checksums)) {
+        throw new DefiniteFailure(
+            Failure.Code.CHUNK_CORRUPT,
+            "the fragments of chunk %s do not give its checksum; nothing is visible"
+                .formatted(chunk.getId().getIndex()));
+      }
+      verified.add(kept);
     }
-    boolean isNew = !namespace.isReferenced(chunk.getId());
-    int needed =
-        redundancy.isCoded()
-            ? redundancy.data() + (isNew ? 1 : 0)
-            : Math.min(minReplicas, redundancy.nodes(minReplicas));
-    if (checksums.size() < needed) {
-      throw new DefiniteFailure(
-          Failure.Code.INSUFFICIENT_REPLICAS,
-          "chunk %s has %s verified %s, and needs %s; nothing is visible"
-              .formatted(
-                  chunk.getId().getIndex(),
-                  checksums.size(),
-                  redundancy.isCoded() ? "fragments" : "copies",
-                  needed));
-    }
-    if (redundancy.isCoded() && isNew && !FragmentChecksums.fit(chunk, checksums)) {
-      throw new DefiniteFailure(
-          Failure.Code.CHUNK_CORRUPT,
-          "the fragments of chunk %s do not give its checksum; nothing is visible"
-              .formatted(chunk.getId().getIndex()));
-    }
-    return chunk.toBuilder().clearReplicas().addAllReplicas(nodes).build();
+    lacking.refuse();
+    return verified;
   }
 
   private static CommitFile with(CommitFile commit, List<ChunkRef> chunks) {

@@ -62,6 +62,15 @@ public record Redundancy(int data, int parity) {
     return Math.max(1, data);
   }
 
+  /**
+   * On how many nodes a new chunk must be at its commit.
+   *
+   * @param minReplicas the cluster's minimum for copies, 1 or more
+   */
+  public int neededToCommit(int minReplicas) {
+    return isCoded() ? data + 1 : Math.min(minReplicas, nodes(minReplicas));
+  }
+
   /** How many nodes should have a copy or fragment, in a cluster with this default. */
   public int nodes(int defaultCopies) {
     return isDefault() ? defaultCopies : data + parity;
