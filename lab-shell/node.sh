@@ -185,6 +185,13 @@ verb=${1:--}
 case $verb in -*) run_loop "$@" ;; esac
 shift
 
+# A lab starts this command ahead, so that a kill waits for no login. It first tests the connection.
+if [ "$verb" = next ]; then
+  read -r _ && echo 'which verb?' && read -r verb first second || exit 0
+  set -- "$first" "$second"
+  enter_folder
+fi
+
 case $verb in
   status) status "${1:-}" ;;
   ready) jvm_runs && [ -e "$run/ready" ] && [ ! -e "$run/paused" ] ;;

@@ -28,7 +28,7 @@ import sandstore.wire.standalone.ClusterFile;
       "  check          test its certificate, its port and its folder",
       "  log [N]        print the last lines of its log",
       "A joined lab also uses kill, stop, pause, resume, renew, release, wipe, retire,",
-      "powerloss and corrupt."
+      "powerloss, corrupt and next."
     })
 final class NodeTaskMode implements MachineMode {
   private static final int MAX_INPUT_BYTES = 16 << 20;

@@ -7,18 +7,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.slf4j.LoggerFactory;
-import sandstore.lab.process.DetachedCommand;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Event;
@@ -84,12 +81,26 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
 
   /** Runs a verb that answers with the state of the process. */
   ProcessState state(byte[] input, String... words) throws InterruptedException {
-    byte[] output = run(input, words);
+    return parse(run(input, words), words[0]);
+  }
+
+  /** Like {@link #state}, without input. It uses the standby if that works, and closes it. */
+  ProcessState state(StandbyCommand standby, String... words) throws InterruptedException {
+    try (standby) {
+      Optional<CommandProcess> running = standby.send(words);
+      if (running.isPresent()) {
+        return parse(await(running.get(), new byte[0], words[0]), words[0]);
+      }
+    }
+    return state(new byte[0], words);
+  }
+
+  private ProcessState parse(byte[] output, String verb) {
     Matcher line = STATE.matcher(new String(output, StandardCharsets.ISO_8859_1));
     if (!line.find()) {
       throw new UnknownOutcome(
           Failure.Code.INTERNAL,
-          node.id() + ".command does not answer like lab node; " + words[0] + " may have happened");
+          node.id() + ".command does not answer like lab node; " + verb + " may have happened");
     }
     String message =
         new String(line.group(5).getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
@@ -122,69 +133,49 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
     return new String(output, StandardCharsets.UTF_8).lines().toList();
   }
 
+  CommandProcess start(String... words) throws IOException {
+    return new CommandProcess(node.command() + " " + String.join(" ", words), folder);
+  }
+
   private byte[] run(byte[] input, String... words) throws InterruptedException {
     require();
-    List<Path> files = new ArrayList<>();
-    try {
-      for (int i = 0; i < 3; i++) {
-        files.add(Files.createTempFile("sandstore-command", ""));
-      }
-      Files.write(files.get(0), input);
-      Process process =
-          new ProcessBuilder(
-                  DetachedCommand.of(
-                      List.of("sh", "-c", node.command() + " " + String.join(" ", words))))
-              .directory(folder.toFile())
-              .redirectInput(files.get(0).toFile())
-              .redirectOutput(files.get(1).toFile())
-              .redirectError(files.get(2).toFile())
-              .start();
-      await(process, words[0], files.get(2));
-      return Files.readAllBytes(files.get(1));
+    try (CommandProcess process = start(words)) {
+      return await(process, input, words[0]);
     } catch (IOException e) {
       throw new DefiniteFailure(
           Failure.Code.INTERNAL, node.id() + ".command cannot run: " + ErrorText.of(e), e);
-    } finally {
-      files.forEach(NodeCommand::delete);
     }
   }
 
-  private static void delete(Path file) {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      LoggerFactory.getLogger(NodeCommand.class).debug("failed to delete {}", file, e);
-    }
-  }
-
-  private void await(Process process, String verb, Path errors)
-      throws IOException, InterruptedException {
+  /** Returns the output of a command that succeeds. */
+  private byte[] await(CommandProcess process, byte[] input, String verb)
+      throws InterruptedException {
     String unknown = verb + " may have happened on " + node.id() + ": ";
+    OptionalInt status = process.finish(input, TIMEOUT);
+    if (status.isEmpty()) {
+      throw new UnknownOutcome(
+          Failure.Code.TIMEOUT,
+          unknown + "its host did not answer in " + TIMEOUT.toSeconds() + " s");
+    }
     try {
-      if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-        throw new UnknownOutcome(
-            Failure.Code.TIMEOUT,
-            unknown + "its host did not answer in " + TIMEOUT.toSeconds() + " s");
+      if (status.getAsInt() == 0) {
+        return process.output();
       }
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+      throw failure(status.getAsInt(), process.errors(), unknown);
+    } catch (IOException e) {
+      throw new UnknownOutcome(Failure.Code.INTERNAL, unknown + ErrorText.of(e), e);
     }
-    if (process.exitValue() == 0) {
-      return;
-    }
+  }
+
+  private RuntimeException failure(int status, String errors, String unknown) {
     List<String> lines =
-        new String(Files.readAllBytes(errors), StandardCharsets.UTF_8)
-            .lines()
-            .filter(line -> !line.isBlank())
-            .map(Style::sanitize)
-            .toList();
+        errors.lines().filter(line -> !line.isBlank()).map(Style::sanitize).toList();
     Optional<String> refusal = lines.stream().filter(line -> line.startsWith("lab: ")).findFirst();
-    if (process.exitValue() == REFUSED && refusal.isPresent()) {
-      throw new UsageException(node.id() + ": " + refusal.get().substring("lab: ".length()));
+    if (status == REFUSED && refusal.isPresent()) {
+      return new UsageException(node.id() + ": " + refusal.get().substring("lab: ".length()));
     }
-    throw new UnknownOutcome(
+    return new UnknownOutcome(
         Failure.Code.UNREACHABLE,
-        unknown + Iterables.getLast(lines, "its command ended with status " + process.exitValue()));
+        unknown + Iterables.getLast(lines, "its command ended with status " + status));
   }
 }

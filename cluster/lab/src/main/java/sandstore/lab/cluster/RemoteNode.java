@@ -59,6 +59,7 @@ final class RemoteNode {
   private final ReentrantLock lock = new ReentrantLock();
 
   private final RemoteReports reports;
+  private final StandbySlot standby = new StandbySlot();
 
   /** Counts the actions. An answer that is older than the last one is out of date. */
   private final AtomicLong actions = new AtomicLong();
@@ -155,6 +156,7 @@ final class RemoteNode {
           held = false;
           answer = Optional.of(hello);
           problem = Optional.empty();
+          standby.fill(command(), hello.getProcess());
         });
     if (!closed) {
       context.onAnswer().accept(entry.id(), hello);
@@ -218,7 +220,7 @@ final class RemoteNode {
   void end(String verb, String cause) throws InterruptedException {
     act(
         () -> {
-          var host = command().state(NO_INPUT, verb, leaseSeconds(), "events");
+          var host = standby.state(command(), verb, leaseSeconds(), "events");
           held = true;
           answer = Optional.empty();
           reports.exited(host.status(), cause, true, host.events());
@@ -228,7 +230,7 @@ final class RemoteNode {
   void setPaused(boolean paused) throws InterruptedException {
     act(
         () -> {
-          var unused = command().state(NO_INPUT, paused ? "pause" : "resume", leaseSeconds());
+          var unused = standby.state(command(), paused ? "pause" : "resume", leaseSeconds());
           held = paused;
           answer = Optional.empty();
           reports.setPaused(paused);
@@ -261,6 +263,7 @@ final class RemoteNode {
   /** Reports nothing more. */
   void close() {
     closed = true;
+    standby.close();
     subscription.ifPresent(open -> open.finish(List.of()));
     if (Thread.currentThread() != thread) {
       thread.interrupt();
