@@ -26,29 +26,23 @@ import sandstore.lab.history.ClientLog;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryRecorder;
 import sandstore.lab.process.LabHome;
-import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.process.Watchdog;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
-import sandstore.lab.view.NodeView;
-import sandstore.lab.view.SafetySetting;
 import sandstore.proto.Event;
-import sandstore.proto.HoldRule;
 import sandstore.proto.InvariantJudged;
 import sandstore.proto.LoadMeasured;
 import sandstore.proto.NoteAdded;
 import sandstore.proto.Orders;
 import sandstore.wire.AddressBook;
 import sandstore.wire.Channels;
-import sandstore.wire.DefiniteFailure;
 import sandstore.wire.LinkGate;
 import sandstore.wire.NodeId;
 import sandstore.wire.RpcTap;
 import sandstore.wire.StoreException;
 import sandstore.wire.Token;
-import sandstore.wire.rpc.RpcKinds;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.ResolvedAddresses;
 import sandstore.wire.transport.DaemonThreads;
@@ -63,14 +57,12 @@ import sandstore.wire.transport.DaemonThreads;
  */
 public final class Cluster implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
-  private static final Duration QUIET_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration DRY_RUN_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(1);
 
   /** Far longer than a busy node takes to answer, and short enough for each command. */
-  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMillis(500);
-
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+  static final Duration CATCH_UP_TIMEOUT = Duration.ofMillis(500);
 
   /**
    * What a cluster starts with.
@@ -97,8 +89,8 @@ public final class Cluster implements AutoCloseable {
   private volatile @Nullable S3Access s3;
   private final FaultPublisher faults;
   private final Watchdog watchdog;
+  private final ClusterMode mode;
   private final NodeHosts processes;
-  private final @Nullable JoinedCluster joined;
   private final ProcessControl control;
   private final DiskCommands disks;
   private final MembershipChanges membershipChanges;
@@ -106,24 +98,22 @@ public final class Cluster implements AutoCloseable {
   private final RecoveryState recovery;
   private final HistoryRecorder recorder = new HistoryRecorder();
   private final ClusterResources resources = new ClusterResources();
-  private final AddressPublisher addresses;
+
   private final boolean fresh;
   private boolean closed;
 
   private Cluster(
       Config config,
-      @Nullable ClusterFile file,
+      Token token,
+      ClusterStateFile stateFile,
+      Function<ClusterParts, ClusterMode> modeFactory,
       ViewListeners listeners,
       AtomicLong unknownOutcomes)
-      throws IOException, InterruptedException {
+      throws IOException {
     LabHome home = config.home();
-    OrphanReaper reaper = new OrphanReaper(home);
-    reaper.reap();
-    fresh = config.fresh();
-    Token token = file == null ? home.token() : file.token();
     NodeEndpoints endpoints = config.endpoints();
-    addresses = new AddressPublisher(home, endpoints.certificates());
-    stateFile = new ClusterStateFile(file == null ? home::clusterFile : null, config.stored());
+    fresh = config.fresh();
+    this.stateFile = stateFile;
     timer = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("lab-timer"));
     feed = new EventFeed(ClusterView.EMPTY, this::fold, listeners);
     labEvents = new LocalEvents(NodeId.LAB, feed);
@@ -142,23 +132,10 @@ public final class Cluster implements AutoCloseable {
             stateFile.format(), stateFile::sites, feed, labEvents, this::applyFaults, timer);
     s3Factory = () -> new S3Access(token, endpoints.tls(), feed, stateFile, faults, recorder);
     watchdog = Watchdog.start();
-    if (file == null) {
-      NodeSpawner spawner = new NodeSpawner(home, config.nodeCommand(), watchdog, reaper);
-      var own =
-          new NodeProcesses(
-              stateFile, endpoints, spawner, channels, feed, labEvents, faults, timer);
-      feed.deferIdleEvents(defer -> own.awaitEvents(CATCH_UP_TIMEOUT, defer));
-      processes = own;
-      joined = null;
-    } else {
-      var remote =
-          new JoinedNodes(
-              file,
-              stateFile,
-              new JoinedNodes.Parts(channels, feed, labEvents, timer, faults, watchdog));
-      processes = remote;
-      joined = new JoinedCluster(remote, channels, feed);
-    }
+    mode =
+        modeFactory.apply(
+            new ClusterParts(stateFile, channels, feed, labEvents, timer, faults, watchdog));
+    processes = mode.hosts();
     processes.expiries().load(NodeId.LAB);
     control = new ProcessControl(processes, feed, faults, labEvents);
     disks = new DiskCommands(processes, control, stateFile, labEvents);
@@ -181,19 +158,19 @@ public final class Cluster implements AutoCloseable {
   public static Cluster up(
       Config config, ViewListeners listeners, AtomicLong unknownOutcomes, StartupListener progress)
       throws IOException, InterruptedException {
-    Cluster cluster = new Cluster(config, null, listeners, unknownOutcomes);
-    try {
-      cluster.recovery.publish();
-      if (config.onlySurvivors()) {
-        cluster.startSurvivors(progress);
-      } else {
-        cluster.startNodes(progress);
-      }
-      return cluster;
-    } catch (Throwable e) {
-      cluster.close();
-      throw e;
-    }
+    LabHome home = config.home();
+    OrphanReaper reaper = new OrphanReaper(home);
+    reaper.reap();
+    Token token = home.token();
+    var stateFile = new ClusterStateFile(home::clusterFile, config.stored());
+    return new Cluster(
+            config,
+            token,
+            stateFile,
+            parts -> new LocalMode(config, reaper, parts),
+            listeners,
+            unknownOutcomes)
+        .open(progress);
   }
 
   /**
@@ -211,19 +188,31 @@ public final class Cluster implements AutoCloseable {
     var endpoints = new NodeEndpoints(NodeEndpoints.LOOPBACK.host(), Optional.of(file.keys()));
     var unused = endpoints.tls(); // refuses a bad certificate before a thread starts
     Config config = new Config(home, StoredCluster.of(file), false, endpoints, List.of(), false);
-    Cluster cluster = new Cluster(config, file, listeners, unknownOutcomes);
+    new OrphanReaper(home).reap();
+    var stateFile = new ClusterStateFile(null, config.stored());
+    return new Cluster(
+            config,
+            file.token(),
+            stateFile,
+            parts -> new JoinedMode(file, parts),
+            listeners,
+            unknownOutcomes)
+        .open(progress);
+  }
+
+  private Cluster open(StartupListener progress) throws IOException, InterruptedException {
     try {
-      cluster.joined().orElseThrow().open(progress);
-      return cluster;
+      mode.open(this, progress);
+      return this;
     } catch (Throwable e) {
-      cluster.close();
+      close();
       throw e;
     }
   }
 
   /** Empty if the nodes are the lab's own. */
   public Optional<JoinedCluster> joined() {
-    return Optional.ofNullable(joined);
+    return mode.joined();
   }
 
   /**
@@ -232,58 +221,11 @@ public final class Cluster implements AutoCloseable {
    * @param what such as {@code a lesson}
    */
   public void requireLocal(String what) {
-    if (joined != null) {
+    if (joined().isPresent()) {
       throw new UsageException(
           what + " needs the lab's own cluster, and this one is joined",
           "down leaves it, and it goes on running");
     }
-  }
-
-  private void startSurvivors(StartupListener progress) throws InterruptedException {
-    List<NodeId> survivors = recovery.withData(nodes());
-    if (survivors.isEmpty()) {
-      throw new UsageException("no node in this home has a Raft log", "up starts a cluster");
-    }
-    for (NodeId node : survivors) {
-      progress.onProgress(survivors.indexOf(node), survivors.size(), "waiting for " + node);
-      try {
-        control.launch(node);
-      } catch (UsageException | DefiniteFailure e) {
-        LOG.info("{} is no survivor; the view shows the cause", node, e);
-      }
-    }
-  }
-
-  private void startNodes(StartupListener progress) throws IOException, InterruptedException {
-    new ClusterStartup(stateFile, (NodeProcesses) processes, feed, progress)
-        .run(new FirstElection(stateFile, feed, faults, calls()));
-    for (NodeId wiped : stateFile.nodeList().wiped()) {
-      progress.onProgress(0, 1, wiped + " comes back as a new peer");
-      membershipChanges.rejoin(wiped);
-    }
-    if (stateFile.spec().manual()) {
-      holdRaftMessages();
-    }
-  }
-
-  /** From now on the user delivers each Raft message. */
-  private void holdRaftMessages() throws InterruptedException {
-    try {
-      // Otherwise the session would be the first entry that the learner has to replicate.
-      clients.own().openSession(Call.DEFAULT);
-    } catch (StoreException e) {
-      LOG.info("no session yet: {}", e.getMessage());
-    }
-    var unused = feed.await(Cluster::isQuiet, QUIET_TIMEOUT);
-    List<HoldRule> rules =
-        RpcKinds.RAFT.stream().map(kind -> HoldRule.newBuilder().setKind(kind).build()).toList();
-    faults.changeHolds(none -> rules);
-  }
-
-  /** Whether all running nodes have committed the leader's whole log. */
-  private static boolean isQuiet(ClusterView view) {
-    long last = view.leader().map(NodeView::lastIndex).orElse(Long.MAX_VALUE);
-    return view.running().stream().allMatch(n -> n.commitIndex() >= last);
   }
 
   private void applyFaults(Orders config) {
@@ -292,11 +234,7 @@ public final class Cluster implements AutoCloseable {
     if (s3 != null) {
       s3.clients.apply(config);
     }
-    if (processes instanceof JoinedNodes remote) {
-      remote.ownership().push(config);
-    } else {
-      addresses.publish(config.getAddressesList());
-    }
+    mode.publish(config);
   }
 
   public ClusterSpec spec() {
@@ -373,20 +311,7 @@ public final class Cluster implements AutoCloseable {
    * a new generation, which needs a majority.
    */
   public void start(NodeId node) throws InterruptedException {
-    NodeList.Member member = stateFile.nodeList().member(node);
-    if (joined != null) { // an empty node asks for its next generation itself
-      control.launch(node);
-      joined.awaitReady(node);
-    } else if (member.wiped()
-        && !member.evicted()
-        && SafetySetting.off(view()).contains(SafetySetting.IDENTITY)) {
-      stateFile.change(list -> list.changed(node, NodeList.Member::withAmnesia));
-      control.launch(node);
-    } else if (member.wiped()) {
-      membershipChanges.rejoin(node);
-    } else {
-      control.launch(node);
-    }
+    mode.start(this, node);
   }
 
   /** Delivers, drops and duplicates held messages. */
@@ -486,7 +411,7 @@ public final class Cluster implements AutoCloseable {
     try {
       int rules = config.getRulesCount() + config.getHoldsCount() + config.getNodeRulesCount();
       if (rules == 0 && spec().sites().isEmpty() && view().running().size() == nodes().size()) {
-        clients.own().prepare(new Call(Optional.empty(), QUIET_TIMEOUT, false), wanted);
+        clients.own().prepare(new Call(Optional.empty(), DRY_RUN_TIMEOUT, false), wanted);
       }
     } catch (StoreException e) {
       LOG.info("the first write is not prepared: {}", e.getMessage());
@@ -527,8 +452,7 @@ public final class Cluster implements AutoCloseable {
     if (s3 != null) {
       s3.close();
     }
-    addresses.close();
-    processes.close(STOP_TIMEOUT);
+    mode.close();
     try {
       watchdog.close();
       feed.finish();

@@ -24,11 +24,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
-import sandstore.lab.event.EventFeed;
-import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.DiskDamage;
 import sandstore.lab.process.DiskTask;
 import sandstore.lab.process.NodeHandle;
@@ -40,7 +37,6 @@ import sandstore.proto.HelloResponse;
 import sandstore.proto.KnownMember;
 import sandstore.proto.NodeLeft;
 import sandstore.proto.Orders;
-import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.standalone.ClusterFile;
 import sandstore.wire.standalone.Hellos;
@@ -69,18 +65,9 @@ final class JoinedNodes implements NodeHosts {
   private long followedIndex;
   private boolean closed;
 
-  /** The parts of the lab that a joined cluster uses. */
-  record Parts(
-      Channels channels,
-      EventFeed feed,
-      LocalEvents labEvents,
-      ScheduledExecutorService timer,
-      FaultPublisher faults,
-      Watchdog watchdog) {}
-
-  JoinedNodes(ClusterFile file, ClusterStateFile stateFile, Parts lab) {
+  JoinedNodes(ClusterFile file, ClusterParts lab) {
     this.file = file;
-    this.stateFile = stateFile;
+    stateFile = lab.stateFile();
     faults = lab.faults();
     watchdog = lab.watchdog();
     context =
@@ -328,8 +315,8 @@ final class JoinedNodes implements NodeHosts {
     // The nodes are not in the process group of this terminal.
   }
 
-  @Override
-  public void close(Duration timeout) {
+  /** Ends this lab's faults. The nodes go on. */
+  void close() {
     synchronized (this) {
       closed = true;
     }

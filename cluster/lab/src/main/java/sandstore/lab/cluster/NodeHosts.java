@@ -54,9 +54,4 @@ interface NodeHosts {
 
   /** Pauses nodes again that a shell's {@code fg} has resumed. */
   void restorePauses();
-
-  /**
-   * Stops the lab's own nodes, with SIGKILL after the timeout. The nodes of a joined cluster go on.
-   */
-  void close(Duration timeout);
 }

@@ -352,8 +352,8 @@ final class NodeProcesses implements NodeHosts {
     return damage.applyTo(home.folder(node));
   }
 
-  @Override
-  public void close(Duration timeout) {
+  /** Stops all nodes, with SIGKILL after the timeout. */
+  void close(Duration timeout) {
     List<Child> left = List.copyOf(children.values());
     left.forEach(child -> signalIfAlive(child, child.process::stop));
     CompletableFuture<Void> all =

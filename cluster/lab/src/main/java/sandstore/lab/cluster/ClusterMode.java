@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.cluster;
+
+import java.io.IOException;
+import java.util.Optional;
+import sandstore.proto.Orders;
+import sandstore.wire.NodeId;
+
+/** What differs between the lab's own cluster and a joined one. Thread-safe. */
+interface ClusterMode {
+  NodeHosts hosts();
+
+  /** Starts or finds the nodes. The caller closes the cluster after a failure. */
+  void open(Cluster cluster, StartupListener progress) throws IOException, InterruptedException;
+
+  /** Starts one exited node, and waits until the view shows it. */
+  void start(Cluster cluster, NodeId node) throws InterruptedException;
+
+  /** Passes on a new configuration, without waiting. */
+  void publish(Orders config);
+
+  /** Empty if the nodes are the lab's own. */
+  Optional<JoinedCluster> joined();
+
+  /** Stops the lab's own nodes. In a joined cluster, it only ends this lab's faults. */
+  void close();
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.cluster;
+
+import java.util.Optional;
+import sandstore.proto.Orders;
+import sandstore.wire.NodeId;
+import sandstore.wire.standalone.ClusterFile;
+
+/** A cluster whose nodes run without a lab. */
+final class JoinedMode implements ClusterMode {
+  private final JoinedNodes nodes;
+  private final JoinedCluster joined;
+
+  JoinedMode(ClusterFile file, ClusterParts lab) {
+    nodes = new JoinedNodes(file, lab);
+    joined = new JoinedCluster(nodes, lab.channels(), lab.feed());
+  }
+
+  @Override
+  public NodeHosts hosts() {
+    return nodes;
+  }
+
+  @Override
+  public void open(Cluster cluster, StartupListener progress) throws InterruptedException {
+    joined.open(progress);
+  }
+
+  /** An empty node asks for its next generation itself. */
+  @Override
+  public void start(Cluster cluster, NodeId node) throws InterruptedException {
+    cluster.processes().launch(node);
+    joined.awaitReady(node);
+  }
+
+  @Override
+  public void publish(Orders config) {
+    nodes.ownership().push(config);
+  }
+
+  @Override
+  public Optional<JoinedCluster> joined() {
+    return Optional.of(joined);
+  }
+
+  @Override
+  public void close() {
+    nodes.close();
+  }
+}

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.cluster;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sandstore.client.Call;
+import sandstore.client.StoreClient;
+import sandstore.lab.event.EventFeed;
+import sandstore.lab.process.NodeSpawner;
+import sandstore.lab.process.OrphanReaper;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.lab.view.SafetySetting;
+import sandstore.proto.HoldRule;
+import sandstore.proto.Orders;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+import sandstore.wire.StoreException;
+import sandstore.wire.rpc.RpcKinds;
+
+/** The lab's own cluster: its nodes are children of the lab, and its data is in the home. */
+final class LocalMode implements ClusterMode {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalMode.class);
+  private static final Duration QUIET_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+
+  private final ClusterStateFile stateFile;
+  private final EventFeed feed;
+  private final FaultPublisher faults;
+  private final NodeProcesses processes;
+  private final AddressPublisher addresses;
+  private final boolean onlySurvivors;
+
+  LocalMode(Cluster.Config config, OrphanReaper reaper, ClusterParts lab) {
+    stateFile = lab.stateFile();
+    feed = lab.feed();
+    faults = lab.faults();
+    onlySurvivors = config.onlySurvivors();
+    addresses = new AddressPublisher(config.home(), config.endpoints().certificates());
+    var spawner = new NodeSpawner(config.home(), config.nodeCommand(), lab.watchdog(), reaper);
+    processes =
+        new NodeProcesses(
+            stateFile,
+            config.endpoints(),
+            spawner,
+            lab.channels(),
+            feed,
+            lab.labEvents(),
+            faults,
+            lab.timer());
+    feed.deferIdleEvents(defer -> processes.awaitEvents(Cluster.CATCH_UP_TIMEOUT, defer));
+  }
+
+  @Override
+  public NodeHosts hosts() {
+    return processes;
+  }
+
+  @Override
+  public void open(Cluster cluster, StartupListener progress)
+      throws IOException, InterruptedException {
+    cluster.recovery().publish();
+    if (onlySurvivors) {
+      startSurvivors(cluster, progress);
+    } else {
+      startNodes(cluster, progress);
+    }
+  }
+
+  private void startSurvivors(Cluster cluster, StartupListener progress)
+      throws InterruptedException {
+    List<NodeId> survivors = cluster.recovery().withData(cluster.nodes());
+    if (survivors.isEmpty()) {
+      throw new UsageException("no node in this home has a Raft log", "up starts a cluster");
+    }
+    for (NodeId node : survivors) {
+      progress.onProgress(survivors.indexOf(node), survivors.size(), "waiting for " + node);
+      try {
+        cluster.processes().launch(node);
+      } catch (UsageException | DefiniteFailure e) {
+        LOG.info("{} is no survivor; the view shows the cause", node, e);
+      }
+    }
+  }
+
+  private void startNodes(Cluster cluster, StartupListener progress)
+      throws IOException, InterruptedException {
+    new ClusterStartup(stateFile, processes, feed, progress)
+        .run(new FirstElection(stateFile, feed, faults, cluster.calls()));
+    for (NodeId wiped : stateFile.nodeList().wiped()) {
+      progress.onProgress(0, 1, wiped + " comes back as a new peer");
+      cluster.membershipChanges().rejoin(wiped);
+    }
+    if (stateFile.spec().manual()) {
+      holdRaftMessages(cluster.client());
+    }
+  }
+
+  /** From now on the user delivers each Raft message. */
+  private void holdRaftMessages(StoreClient client) throws InterruptedException {
+    try {
+      // Otherwise the session would be the first entry that the learner has to replicate.
+      client.openSession(Call.DEFAULT);
+    } catch (StoreException e) {
+      LOG.info("no session yet: {}", e.getMessage());
+    }
+    var unused = feed.await(LocalMode::isQuiet, QUIET_TIMEOUT);
+    List<HoldRule> rules =
+        RpcKinds.RAFT.stream().map(kind -> HoldRule.newBuilder().setKind(kind).build()).toList();
+    faults.changeHolds(none -> rules);
+  }
+
+  /** Whether all running nodes have committed the leader's whole log. */
+  private static boolean isQuiet(ClusterView view) {
+    long last = view.leader().map(NodeView::lastIndex).orElse(Long.MAX_VALUE);
+    return view.running().stream().allMatch(n -> n.commitIndex() >= last);
+  }
+
+  @Override
+  public void start(Cluster cluster, NodeId node) throws InterruptedException {
+    NodeList.Member member = stateFile.nodeList().member(node);
+    if (!member.wiped()) {
+      cluster.processes().launch(node);
+    } else if (!member.evicted()
+        && SafetySetting.off(feed.view()).contains(SafetySetting.IDENTITY)) {
+      stateFile.change(list -> list.changed(node, NodeList.Member::withAmnesia));
+      cluster.processes().launch(node);
+    } else {
+      cluster.membershipChanges().rejoin(node);
+    }
+  }
+
+  @Override
+  public void publish(Orders config) {
+    addresses.publish(config.getAddressesList());
+  }
+
+  @Override
+  public Optional<JoinedCluster> joined() {
+    return Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    addresses.close();
+    processes.close(STOP_TIMEOUT);
+  }
+}
