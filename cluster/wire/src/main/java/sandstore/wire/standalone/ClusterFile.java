@@ -166,7 +166,7 @@ public record ClusterFile(
     for (NodeId node : names) {
       nodes.add(Entry.read(values, node));
     }
-    Path keys = file.resolveSibling(values.text("keys", "keys"));
+    Path keys = file.resolveSibling(values.text("keys", "keys", ".+", "keys"));
     Settings settings = Settings.read(values);
     values.requireAllRead();
     return new ClusterFile(file, cluster, keys, settings, nodes);

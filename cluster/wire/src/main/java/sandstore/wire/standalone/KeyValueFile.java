@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A small file of lines such as {@code key = value}, which people may edit. Keys ignore case. A
- * line that starts with {@code #} is a comment. UTF-8 and UTF-16 with a byte order mark work, too.
+ * A small file of lines such as {@code key = value}, which people may edit. Keys ignore case, and a
+ * value may have quotes. A line that starts with {@code #} is a comment. UTF-8 and UTF-16 with a
+ * byte order mark work, too.
  */
 public final class KeyValueFile {
   private static final int MAX_BYTES = 1 << 18;
@@ -48,11 +49,17 @@ public final class KeyValueFile {
       }
       String key =
           CharMatcher.whitespace().trimFrom(line.substring(0, sign)).toLowerCase(Locale.ROOT);
-      if (values.put(key, CharMatcher.whitespace().trimFrom(line.substring(sign + 1))) != null) {
+      if (values.put(key, unquote(CharMatcher.whitespace().trimFrom(line.substring(sign + 1))))
+          != null) {
         throw problem("line " + (i + 1) + " sets " + key + " a second time");
       }
     }
     unread.addAll(values.keySet());
+  }
+
+  /** Single quotes around a blank stay, because a shell line may need them. */
+  private static String unquote(String value) {
+    return value.matches("\"[^\"]*\"|'[^' ]*'") ? value.substring(1, value.length() - 1) : value;
   }
 
   private String decode(Path path) throws IOException {

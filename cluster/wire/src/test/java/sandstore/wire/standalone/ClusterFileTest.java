@@ -59,6 +59,8 @@ final class ClusterFileTest {
         List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
       assertThat(read(edited, charset)).as("%s", charset).isEqualTo(clean);
     }
+    assertThat(read(TEXT.replaceAll(" = (.*)", " = \"$1\""), StandardCharsets.UTF_8))
+        .isEqualTo(clean);
     assertThatThrownBy(() -> read(TEXT, StandardCharsets.ISO_8859_1))
         .hasMessageContaining("is not UTF-8");
   }
@@ -74,6 +76,7 @@ final class ClusterFileTest {
       node3.zone = zone1         | node3.address = host1:7400
       node3.address = host:70000 | node3.address = host1:7400
       format = 99                | format must be a number
+      keys =                     | it needs a line like keys = keys
       just words                 | line 6 is not like key = value
       """)
   void aMistakeIsNamed(String line, String problem) {
