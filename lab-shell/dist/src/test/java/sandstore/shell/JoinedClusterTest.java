@@ -16,35 +16,21 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import sandstore.client.Call;
 import sandstore.client.Sandstore;
 import sandstore.gateway.auth.AccessKey;
 import sandstore.gateway.auth.SignatureV4;
-import sandstore.lab.Lab;
-import sandstore.lab.LabSettings;
-import sandstore.lab.LocalLab;
 import sandstore.lab.certificates.CertificateAuthority;
-import sandstore.lab.cluster.JoinedCluster;
 import sandstore.lab.deploy.GatewaySecrets;
-import sandstore.lab.reply.CommandResult;
-import sandstore.lab.reply.Reply;
-import sandstore.lab.reply.Style;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.Collect;
 import sandstore.proto.ConfigureRequest;
@@ -63,89 +49,7 @@ import sandstore.wire.standalone.ClusterFile;
 /** Nodes that {@code lab node} runs on loopback, and labs, programs and a gateway that use them. */
 @Tag("slow")
 @Isolated
-final class JoinedClusterTest {
-  private static final Duration BOUND = Duration.ofMinutes(2);
-
-  private static final String JOIN = "join 'the class/" + LoopbackNodes.FOR_LABS + "'";
-
-  private static Path launcher;
-
-  @TempDir private Path scratch;
-  private LoopbackNodes nodes;
-  private Lab lab;
-
-  @BeforeAll
-  static void packageLab(@TempDir Path folder) throws IOException, InterruptedException {
-    launcher = LoopbackNodes.packageLab(folder.resolve("my lab"));
-  }
-
-  @BeforeEach
-  void openLab() {
-    nodes = new LoopbackNodes(launcher, scratch.resolve("the class"));
-    lab =
-        new LocalLab(
-            new LabSettings(scratch.resolve("home"), Path.of("java"), "", List.of(), scratch));
-  }
-
-  @AfterEach
-  void closeAll() {
-    lab.close();
-    nodes.close();
-  }
-
-  private String ok(String line) {
-    List<String> text = new CopyOnWriteArrayList<>();
-    CommandResult result =
-        lab.run(
-            line,
-            reply -> {
-              if (reply instanceof Reply.Result shown) {
-                shown.text().forEach(each -> text.add(Style.strip(each) + "\n"));
-              }
-            });
-    assertThat(result.status()).as("%s: %s", line, result.message()).isZero();
-    return String.join("", text);
-  }
-
-  private String refused(String line) {
-    CommandResult result = lab.run(line, reply -> {});
-    assertThat(result.status()).as("%s: %s", line, result.message()).isEqualTo(2);
-    return result.message();
-  }
-
-  private void awaitText(String line, String pattern) {
-    await()
-        .atMost(BOUND)
-        .pollInterval(Duration.ofMillis(300))
-        .untilAsserted(() -> assertThat(ok(line)).containsPattern(pattern));
-  }
-
-  private JoinedCluster joined() {
-    return lab.lifecycle().joined().orElseThrow();
-  }
-
-  private void awaitReady(int count) {
-    await()
-        .atMost(BOUND)
-        .until(() -> joined().ready().size() == count && lab.view().leader().isPresent());
-  }
-
-  private List<Process> found(int count) throws IOException {
-    List<Process> loops = new ArrayList<>();
-    for (int number = 1; number <= count; number++) {
-      loops.add(nodes.startNode(number));
-    }
-    for (int number = 1; number <= count; number++) {
-      String name = "node" + number;
-      await()
-          .atMost(BOUND)
-          .untilAsserted(() -> assertThat(nodes.output(name)).contains("waits for init"));
-    }
-    assertThat(ok(JOIN)).contains("init founds the cluster");
-    assertThat(ok("init")).contains("founded raft of " + count);
-    return loops;
-  }
-
+final class JoinedClusterTest extends JoinedLab {
   @Test
   void aFileOutlivesAKilledLeaderAndAnEmptiedFolder() throws Exception {
     nodes.deploy(3);
