@@ -5,6 +5,7 @@ import com.google.common.base.Strings;
 import com.google.common.base.Throwables;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
@@ -30,8 +31,11 @@ record HelloProblem(String text, boolean lasting) {
     if (!resolved) {
       return new HelloProblem("there is no host " + address.getHost(), true);
     }
-    if (causes.stream().anyMatch(SSLException.class::isInstance)
-        || description.contains("ssl exception")) {
+    // A paused node, or a forwarded port that hangs, accepts a connection and then says nothing.
+    boolean silent = causes.stream().anyMatch(SslHandshakeTimeoutException.class::isInstance);
+    if (!silent
+        && (causes.stream().anyMatch(SSLException.class::isInstance)
+            || description.contains("ssl exception"))) {
       return new HelloProblem(
           place
               + " and the lab do not accept each other's certificates: one is expired, has another name, or is from another authority",

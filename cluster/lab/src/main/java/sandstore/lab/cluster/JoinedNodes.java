@@ -93,9 +93,21 @@ final class JoinedNodes implements NodeHosts {
     for (ClusterFile.Entry node : file.nodes()) {
       if (!node.forward().isEmpty() && !forwards.containsKey(node.id())) {
         forwards.put(
-            node.id(), new PortForward(node.forward(), file.file().resolveSibling(""), watchdog));
+            node.id(),
+            new PortForward(
+                node.forward(),
+                file.file().resolveSibling(""),
+                watchdog,
+                () -> answersOrIsPaused(node.id()),
+                PortForward.PATIENCE));
       }
     }
+  }
+
+  private boolean answersOrIsPaused(NodeId id) {
+    RemoteNode node = nodes.get(id);
+    return node != null
+        && (node.answer().isPresent() || node.state() == RemoteReports.State.PAUSED);
   }
 
   /** A deployment with more nodes brings their addresses and commands. */
