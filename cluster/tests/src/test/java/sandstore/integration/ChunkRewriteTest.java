@@ -4,9 +4,8 @@ package sandstore.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.primitives.Bytes;
+import com.google.protobuf.ByteString;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +36,7 @@ final class ChunkRewriteTest {
   @TempDir Path folder;
 
   /** An upload of S3 that waits for its commit. */
-  private record Upload(CommitFile commit, byte[] bytes) {}
+  private record Upload(CommitFile commit, ByteString bytes) {}
 
   @Test
   void chunksOfEachFormAreStoredAgainFromTheirOtherNodes() throws Exception {
@@ -58,7 +57,7 @@ final class ChunkRewriteTest {
       for (Upload upload : uploads) {
         objects.send(ObjectChange.put(upload.commit(), Map.of(), null));
         String path = upload.commit().getPath();
-        assertThat(read(client, path)).isEqualTo(upload.bytes());
+        assertThat((Object) read(client, path)).isEqualTo(upload.bytes());
         Manifest stored = client.manifest(path, CALL).getManifest();
         assertThat(stored.getInfo().getPolicy()).isEqualTo(upload.commit().getPolicy());
         assertThat(stored.getChunksList())
@@ -93,7 +92,8 @@ final class ChunkRewriteTest {
 
       byte[] more = {1, 2, 3};
       client.append(new ByteArrayInputStream(more), "/two/file", CALL, Progress.NONE);
-      assertThat(read(client, "/two/file")).isEqualTo(Bytes.concat(old.bytes(), more));
+      assertThat((Object) read(client, "/two/file"))
+          .isEqualTo(old.bytes().concat(ByteString.copyFrom(more)));
       assertThat(client.manifest("/two/file", CALL).getManifest().getChunks(0).getId())
           .isEqualTo(old.commit().getChunks(0).getId());
 
@@ -114,12 +114,12 @@ final class ChunkRewriteTest {
     return new Upload(
         objects.upload(
             new ObjectName(bucket, "file"), new ByteArrayInputStream(bytes), bytes.length),
-        bytes);
+        ByteString.copyFrom(bytes));
   }
 
-  private static byte[] read(StoreClient client, String path) throws InterruptedException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private static ByteString read(StoreClient client, String path) throws InterruptedException {
+    ByteString.Output bytes = ByteString.newOutput();
     client.get(path, bytes, Optional.empty(), CALL, Progress.NONE);
-    return bytes.toByteArray();
+    return bytes.toByteString();
   }
 }
