@@ -26,6 +26,7 @@ import sandstore.lab.history.ClientLog;
 import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryRecorder;
 import sandstore.lab.process.LabHome;
+import sandstore.lab.process.NodeSpawner;
 import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.process.Watchdog;
 import sandstore.lab.syntax.UsageException;
@@ -60,9 +61,6 @@ public final class Cluster implements AutoCloseable {
   private static final Duration DRY_RUN_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(1);
-
-  /** Far longer than a busy node takes to answer, and short enough for each command. */
-  static final Duration CATCH_UP_TIMEOUT = Duration.ofMillis(500);
 
   /**
    * What a cluster starts with.
@@ -163,14 +161,12 @@ public final class Cluster implements AutoCloseable {
     reaper.reap();
     Token token = home.token();
     var stateFile = new ClusterStateFile(home::clusterFile, config.stored());
-    return new Cluster(
-            config,
-            token,
-            stateFile,
-            parts -> new LocalMode(config, reaper, parts),
-            listeners,
-            unknownOutcomes)
-        .open(progress);
+    Function<ClusterParts, ClusterMode> local =
+        parts -> {
+          var spawner = new NodeSpawner(home, config.nodeCommand(), parts.watchdog(), reaper);
+          return new LocalMode(home, config.endpoints(), spawner, config.onlySurvivors(), parts);
+        };
+    return new Cluster(config, token, stateFile, local, listeners, unknownOutcomes).open(progress);
   }
 
   /**
@@ -200,9 +196,13 @@ public final class Cluster implements AutoCloseable {
         .open(progress);
   }
 
+  private ClusterMode.Controls controls() {
+    return new ClusterMode.Controls(control, membershipChanges, recovery, clients.own());
+  }
+
   private Cluster open(StartupListener progress) throws IOException, InterruptedException {
     try {
-      mode.open(this, progress);
+      mode.open(controls(), progress);
       return this;
     } catch (Throwable e) {
       close();
@@ -311,7 +311,7 @@ public final class Cluster implements AutoCloseable {
    * a new generation, which needs a majority.
    */
   public void start(NodeId node) throws InterruptedException {
-    mode.start(this, node);
+    mode.start(controls(), node);
   }
 
   /** Delivers, drops and duplicates held messages. */
@@ -340,7 +340,7 @@ public final class Cluster implements AutoCloseable {
   /** Waits until the view has all events so far, except those of nodes that do not answer. */
   public void settle() {
     try {
-      processes.awaitEvents(CATCH_UP_TIMEOUT, Duration.ZERO);
+      processes.awaitEvents(NodeHosts.CATCH_UP_TIMEOUT, Duration.ZERO);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the caller continues with the current view
     }

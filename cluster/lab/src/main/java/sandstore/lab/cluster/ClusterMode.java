@@ -3,18 +3,26 @@ package sandstore.lab.cluster;
 
 import java.io.IOException;
 import java.util.Optional;
+import sandstore.client.StoreClient;
 import sandstore.proto.Orders;
 import sandstore.wire.NodeId;
 
 /** What differs between the lab's own cluster and a joined one. Thread-safe. */
 interface ClusterMode {
+  /** The parts of the cluster that are built on {@link #hosts}. */
+  record Controls(
+      ProcessControl processes,
+      MembershipChanges membershipChanges,
+      RecoveryState recovery,
+      StoreClient client) {}
+
   NodeHosts hosts();
 
   /** Starts or finds the nodes. The caller closes the cluster after a failure. */
-  void open(Cluster cluster, StartupListener progress) throws IOException, InterruptedException;
+  void open(Controls cluster, StartupListener progress) throws IOException, InterruptedException;
 
   /** Starts one exited node, and waits until the view shows it. */
-  void start(Cluster cluster, NodeId node) throws InterruptedException;
+  void start(Controls cluster, NodeId node) throws InterruptedException;
 
   /** Passes on a new configuration, without waiting. */
   void publish(Orders config);

@@ -7,7 +7,7 @@ import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.Watchdog;
 import sandstore.wire.Channels;
 
-/** The parts of the lab that each {@link ClusterMode} uses. The {@link Cluster} closes them. */
+/** The parts of the lab that each {@link ClusterMode} uses. The cluster closes them. */
 record ClusterParts(
     ClusterStateFile stateFile,
     Channels channels,

@@ -22,13 +22,13 @@ final class JoinedMode implements ClusterMode {
   }
 
   @Override
-  public void open(Cluster cluster, StartupListener progress) throws InterruptedException {
+  public void open(Controls cluster, StartupListener progress) throws InterruptedException {
     joined.open(progress);
   }
 
   /** An empty node asks for its next generation itself. */
   @Override
-  public void start(Cluster cluster, NodeId node) throws InterruptedException {
+  public void start(Controls cluster, NodeId node) throws InterruptedException {
     cluster.processes().launch(node);
     joined.awaitReady(node);
   }

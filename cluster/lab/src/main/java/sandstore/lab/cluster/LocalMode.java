@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.event.EventFeed;
+import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeSpawner;
-import sandstore.lab.process.OrphanReaper;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -34,26 +34,33 @@ final class LocalMode implements ClusterMode {
   private final FaultPublisher faults;
   private final NodeProcesses processes;
   private final AddressPublisher addresses;
+  private final NodeCalls calls;
   private final boolean onlySurvivors;
 
-  LocalMode(Cluster.Config config, OrphanReaper reaper, ClusterParts lab) {
+  LocalMode(
+      LabHome home,
+      NodeEndpoints endpoints,
+      NodeSpawner spawner,
+      boolean onlySurvivors,
+      ClusterParts lab) {
     stateFile = lab.stateFile();
     feed = lab.feed();
     faults = lab.faults();
-    onlySurvivors = config.onlySurvivors();
-    addresses = new AddressPublisher(config.home(), config.endpoints().certificates());
-    var spawner = new NodeSpawner(config.home(), config.nodeCommand(), lab.watchdog(), reaper);
+    this.onlySurvivors = onlySurvivors;
+    calls = new NodeCalls(lab.channels());
+    addresses = new AddressPublisher(home, endpoints.certificates());
+
     processes =
         new NodeProcesses(
             stateFile,
-            config.endpoints(),
+            endpoints,
             spawner,
             lab.channels(),
             feed,
             lab.labEvents(),
             faults,
             lab.timer());
-    feed.deferIdleEvents(defer -> processes.awaitEvents(Cluster.CATCH_UP_TIMEOUT, defer));
+    feed.deferIdleEvents(defer -> processes.awaitEvents(NodeHosts.CATCH_UP_TIMEOUT, defer));
   }
 
   @Override
@@ -62,7 +69,7 @@ final class LocalMode implements ClusterMode {
   }
 
   @Override
-  public void open(Cluster cluster, StartupListener progress)
+  public void open(Controls cluster, StartupListener progress)
       throws IOException, InterruptedException {
     cluster.recovery().publish();
     if (onlySurvivors) {
@@ -72,9 +79,9 @@ final class LocalMode implements ClusterMode {
     }
   }
 
-  private void startSurvivors(Cluster cluster, StartupListener progress)
+  private void startSurvivors(Controls cluster, StartupListener progress)
       throws InterruptedException {
-    List<NodeId> survivors = cluster.recovery().withData(cluster.nodes());
+    List<NodeId> survivors = cluster.recovery().withData(stateFile.nodeList().nodes());
     if (survivors.isEmpty()) {
       throw new UsageException("no node in this home has a Raft log", "up starts a cluster");
     }
@@ -88,10 +95,10 @@ final class LocalMode implements ClusterMode {
     }
   }
 
-  private void startNodes(Cluster cluster, StartupListener progress)
+  private void startNodes(Controls cluster, StartupListener progress)
       throws IOException, InterruptedException {
     new ClusterStartup(stateFile, processes, feed, progress)
-        .run(new FirstElection(stateFile, feed, faults, cluster.calls()));
+        .run(new FirstElection(stateFile, feed, faults, calls));
     for (NodeId wiped : stateFile.nodeList().wiped()) {
       progress.onProgress(0, 1, wiped + " comes back as a new peer");
       cluster.membershipChanges().rejoin(wiped);
@@ -122,7 +129,7 @@ final class LocalMode implements ClusterMode {
   }
 
   @Override
-  public void start(Cluster cluster, NodeId node) throws InterruptedException {
+  public void start(Controls cluster, NodeId node) throws InterruptedException {
     NodeList.Member member = stateFile.nodeList().member(node);
     if (!member.wiped()) {
       cluster.processes().launch(node);

@@ -15,6 +15,11 @@ import sandstore.wire.unsynced.PowerFailure;
  * reports starts and exits as events. Thread-safe.
  */
 interface NodeHosts {
+  /**
+   * For {@link #awaitEvents}: far longer than a busy node takes, and short enough for each command.
+   */
+  Duration CATCH_UP_TIMEOUT = Duration.ofMillis(500);
+
   /** Starts the node's process, and subscribes to it when it listens. It must not be running. */
   NodeHandle spawn(NodeId node) throws IOException, InterruptedException;
 

@@ -16,8 +16,9 @@ final class StandbyCommand implements AutoCloseable {
 
   private final CommandProcess process;
 
-  StandbyCommand(NodeCommand command) throws IOException {
-    process = command.start("next");
+  /** Takes a process that runs the verb {@code next}. */
+  StandbyCommand(CommandProcess process) {
+    this.process = process;
   }
 
   boolean isAlive() {

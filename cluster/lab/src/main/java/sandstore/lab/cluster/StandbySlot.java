@@ -33,7 +33,7 @@ final class StandbySlot implements AutoCloseable {
     target = now;
     startedAt = System.nanoTime();
     try {
-      standby = failed || !command.exists() ? null : new StandbyCommand(command);
+      standby = failed || !command.exists() ? null : new StandbyCommand(command.start("next"));
     } catch (IOException e) {
       LoggerFactory.getLogger(StandbySlot.class).debug("the next verb reports this failure", e);
     }
