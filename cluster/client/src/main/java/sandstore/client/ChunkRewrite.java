@@ -7,9 +7,11 @@ import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
 import sandstore.proto.ManifestRequest;
 import sandstore.proto.Shortage;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.PackedChunkList;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.ReplicaList;
 import sandstore.wire.chunk.StoragePolicy;
 
 /**
@@ -44,13 +46,15 @@ record ChunkRewrite(
     var reader =
         new PieceReader(
             client, ManifestRequest.newBuilder().setPath(commit.getPath()).build(), call);
+    var sites = new SiteGroups(shortage.getSitesList());
     for (int index = 0; index < chunks.size(); index++) {
       ChunkRef chunk = chunks.get(index);
       ChunkRef left = withoutFailedNodes(chunk);
       Redundancy redundancy = Redundancy.of(chunk);
       int holders = ChunkRefs.nodes(left).size();
       if (shortage.getUploadsList().contains(chunk.getId().getUpload())
-          && holders < redundancy.neededToCommit(shortage.getMinReplicas())) {
+          && (holders < redundancy.neededToCommit(shortage.getMinReplicas())
+              || ReplicaList.of(left).lags(sites))) {
         // A node may have failed only for another chunk.
         byte[] bytes = reader.fetchChunk(holders < redundancy.needed() ? chunk : left, index);
         chunks.set(index, upload.store(index, bytes, bytes.length));

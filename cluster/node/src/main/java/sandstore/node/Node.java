@@ -26,6 +26,7 @@ import sandstore.node.metrics.Metrics;
 import sandstore.node.observe.EventPublisher;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.observe.EventTextLog;
+import sandstore.node.placement.ClusterCopies;
 import sandstore.node.placement.PlacementPolicy;
 import sandstore.node.repair.FencingIndex;
 import sandstore.node.repair.RepairExecutor;
@@ -41,6 +42,7 @@ import sandstore.node.service.MetadataEndpoint;
 import sandstore.node.service.NamespaceAccess;
 import sandstore.node.service.ObserveEndpoint;
 import sandstore.node.service.RepairEndpoint;
+import sandstore.node.service.UploadPlanner;
 import sandstore.proto.NodeRule;
 import sandstore.proto.NodeState;
 import sandstore.wire.Channels;
@@ -73,6 +75,7 @@ public final class Node implements AutoCloseable {
   private final NodeMetadata metadata;
   private final SlowNodeTracker slowWriters;
   private final PlacementPolicy placement;
+  private final ClusterCopies copies;
   private final RepairScheduler scheduler;
   private volatile int port;
 
@@ -137,6 +140,7 @@ public final class Node implements AutoCloseable {
             parts);
     slowWriters = new SlowNodeTracker(reporter, network.channels()::sites);
     placement = PlacementPolicy.named(settings.placement());
+    copies = new ClusterCopies(settings.replicas(), settings.minReplicas(), faults::copies);
     scheduler =
         new RepairScheduler(
             settings,
@@ -147,7 +151,8 @@ public final class Node implements AutoCloseable {
             differences,
             network.channels(),
             publisher,
-            faults::repair);
+            faults::repair,
+            copies::wanted);
   }
 
   private void start() throws IOException {
@@ -192,7 +197,18 @@ public final class Node implements AutoCloseable {
     List<BindableService> services =
         List.of(
             new FileEndpoint(
-                settings, access, membership, slowWriters, placement, channels, chunks),
+                new UploadPlanner(
+                    settings.chunkSize(),
+                    copies,
+                    access,
+                    membership::members,
+                    slowWriters::slowForPlan,
+                    placement),
+                membership,
+                slowWriters,
+                scheduler,
+                channels,
+                chunks),
             new MetadataEndpoint(access),
             new ChunkEndpoint(self, chunks, channels, dataListener),
             new RepairEndpoint(
@@ -200,7 +216,7 @@ public final class Node implements AutoCloseable {
                 new RepairExecutor(self, chunks, journal, channels, fencing),
                 differences),
             new ClusterEndpoint(settings, membership, journal),
-            new MemberEndpoint(settings, access, membership),
+            new MemberEndpoint(access, membership, scheduler),
             new FaultEndpoint(
                 sent -> operator.obey(faults, sent), journal, network.linkGate().holds()),
             new ObserveEndpoint(publisher, this::state, journal),

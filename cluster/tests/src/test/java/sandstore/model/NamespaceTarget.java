@@ -21,7 +21,6 @@ import sandstore.lab.chaos.model.ModelStep;
 import sandstore.lab.chaos.model.ModelTarget;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.NamespaceCodec;
-import sandstore.node.metadata.ReplicaList;
 import sandstore.proto.Attribute;
 import sandstore.proto.ChunkId;
 import sandstore.proto.CommitFile;
@@ -107,7 +106,7 @@ final class NamespaceTarget implements ModelTarget {
   void catchUp() {
     namespace.forEachChunk(
         chunk -> {
-          if (ReplicaList.of(chunk).lags(sites) && namespace.isReferenced(chunk.name().toProto())) {
+          if (chunk.list().lags(sites) && namespace.isReferenced(chunk.name().toProto())) {
             apply(
                 Operation.newBuilder()
                     .setReplaceReplicas(

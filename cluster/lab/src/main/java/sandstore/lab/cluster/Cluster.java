@@ -127,7 +127,13 @@ public final class Cluster implements AutoCloseable {
             stateFile.spec().manual());
     faults =
         new FaultPublisher(
-            stateFile.format(), stateFile::sites, feed, labEvents, this::applyFaults, timer);
+            stateFile.format(),
+            stateFile::sites,
+            stateFile::copyCounts,
+            feed,
+            labEvents,
+            this::applyFaults,
+            timer);
     s3Factory = () -> new S3Access(token, endpoints.tls(), feed, stateFile, faults, recorder);
     watchdog = Watchdog.start();
     mode =
@@ -244,7 +250,18 @@ public final class Cluster implements AutoCloseable {
   /** Stores other settings of the sites in the home, and applies them. */
   public void setSites(SiteLayout layout) throws InterruptedException {
     stateFile.setSites(layout);
-    faults.publishSites();
+    faults.publishLayout();
+  }
+
+  /** How many copies a chunk without a policy should have; can be more than there are nodes. */
+  public int copies() {
+    return stateFile.copies();
+  }
+
+  /** Stores a higher number of copies in the home, and sends it to the nodes. */
+  public void raiseCopies(int copies) throws InterruptedException {
+    stateFile.setCopies(Math.max(copies, stateFile.copies()));
+    faults.publishLayout();
   }
 
   /** Decides which operations the home allows. */

@@ -106,13 +106,13 @@ public record ClusterSpec(
         "real");
   }
 
-  /** Changes the number of nodes and zones, and limits the replicas to the nodes. */
-  ClusterSpec resized(int newNodes, int newZones) {
+  /** Changes the number of nodes and zones. The replicas become as many of these copies as fit. */
+  ClusterSpec resized(int newNodes, int newZones, int copies) {
     return new ClusterSpec(
         topology,
         newNodes,
         newZones,
-        Math.min(replicas, newNodes),
+        Math.min(copies, newNodes),
         placement,
         chunkSize,
         pace,

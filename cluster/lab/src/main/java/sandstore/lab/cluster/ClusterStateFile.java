@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import sandstore.proto.CopyCounts;
 import sandstore.proto.Failure;
 import sandstore.proto.Sites;
 import sandstore.wire.DefiniteFailure;
@@ -56,6 +57,20 @@ final class ClusterStateFile {
     write(stored.withSpec(stored.spec().with(layout)));
   }
 
+  /** The cluster's number of copies; it can be above the number of nodes. */
+  int copies() {
+    return stored.copies();
+  }
+
+  synchronized void setCopies(int copies) {
+    write(stored.withCopies(copies));
+  }
+
+  /** Empty for a joined cluster, whose nodes read the numbers from their cluster file. */
+  CopyCounts copyCounts() {
+    return isJoined() ? CopyCounts.getDefaultInstance() : stored.copyCounts();
+  }
+
   int format() {
     return stored.format();
   }
@@ -64,7 +79,11 @@ final class ClusterStateFile {
   synchronized void raiseFormat(int format) {
     write(
         new StoredCluster(
-            stored.cluster(), stored.spec(), stored.nodeList(), Math.max(format, stored.format())));
+            stored.cluster(),
+            stored.spec(),
+            stored.nodeList(),
+            Math.max(format, stored.format()),
+            stored.copies()));
   }
 
   private void write(StoredCluster next) {

@@ -21,6 +21,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Address;
+import sandstore.proto.CopyCounts;
 import sandstore.proto.Event;
 import sandstore.proto.FaultCleared;
 import sandstore.proto.FaultServiceGrpc.FaultServiceStub;
@@ -64,6 +65,7 @@ public final class FaultPublisher {
   private RepairSettings repair = RepairSettings.getDefaultInstance();
   private int format;
   private final Supplier<Sites> sites;
+  private final Supplier<CopyCounts> copies;
   private long chosenTerm;
   private volatile Runnable beforeChange = () -> {};
   private Orders config = Orders.getDefaultInstance();
@@ -71,12 +73,14 @@ public final class FaultPublisher {
   FaultPublisher(
       int format,
       Supplier<Sites> sites,
+      Supplier<CopyCounts> copies,
       EventFeed feed,
       LocalEvents labEvents,
       Consumer<Orders> applyLocally,
       ScheduledExecutorService timer) {
     this.format = format;
     this.sites = sites;
+    this.copies = copies;
     this.feed = feed;
     this.labEvents = labEvents;
     this.applyLocally = applyLocally;
@@ -195,9 +199,9 @@ public final class FaultPublisher {
     awaitApplied(publish(() -> format = Math.max(format, newFormat)));
   }
 
-  /** Sends the sites again, after a change of their settings or members. */
-  void publishSites() throws InterruptedException {
-    if (!sites.get().equals(config().getSites())) {
+  /** Sends the sites and the number of copies again, after a change of them or of the members. */
+  void publishLayout() throws InterruptedException {
+    if (!sites.get().equals(config().getSites()) || !copies.get().equals(config().getCopies())) {
       awaitApplied(publish(() -> {}));
     }
   }
@@ -324,7 +328,9 @@ public final class FaultPublisher {
     Map<Link, LinkRule> ofLinks = new LinkedHashMap<>(rules);
     Map<NodeId, NodeRule> ofNodes = new TreeMap<>(nodeRules);
     mergeHidden(ofLinks, ofNodes);
-    return Orders.newBuilder()
+    CopyCounts counts = copies.get();
+    Orders.Builder orders = Orders.newBuilder();
+    return (counts.getWanted() == 0 ? orders : orders.setCopies(counts))
         .setVersion(version)
         .addAllRules(ofLinks.values())
         .addAllNodeRules(ofNodes.values())

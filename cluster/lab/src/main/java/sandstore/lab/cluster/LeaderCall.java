@@ -51,6 +51,16 @@ record LeaderCall(EventFeed feed, NodeCalls calls) {
     }
   }
 
+  /** Like {@link #send}, for a request that changes nothing. So each failure is definite. */
+  <T> T read(String what, Function<MemberServiceBlockingStub, T> call) throws InterruptedException {
+    try {
+      return send(what, call);
+    } catch (UnknownOutcome e) {
+      throw new DefiniteFailure(
+          Failure.Code.NO_LEADER, what + ": nothing was changed, no leader answers in time", e);
+    }
+  }
+
   private @Nullable NodeView awaitLeader(Duration within) throws InterruptedException {
     if (within.isNegative() || !feed.await(view -> view.leader().isPresent(), within)) {
       return null;

@@ -1,6 +1,8 @@
 package sandstore.lab.cluster;
 
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
@@ -73,14 +75,18 @@ public final class MembershipChanges {
    *
    * @param force remove it even if chunks need its replicas
    * @param report receives a sentence after each step
+   * @param progress receives the number of chunks that are checked so far
+   * @return a warning, if files survive less now
    */
-  public void remove(NodeId node, boolean force, Consumer<String> report)
+  public Optional<String> remove(
+      NodeId node, boolean force, Consumer<String> report, LongConsumer progress)
       throws InterruptedException {
     if (steps.hosts() instanceof JoinedNodes joined) {
       joined.requireControl(node);
     }
-    nodeRemoval.remove(node, force, report);
-    faults.publishSites();
+    Optional<String> warning = nodeRemoval.remove(node, force, report, progress);
+    faults.publishLayout();
+    return warning;
   }
 
   /** Transfers leadership to a voter. Returns when the view shows it as leader. */

@@ -1,7 +1,10 @@
 package sandstore.lab.cluster;
 
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.process.LabHome;
@@ -10,9 +13,12 @@ import sandstore.lab.view.ClusterView;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.ConfigureRequest.Step;
 import sandstore.proto.Failure;
+import sandstore.proto.MemberServiceGrpc.MemberServiceBlockingStub;
 import sandstore.proto.Operation;
 import sandstore.proto.ProposeRequest;
 import sandstore.proto.ProposeResponse;
+import sandstore.proto.RemovalRequest;
+import sandstore.proto.RemovalResponse;
 import sandstore.proto.TableRequest;
 import sandstore.proto.TableResponse;
 import sandstore.proto.TransferRequest;
@@ -55,8 +61,52 @@ record MembershipSteps(
   }
 
   private TableResponse readTable() throws InterruptedException {
-    return leader.send(
+    return leader.read(
         "the table of members", stub -> stub.table(TableRequest.getDefaultInstance()));
+  }
+
+  /**
+   * Lets the leader check what the removal of a node would cost. It changes nothing.
+   *
+   * @param readBytes whether the other nodes read their replicas of its chunks
+   * @param report receives the number of checked chunks after each page but the last
+   */
+  RemovalCost removalCost(NodeId node, boolean readBytes, LongConsumer report)
+      throws InterruptedException {
+    TableResponse table = table();
+    var request = RemovalRequest.newBuilder().setNode(node.name()).setReadBytes(readBytes);
+    RemovalCost cost = RemovalCost.NONE;
+    long checked = 0;
+    while (true) {
+      RemovalResponse page =
+          leader.read(
+              "the check of the chunks of " + node,
+              stub -> checkPage(stub, request.build(), table));
+      cost = cost.plus(page);
+      if (!page.hasNext()) {
+        return cost;
+      }
+      checked += page.getHolding().getChunks();
+      report.accept(checked);
+      request.setAfter(page.getNext()).setReadBytes(readBytes && !cost.needsForce());
+    }
+  }
+
+  /** A leader of release 1.0.0 has no such check, but its table counts the listed replicas. */
+  private static RemovalResponse checkPage(
+      MemberServiceBlockingStub stub, RemovalRequest request, TableResponse table) {
+    try {
+      return stub.checkRemoval(request);
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        throw e;
+      }
+      RemovalResponse.Builder listed = RemovalResponse.newBuilder();
+      table.getHoldingsList().stream()
+          .filter(holding -> holding.getNode().equals(request.getNode()))
+          .forEach(listed::setHolding);
+      return listed.build();
+    }
   }
 
   void configure(Step step, NodeId node, long generation) throws InterruptedException {

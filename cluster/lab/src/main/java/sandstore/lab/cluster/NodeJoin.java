@@ -52,7 +52,7 @@ record NodeJoin(
       return node;
     }
     String chosenZone = zoneFor(node, zone);
-    stateFile.spec().resized(stateFile.nodeList().nodes().size() + 1, 1); // refuses too many
+    stateFile.spec().resized(stateFile.nodeList().nodes().size() + 1, 1, 1); // refuses too many
     control.requireCertificate(node);
     report.accept("now " + steps.quorumText());
     join(node, chosenZone, generation(table, node, 0), !learner, report);
@@ -155,7 +155,7 @@ record NodeJoin(
     steps.propose("admitting " + node, Operation.newBuilder().setAdmitNode(admit));
     steps.archiveFolder(node);
     stateFile.change(r -> r.with(node, new NodeList.Member(zone, generation, false, false, false)));
-    faults.publishSites();
+    faults.publishLayout();
     report.accept(node + " is admitted, generation " + generation + ", in " + zone);
     List<SafetySetting> off = SafetySetting.off(feed.view());
     if (!off.isEmpty()) {

@@ -181,7 +181,7 @@ final class NodeProcesses implements NodeHosts {
             spec.topology().toString(),
             nodeList.nodes(),
             nodeList.nodes().stream().map(nodeList::zoneOf).toList(),
-            spec.replicas(),
+            stateFile.copies(),
             spec.minReplicas(),
             spec.placement(),
             spec.chunkSize(),

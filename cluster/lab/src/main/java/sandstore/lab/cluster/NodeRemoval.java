@@ -2,8 +2,10 @@ package sandstore.lab.cluster;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
@@ -12,11 +14,11 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ConfigureRequest.Step;
 import sandstore.proto.Event;
-import sandstore.proto.Holding;
+import sandstore.proto.Failure;
 import sandstore.proto.NodeLeft;
 import sandstore.proto.Operation;
 import sandstore.proto.RetireNode;
-import sandstore.proto.TableResponse;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /** Removes a node permanently: its vote, then its process, then its entry in the table. */
@@ -28,10 +30,22 @@ record NodeRemoval(
     MembershipSteps steps) {
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(5);
 
-  void remove(NodeId node, boolean force, Consumer<String> report) throws InterruptedException {
+  /**
+   * Returns a warning if files survive less afterwards.
+   *
+   * @param progress receives the number of chunks that are checked so far
+   */
+  Optional<String> remove(
+      NodeId node, boolean force, Consumer<String> report, LongConsumer progress)
+      throws InterruptedException {
     NodeList.Member member = stateFile.nodeList().member(node);
-    String loss = checkReplicaLoss(node, force, "");
+    RemovalCost cost = steps.removalCost(node, !force, progress);
+    if (cost.needsForce() && !force) {
+      throw new UsageException(cost.loss(node), advice(node));
+    }
     requireEnoughNodes(node);
+    String loss = cost.needsForce() ? cost.loss(node) : "";
+    String unit = feed.view().failureUnit();
     report.accept("now " + steps.quorumText() + (loss.isEmpty() ? "" : "; " + loss));
     if (MembershipSteps.leads(feed.view(), node)) {
       NodeId successor = successor(node);
@@ -49,7 +63,13 @@ record NodeRemoval(
       control.kill(node);
     }
     // A put may have placed replicas on the node since the first check.
-    checkReplicaLoss(node, force, "it has no vote and is stopped, and is a member still");
+    RemovalCost last = steps.removalCost(node, false, progress);
+    if (last.needsForce() && !force) {
+      throw new DefiniteFailure(
+          Failure.Code.INSUFFICIENT_REPLICAS,
+          "%s; it has no vote and is stopped, but is still a member; member add %s takes it back"
+              .formatted(last.loss(node), node));
+    }
     var retire = RetireNode.newBuilder().setNode(node.name()).setGeneration(member.generation());
     steps.propose("retiring " + node, Operation.newBuilder().setRetireNode(retire));
     steps.retireFolder(node, member.generation());
@@ -60,36 +80,14 @@ record NodeRemoval(
     }
     steps.awaitView(node + " is still seen", view -> view.node(node).isEmpty());
     report.accept(node + " is stopped and left the cluster; its folder stays");
+    return last.warning(unit);
   }
 
-  /**
-   * Describes the needed replicas on the node; empty if it has none. Only {@code force} allows
-   * their loss.
-   */
-  private String checkReplicaLoss(NodeId node, boolean force, String soFar)
-      throws InterruptedException {
-    String loss = loss(steps.table(), node);
-    if (!force && !loss.isEmpty()) {
-      throw new UsageException(
-          loss + (soFar.isEmpty() ? "" : "; " + soFar),
-          "drain " + node + " has them copied; member remove " + node + " --force loses them");
-    }
-    return loss;
-  }
-
-  private String loss(TableResponse table, NodeId node) {
-    return table.getHoldingsList().stream()
-        .filter(h -> h.getNode().equals(node.name()) && h.getMissed() + h.getOnlyCopies() > 0)
-        .map(NodeRemoval::loss)
-        .findFirst()
-        .orElse("");
-  }
-
-  private static String loss(Holding holding) {
-    String chunks = holding.getMissed() == 1 ? "chunk that has" : "chunks that have";
-    String only = holding.getOnlyCopies() == 0 ? "none" : String.valueOf(holding.getOnlyCopies());
-    return "%s has copies of %s %s too few others, %s of them the only one"
-        .formatted(holding.getNode(), holding.getMissed(), chunks, only);
+  private String advice(NodeId node) {
+    String force = "member remove " + node + " --force loses them";
+    return feed.view().repairState().draining().contains(node)
+        ? "status shows what holds the drain up; " + force
+        : "drain " + node + " has them copied; " + force;
   }
 
   private void requireEnoughNodes(NodeId node) {

@@ -15,8 +15,10 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.BadTextException;
 import sandstore.lab.text.TextFile;
+import sandstore.proto.CopyCounts;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
+import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.object.ObjectKeys;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.settings.TopologyKind;
@@ -29,8 +31,11 @@ import sandstore.wire.standalone.ClusterFile;
  * @param cluster the id, which is also in every node's folder; JRaft requires a letter first
  * @param spec what {@code up} must ask for to use the data
  * @param format 1 until the log may hold an operation that the first release does not know
+ * @param copies the cluster's number of copies. Only {@link #withCopies} changes it. The
+ *     specification has fewer while there are fewer nodes
  */
-public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList, int format) {
+public record StoredCluster(
+    String cluster, ClusterSpec spec, NodeList nodeList, int format, int copies) {
 
   private static final int MAX_BYTES = 1 << 20;
 
@@ -44,7 +49,8 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
         "c" + HexFormat.of().formatHex(id),
         spec,
         NodeList.of(spec),
-        spec.sites().isEmpty() ? 1 : NEWEST_FORMAT);
+        spec.sites().isEmpty() ? 1 : NEWEST_FORMAT,
+        spec.replicas());
   }
 
   /** The cluster that a cluster file describes. Its nodes decide the format. */
@@ -65,7 +71,7 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
             settings.placement(),
             settings.chunkSize(),
             timeout < 1000 ? "fast" : timeout < 3000 ? "real" : "slow");
-    return new StoredCluster(file.cluster(), spec, nodes, NEWEST_FORMAT);
+    return new StoredCluster(file.cluster(), spec, nodes, NEWEST_FORMAT, settings.replicas());
   }
 
   /**
@@ -94,8 +100,18 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
               number(p, "chunkSizeBytes"),
               p.getProperty("pace", ""),
               SiteLayout.read(p));
+      int copies = p.containsKey("copies") ? number(p, "copies") : spec.replicas();
+      if (copies < 1 || copies > Redundancy.MAX_COPIES) {
+        throw new IllegalArgumentException(
+            "copies must be 1 to " + Redundancy.MAX_COPIES + ", not " + copies);
+      }
       return Optional.of(
-          new StoredCluster(p.getProperty("cluster", ""), spec, NodeList.read(p, spec), format));
+          new StoredCluster(
+              p.getProperty("cluster", ""),
+              spec,
+              NodeList.read(p, spec),
+              format,
+              Math.max(copies, spec.replicas())));
     } catch (IllegalArgumentException | BadTextException | UsageException e) {
       throw new UsageException(
           file + " is damaged: " + e.getMessage(),
@@ -144,6 +160,9 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
     p.setProperty("nodes", Integer.toString(spec.nodes()));
     p.setProperty("zones", Integer.toString(spec.zones()));
     p.setProperty("replicas", Integer.toString(spec.replicas()));
+    if (copies != spec.replicas()) {
+      p.setProperty("copies", Integer.toString(copies));
+    }
     p.setProperty("placement", spec.placement());
     p.setProperty("chunkSizeBytes", Integer.toString(spec.chunkSize()));
     p.setProperty("pace", spec.pace());
@@ -160,17 +179,30 @@ public record StoredCluster(String cluster, ClusterSpec spec, NodeList nodeList,
    */
   public StoredCluster upgraded() {
     return format > ObjectKeys.FORMAT && format < NEWEST_FORMAT
-        ? new StoredCluster(cluster, spec, nodeList, NEWEST_FORMAT)
+        ? new StoredCluster(cluster, spec, nodeList, NEWEST_FORMAT, copies)
         : this;
   }
 
   public StoredCluster withSpec(ClusterSpec newSpec) {
-    return new StoredCluster(cluster, newSpec, nodeList, format);
+    return new StoredCluster(cluster, newSpec, nodeList, format, copies);
   }
 
   /** Replaces the members, and adjusts the specification to them. */
   StoredCluster with(NodeList members) {
     return new StoredCluster(
-        cluster, spec.resized(members.members().size(), members.zones().size()), members, format);
+        cluster,
+        spec.resized(members.members().size(), members.zones().size(), copies),
+        members,
+        format,
+        copies);
+  }
+
+  StoredCluster withCopies(int number) {
+    return new StoredCluster(cluster, spec, nodeList, format, number).with(nodeList);
+  }
+
+  /** What the nodes get as the number of copies, and as the minimum for a commit. */
+  CopyCounts copyCounts() {
+    return CopyCounts.newBuilder().setWanted(copies).setMinimum(spec.minReplicas()).build();
   }
 }

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import sandstore.node.disk.FaultyDisk;
 import sandstore.node.disk.NoFsyncDisk;
 import sandstore.node.observe.EventReporter;
+import sandstore.proto.CopyCounts;
 import sandstore.proto.Event;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Orders;
@@ -29,6 +30,7 @@ public final class ActiveFaultConfig {
   private final List<Consumer<NodeRule>> listeners = new ArrayList<>();
   private long version = -1;
   private volatile int format;
+  private volatile CopyCounts copies = CopyCounts.getDefaultInstance();
   private volatile long chosenTerm;
   private NodeRule ownRule = NodeRule.getDefaultInstance();
   private volatile RepairSettings repair = RepairSettings.getDefaultInstance();
@@ -69,6 +71,7 @@ public final class ActiveFaultConfig {
     linkGate.holds().setRules(HoldRules.of(config.getHoldsList()));
     repair = config.getRepair();
     format = config.getFormat();
+    copies = config.getCopies();
     chosenTerm = config.getChosenTerm();
     channels.follow(AddressBook.of(config.getAddressesList()));
     ownRule = ruleFor(config, self);
@@ -105,6 +108,11 @@ public final class ActiveFaultConfig {
   /** The rate of repair and the grace period. */
   public RepairSettings repair() {
     return repair;
+  }
+
+  /** The cluster's number of copies, if the lab has sent it. */
+  public CopyCounts copies() {
+    return copies;
   }
 
   /** The format of the home; 0 means 1. */

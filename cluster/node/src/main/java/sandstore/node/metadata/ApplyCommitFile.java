@@ -271,7 +271,7 @@ final class ApplyCommitFile {
 
   private static PlacedChunk without(Set<NodeId> gone, PlacedChunk chunk) {
     PlacedChunk left = gone.isEmpty() ? chunk : chunk.without(gone);
-    if (ReplicaList.of(left).count(node -> true) < chunk.redundancy().needed()) {
+    if (left.list().count(node -> true) < chunk.redundancy().needed()) {
       throw new DefiniteFailure(
           Failure.Code.INSUFFICIENT_REPLICAS,
           "the copies of chunk " + chunk.name() + " are gone with their nodes; nothing is visible");

@@ -32,9 +32,7 @@ final class ApplyReplaceReplicas {
     boolean fragment = before.redundancy().isCoded() || request.getId().getFragment() != 0;
     PlacedChunk after =
         before.on(fragment ? moved(before, draft, request) : changed(before, draft, request));
-    if (!fragment
-        && ReplicaList.of(after).lags(draft.sites)
-        && !ReplicaList.of(before).lags(draft.sites)) {
+    if (!fragment && after.list().lags(draft.sites) && !before.list().lags(draft.sites)) {
       // The copies in a site that is away stay listed. They are the only ones outside this site.
       after = before.on(changed(before, draft, request.toBuilder().clearRemove().build()));
     }

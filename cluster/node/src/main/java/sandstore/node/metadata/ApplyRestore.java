@@ -92,6 +92,11 @@ final class ApplyRestore {
                     notFound(path + " has no older version" + (version == 0 ? "" : " " + version)));
     makeFolders(draft, path.parent());
     FileVersion before = ApplyCommitFile.current(draft, path);
+    if (draft.hasExactVersions && before == null && version == 0 && !older.get(0).isRemovedFile()) {
+      throw notFound(
+          "the last version of %s was not kept; restore it with --version %s to get an older one"
+              .formatted(path, wanted.version()));
+    }
     if (before != null) {
       new SiteRules(draft).check(path, wanted, false);
     }

@@ -160,7 +160,16 @@ final class ChunkPages {
 
   /** Iterates over the decoded records, sorted by name. */
   <T> Iterator<T> each(Function<long[], T> read) {
-    Iterator<long[]> left = pages.values().iterator();
+    return each(pages.values().iterator(), read);
+  }
+
+  /** Like {@link #each(Function)}, but leaves out the pages that end before this name. */
+  <T> Iterator<T> eachFrom(ChunkName name, Function<long[], T> read) {
+    ChunkName first = pages.floorKey(name);
+    return each((first == null ? pages : pages.tailMap(first, true)).values().iterator(), read);
+  }
+
+  private <T> Iterator<T> each(Iterator<long[]> left, Function<long[], T> read) {
     return new Iterator<T>() {
       private long[] page = {};
       private int next;

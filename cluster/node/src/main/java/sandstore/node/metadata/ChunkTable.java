@@ -1,9 +1,11 @@
 package sandstore.node.metadata;
 
+import com.google.common.collect.Iterators;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ReplicaList;
 
 /**
  * The chunks of all files with their current replicas: path-copying, sorted by name, 24 bytes for
@@ -77,6 +79,12 @@ final class ChunkTable implements Iterable<PlacedChunk> {
   /** Removes a chunk that is in the table. */
   ChunkTable without(PlacedChunk chunk) {
     return new ChunkTable(pages.without(chunk.name()), replicaCounts.minus(chunk));
+  }
+
+  /** The chunks whose names come after this one, in order. */
+  Iterator<PlacedChunk> after(ChunkName name) {
+    return Iterators.filter(
+        pages.eachFrom(name, this::chunk), chunk -> chunk.name().compareTo(name) > 0);
   }
 
   /** In order of name. */

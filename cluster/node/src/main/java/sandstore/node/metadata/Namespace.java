@@ -3,6 +3,7 @@ package sandstore.node.metadata;
 import static sandstore.node.metadata.Results.badRequest;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
@@ -305,6 +306,11 @@ public final class Namespace {
   /** Visits the chunks of all files with their current replicas, sorted by name. */
   public void forEachChunk(Consumer<PlacedChunk> visitor) {
     chunks.owned().forEach(visitor);
+  }
+
+  /** The chunks of all files after this one, sorted by name; all of them for null. */
+  public Iterator<PlacedChunk> chunksAfter(@Nullable ChunkId id) {
+    return id == null ? chunks.owned().iterator() : chunks.owned().after(ChunkName.of(id));
   }
 
   /** Visits the chunks of each non-empty file with their current replicas, sorted by path. */

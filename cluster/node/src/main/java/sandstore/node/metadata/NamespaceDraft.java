@@ -52,6 +52,9 @@ final class NamespaceDraft {
   /** Whether the entry has format 6 or later. */
   boolean hasBucketFormat;
 
+  /** Whether the entry has format 7 or later. */
+  boolean hasExactVersions;
+
   /** The etag of a current version that is not kept when it leaves the tree; 0 for none. */
   long replacedEtag;
 
@@ -94,6 +97,7 @@ final class NamespaceDraft {
     next.lagging = lagging;
     next.sites = sites;
     next.hasBucketFormat = hasBucketFormat;
+    next.hasExactVersions = hasExactVersions;
     return next;
   }
 

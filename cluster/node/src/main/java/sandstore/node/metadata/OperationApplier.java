@@ -10,6 +10,7 @@ import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.SiteGroups;
+import sandstore.wire.chunk.StoragePolicy;
 import sandstore.wire.object.ObjectKeys;
 
 /**
@@ -127,6 +128,7 @@ final class OperationApplier {
             operation.getFormat() == 0);
     draft.lagging = lagging;
     draft.hasBucketFormat = operation.getFormat() >= ObjectKeys.BUCKET_FORMAT;
+    draft.hasExactVersions = operation.getFormat() >= StoragePolicy.EXACT_VERSIONS_FORMAT;
     draft.sites = new SiteGroups(operation.getSitesList());
     OperationResult result;
     try {

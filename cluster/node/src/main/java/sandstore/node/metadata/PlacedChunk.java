@@ -14,6 +14,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.ReplicaList;
 
 /**
  * A chunk with its checksum and its replicas: the compact form of {@link ChunkRef}.
@@ -98,6 +99,10 @@ public record PlacedChunk(
         ChunkRef.newBuilder().setId(name.toProto()).setLength(length).setCrc32C(crc32c);
     replicas.forEach(node -> ref.addReplicas(node.name()));
     return ref.setData(redundancy.data()).setParity(redundancy.parity()).build();
+  }
+
+  public ReplicaList list() {
+    return new ReplicaList(redundancy, replicas);
   }
 
   /** The bytes of one copy or fragment. */

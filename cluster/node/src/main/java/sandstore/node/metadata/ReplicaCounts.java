@@ -9,6 +9,7 @@ import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ReplicaList;
 
 /**
  * Counts the chunks of each distinct replica list. A million chunks on five nodes have at most
@@ -39,7 +40,7 @@ public final class ReplicaCounts {
   }
 
   ReplicaCounts plus(PlacedChunk chunk) {
-    Integer known = numbers.get(ReplicaList.of(chunk));
+    Integer known = numbers.get(chunk.list());
     if (known != null) {
       return counted(group(known), 1, chunk.bytesOnNode());
     }
@@ -74,8 +75,7 @@ public final class ReplicaCounts {
 
   /** The number of the replica list of a chunk that is counted. */
   int number(PlacedChunk chunk) {
-    return Objects.requireNonNull(
-        numbers.get(ReplicaList.of(chunk)), "no chunk has these replicas");
+    return Objects.requireNonNull(numbers.get(chunk.list()), "no chunk has these replicas");
   }
 
   /** The list that has this number. */

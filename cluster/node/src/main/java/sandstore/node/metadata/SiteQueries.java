@@ -1,25 +1,48 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.node.metadata;
 
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.SetMultimap;
+import java.util.List;
 import java.util.function.Predicate;
 import sandstore.node.metadata.Inode.FileVersion;
 import sandstore.proto.ExposedRequest;
 import sandstore.proto.ExposedResponse;
 import sandstore.proto.Lag;
+import sandstore.wire.NodeId;
 import sandstore.wire.SiteGroups;
+import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ReplicaList;
 
-/** Says what the loss of a site would cost, or has cost. It changes nothing. */
-public record SiteQueries(Namespace namespace, SiteGroups sites) {
+/**
+ * Says what the loss of a site would cost, or has cost. It changes nothing.
+ *
+ * @param faulty the replicas that are known to be damaged or missing, by whole chunk
+ */
+public record SiteQueries(
+    Namespace namespace, SiteGroups sites, SetMultimap<ChunkKey, NodeId> faulty) {
   /** Three such lists of the longest paths fit into one message. */
   private static final int MAX_LISTED = 200;
 
-  /** Counts the lag without a visit to any chunk. The time is that of the wall clock. */
+  /** For a node that knows of no damage. */
+  public SiteQueries(Namespace namespace, SiteGroups sites) {
+    this(namespace, sites, ImmutableSetMultimap.of());
+  }
+
+  /** Counts the lag. It visits only the damaged chunks. The time is that of the wall clock. */
   public Lag lag(long nowMillis) {
+    List<PlacedChunk> byDamage =
+        faulty.keySet().stream()
+            .map(key -> namespace.chunk(key.toProto()))
+            .filter(chunk -> chunk != null && !chunk.list().lags(sites) && sound(chunk).lags(sites))
+            .toList();
     ReplicaCounts counts = namespace.replicaCounts();
     var ages = namespace.lagging.ages();
     return Lag.newBuilder()
-        .setChunks(counts.chunks(list -> list.lags(sites)))
-        .setBytes(counts.chunkBytes(list -> list.lags(sites)))
+        .setChunks(counts.chunks(list -> list.lags(sites)) + byDamage.size())
+        .setBytes(
+            counts.chunkBytes(list -> list.lags(sites))
+                + byDamage.stream().mapToLong(PlacedChunk::length).sum())
         .setSeconds(ages.isEmpty() ? 0 : Math.max(0, nowMillis - ages.firstKey()) / 1000)
         .build();
   }
@@ -36,7 +59,8 @@ public record SiteQueries(Namespace namespace, SiteGroups sites) {
             list.count(node -> request.getAliveList().contains(node.name()))
                 < list.redundancy().needed();
     ExposedResponse.Builder answer = ExposedResponse.newBuilder().setLag(lag(nowMillis));
-    if (answer.getLag().getChunks() + namespace.replicaCounts().chunks(unreadable) > 0) {
+    if (answer.getLag().getChunks() + namespace.replicaCounts().chunks(unreadable) + faulty.size()
+        > 0) {
       FolderTree.forEachPath(path, top, (at, file) -> add(answer, at, file, unreadable));
     }
     return answer;
@@ -77,9 +101,10 @@ public record SiteQueries(Namespace namespace, SiteGroups sites) {
   }
 
   private boolean hasChunk(FileVersion file, Predicate<ReplicaList> which) {
-    return file.chunks().stream()
-        .map(namespace.chunks::current)
-        .map(ReplicaList::of)
-        .anyMatch(which);
+    return file.chunks().stream().map(namespace.chunks::current).map(this::sound).anyMatch(which);
+  }
+
+  private ReplicaList sound(PlacedChunk chunk) {
+    return (faulty.isEmpty() ? chunk : chunk.without(faulty.get(chunk.name().toKey()))).list();
   }
 }

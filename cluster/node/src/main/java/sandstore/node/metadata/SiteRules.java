@@ -39,8 +39,16 @@ record SiteRules(NamespaceDraft draft) {
             + " would not survive the loss of a site yet; try again when a second site has its chunks, or use a folder with --async; nothing has changed");
   }
 
-  /** Refuses to move a lagging file from an asynchronous folder into a synchronous one. */
+  /**
+   * Refuses to move a lagging file from an asynchronous folder into a synchronous one, or over a
+   * file in a synchronous one.
+   */
   void checkMove(CheckedPath from, CheckedPath to, Inode moving) {
+    if (draft.hasExactVersions
+        && moving instanceof FileVersion file
+        && draft.tree.find(to) != null) {
+      check(to, file, false);
+    }
     if (!draft.lagging.byId().isEmpty()
         && draft.tree.isAsync(from.parent())
         && !draft.tree.isAsync(to.parent())) {
@@ -89,6 +97,21 @@ record SiteRules(NamespaceDraft draft) {
     }
   }
 
+  /** Gives the safe version of a lagging file another number. */
+  void renumberSafe(FileVersion file, long number) {
+    LaggingFiles.Entry entry = Objects.requireNonNull(draft.lagging.byId().get(file.id()));
+    FileVersion safe = Objects.requireNonNull(entry.safe()).file();
+    OlderVersion renumbered =
+        OlderVersion.of(safe.as(safe.id(), number, safe.etag(), safe.modifiedMillis()));
+    draft.lagging =
+        draft
+            .lagging
+            .minus(entry)
+            .plus(
+                new LaggingFiles.Entry(
+                    entry.current(), renumbered, entry.position(), entry.sinceMillis()));
+  }
+
   /** Releases the safe version of a file that has left the tree, or has caught up. */
   void forget(FileVersion file) {
     LaggingFiles.Entry entry = draft.lagging.byId().get(file.id());
@@ -128,7 +151,7 @@ record SiteRules(NamespaceDraft draft) {
     int count = draft.sites.isEmpty() ? 0 : file.chunks().size();
     for (int i = 0; i < count; i++) {
       int position = (start + i) % count;
-      if (ReplicaList.of(draft.chunks.current(file.chunks().get(position))).lags(draft.sites)) {
+      if (draft.chunks.current(file.chunks().get(position)).list().lags(draft.sites)) {
         return position;
       }
     }

@@ -12,9 +12,44 @@ import sandstore.wire.object.ObjectKeys;
  */
 record VersionRename(NamespaceDraft draft, CheckedPath from, CheckedPath to) {
   void apply() {
-    if (draft.versions.isEmpty()) {
+    if (!draft.versions.isEmpty()) {
+      moveVersions();
+    }
+    if (draft.hasExactVersions && !draft.lagging.byId().isEmpty()) {
+      if (draft.tree.require(to) instanceof FileVersion) {
+        numberSafeVersion(VersionTable.key(to));
+      } else { // in a folder, only a file with older versions can have met another history
+        draft.versions.filesWithin(to).forEach(this::numberSafeVersion);
+      }
+    }
+  }
+
+  /**
+   * The safe version can come from the other path, with a number of that path. It keeps its number
+   * if that names no other version here. The current version always gets a higher one.
+   */
+  private void numberSafeVersion(String key) {
+    FileVersion current = VersionTable.current(draft.tree, key);
+    FileVersion safe = current == null ? null : draft.lagging.safe(current.id());
+    if (current == null || safe == null) {
       return;
     }
+    CheckedPath at = CheckedPath.trusted(key);
+    CheckedPath path = draft.tree.find(at) instanceof Folder ? at.resolve(ObjectKeys.SELF) : at;
+    long number = safe.version();
+    if (draft.versions.of(key).stream()
+        .map(OlderVersion::file)
+        .anyMatch(older -> older.version() == safe.version() && older.etag() != safe.etag())) {
+      number = new FileReplacement(draft).nextVersion(path, null);
+      new SiteRules(draft).renumberSafe(current, number);
+    }
+    if (current.version() <= number) {
+      draft.put(
+          path, current.as(current.id(), number + 1, current.etag(), current.modifiedMillis()));
+    }
+  }
+
+  private void moveVersions() {
     // A file does not take the versions of an earlier folder of its name, nor a folder those of a
     // file.
     if (draft.legacy || draft.tree.require(to) instanceof Folder) {

@@ -1,17 +1,19 @@
 package sandstore.node.placement;
 
+import com.google.common.collect.SetMultimap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.SafetyRule;
 
-/** Counts files by the failures that they survive, from their replicas on live nodes. */
+/** Counts files by the failures that they survive, from their sound replicas on live nodes. */
 public final class FaultToleranceCounts {
   private FaultToleranceCounts() {}
 
@@ -19,13 +21,19 @@ public final class FaultToleranceCounts {
    * Scans every chunk of the namespace.
    *
    * @param alive nodes whose copies count
+   * @param faulty replicas that do not count, by whole chunk
    * @param zones of all nodes
    * @return the number of files for each tolerance, worst first
    */
   public static SortedMap<FaultTolerance, Long> count(
-      Namespace namespace, Set<NodeId> alive, Map<NodeId, String> zones) {
+      Namespace namespace,
+      Set<NodeId> alive,
+      SetMultimap<ChunkKey, NodeId> faulty,
+      Map<NodeId, String> zones) {
+    SafetyRule rule = SafetyRule.inZones(zones);
     SortedMap<FaultTolerance, Long> files = new TreeMap<>();
-    namespace.forEachFile(chunks -> files.merge(ofFile(chunks, alive, zones), 1L, Long::sum));
+    namespace.forEachFile(
+        chunks -> files.merge(ofFile(chunks, alive, faulty, rule), 1L, Long::sum));
     long empty = namespace.files() - files.values().stream().mapToLong(n -> n).sum();
     if (empty > 0) {
       files.put(FaultTolerance.NOTHING_TO_LOSE, empty);
@@ -34,12 +42,16 @@ public final class FaultToleranceCounts {
   }
 
   private static FaultTolerance ofFile(
-      List<PlacedChunk> chunks, Set<NodeId> alive, Map<NodeId, String> zones) {
+      List<PlacedChunk> chunks,
+      Set<NodeId> alive,
+      SetMultimap<ChunkKey, NodeId> faulty,
+      SafetyRule rule) {
     FaultTolerance file = FaultTolerance.NOTHING_TO_LOSE;
     for (PlacedChunk chunk : chunks) {
-      Set<NodeId> copies =
-          chunk.replicas().stream().filter(alive::contains).collect(Collectors.toSet());
-      file = file.and(FaultTolerance.ofChunk(chunk.redundancy(), copies, zones));
+      Set<NodeId> damaged = faulty.isEmpty() ? Set.of() : faulty.get(chunk.name().toKey());
+      file =
+          file.and(
+              rule.survives(chunk.list(), node -> alive.contains(node) && !damaged.contains(node)));
     }
     return file;
   }

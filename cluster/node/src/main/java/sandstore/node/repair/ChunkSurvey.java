@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import sandstore.node.metadata.Namespace;
-import sandstore.node.metadata.ReplicaList;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ReplicaList;
 
 /**
  * Finds the chunks that need repair. The namespace counts chunks by the set of nodes that have them
@@ -39,7 +39,7 @@ final class ChunkSurvey {
     Map<ReplicaList, Boolean> needsRepair = new HashMap<>();
     namespace.forEachChunk(
         chunk -> {
-          if (needsRepair.computeIfAbsent(ReplicaList.of(chunk), now::needsRepair)) {
+          if (needsRepair.computeIfAbsent(chunk.list(), now::needsRepair)) {
             ReportedReplicas.Copies known = reported.of(chunk.name().toKey());
             queue.add(chunk, new RepairPlanner(chunk, known, now).margin());
           }
@@ -47,7 +47,9 @@ final class ChunkSurvey {
     addFaulty(queue, namespace, reported, now);
   }
 
-  /** Adds only the chunks with a replica that was reported as faulty. */
+  /**
+   * Adds only the chunks with a faulty replica, and the unreadable ones with an unlisted replica.
+   */
   static void addFaulty(
       RepairQueue queue, Namespace namespace, ReportedReplicas reported, NodeAvailability now) {
     for (ChunkKey key : reported.faulty()) {
@@ -57,6 +59,13 @@ final class ChunkSurvey {
       } else {
         RepairPlanner planner = new RepairPlanner(chunk, reported.of(key), now);
         queue.add(chunk, planner.margin());
+      }
+    }
+    for (var unlisted : reported.unlisted()) {
+      var chunk = namespace.chunk(unlisted.getKey().whole().toProto());
+      if (chunk != null
+          && new RepairPlanner(chunk, reported.of(chunk.name().toKey()), now).margin() == 0) {
+        queue.add(chunk, 0);
       }
     }
   }

@@ -1,45 +1,45 @@
 package sandstore.node.repair;
 
-import com.google.common.collect.HashMultimap;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.SetMultimap;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.PlacedChunk;
-import sandstore.node.metadata.ReplicaList;
 import sandstore.proto.ChunkId;
-import sandstore.proto.ChunkRef;
 import sandstore.proto.DropRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
 /**
- * Deletes replicas that are too many. Before it deletes one, it asks the other nodes. It deletes
- * the replica only if the wanted number of others are sound, and are in enough zones. Runs on the
- * repair thread.
+ * Deletes replicas that are too many. Before it deletes one, the other nodes read theirs. It
+ * deletes the replica only if the wanted number of others are sound, and are in enough zones. Runs
+ * on the repair thread.
  */
 final class ExcessReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(ExcessReplicas.class);
   private static final long ANSWER_MILLIS = 3_000;
-  private static final int MAX_AT_ONCE = 500;
 
-  private final RepairCalls calls;
+  private final RepairPeers peers;
   private final Journal journal;
+  private final LeaderProposals proposals;
   private final Executor thread;
   private boolean running;
 
-  ExcessReplicas(RepairCalls calls, Journal journal, Executor thread) {
-    this.calls = calls;
+  ExcessReplicas(RepairPeers peers, Journal journal, LeaderProposals proposals, Executor thread) {
+    this.peers = peers;
     this.journal = journal;
+    this.proposals = proposals;
     this.thread = thread;
   }
 
@@ -64,25 +64,20 @@ final class ExcessReplicas {
     if (running) {
       return;
     }
-    List<Extra> extras = new ArrayList<>();
+    List<Extra> candidates = new ArrayList<>();
     removable.forEach(
-        (chunk, node) -> extras.add(new Extra(chunk, chunk.name().toKey(), node, true)));
-    var reports = new ArrayList<>(reported.unlisted());
-    Collections.shuffle(reports); // or replicas that must stay could fill every round
-    for (Map.Entry<ChunkKey, NodeId> unlisted : reports) {
+        (chunk, node) -> candidates.add(new Extra(chunk, chunk.name().toKey(), node, true)));
+    for (Map.Entry<ChunkKey, NodeId> unlisted : reported.unlisted()) {
       NodeId node = unlisted.getValue();
       PlacedChunk chunk = now.namespace().chunk(unlisted.getKey().toProto());
       if (chunk == null || chunk.lists(node, unlisted.getKey())) {
         reported.remove(unlisted.getKey(), node);
-      } else if (extras.size() < MAX_AT_ONCE
-          && chunk.nodes().size() >= now.cluster().replicas(chunk.redundancy())) {
-        extras.add(new Extra(chunk, unlisted.getKey(), node, false));
+      } else if (now.cluster().isHere(node) && !journal.mayUndoMoves()) {
+        candidates.add(new Extra(chunk, unlisted.getKey(), node, false));
       }
     }
-    extras.removeIf(extra -> copies.contains(extra.chunk().name().toKey()));
-    if (journal.mayUndoMoves()) {
-      extras.removeIf(extra -> !extra.listed());
-    }
+    candidates.removeIf(extra -> copies.contains(extra.chunk().name().toKey()));
+    List<Extra> extras = nextRound(candidates, reported, now.cluster());
     if (extras.isEmpty()) {
       return;
     }
@@ -90,7 +85,10 @@ final class ExcessReplicas {
     var unused =
         journal
             .readLinearizable() // confirms that this node still leads, and has applied every entry
-            .thenCompose(fresh -> findSound(extras))
+            .thenCompose(
+                fresh ->
+                    new ReplicaAudit(peers, now.cluster())
+                        .findSound(Lists.transform(extras, Extra::chunk), true))
             .thenComposeAsync(sound -> dropAll(extras, sound, now, reported), thread)
             .whenCompleteAsync(
                 (done, problem) -> {
@@ -102,21 +100,24 @@ final class ExcessReplicas {
                 thread);
   }
 
-  /** Returns the listed nodes that have a sound replica of each chunk. */
-  private CompletableFuture<SetMultimap<ChunkId, NodeId>> findSound(List<Extra> extras) {
-    SetMultimap<NodeId, ChunkRef> byNode = HashMultimap.create();
-    for (Extra extra : extras) {
-      extra.chunk().nodes().forEach(node -> byNode.put(node, extra.chunk().toProto()));
+  /** As many replicas as one audit takes, of those that are too many by the reports. */
+  private static List<Extra> nextRound(
+      List<Extra> candidates, ReportedReplicas reported, NodeAvailability cluster) {
+    List<Extra> round = new ArrayList<>();
+    long bytes = 0;
+    for (Extra extra : candidates) {
+      if (round.size() == ReplicaAudit.MAX_CHUNKS || bytes >= ReplicaAudit.MAX_BYTES) {
+        break;
+      }
+      Set<NodeId> sound = new HashSet<>(extra.chunk().nodes());
+      sound.removeAll(reported.of(extra.chunk().name().toKey()).faulty());
+      sound.removeIf(node -> !cluster.isHere(node));
+      if (isExcess(extra.chunk(), extra.node(), sound, cluster)) {
+        round.add(extra);
+        bytes += extra.chunk().bytesOnNode();
+      }
     }
-    SetMultimap<ChunkId, NodeId> sound = HashMultimap.create();
-    List<CompletableFuture<?>> answers = new ArrayList<>();
-    for (NodeId node : byNode.keySet()) {
-      var answer = calls.soundReplicas(node, ANSWER_MILLIS, byNode.get(node));
-      answers.add(
-          answer.thenAcceptAsync(ids -> ids.keySet().forEach(id -> sound.put(id, node)), thread));
-    }
-    return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-        .thenApply(done -> sound);
+    return round;
   }
 
   private CompletableFuture<?> dropAll(
@@ -125,24 +126,16 @@ final class ExcessReplicas {
       ReplicationRepair.Round now,
       ReportedReplicas reported) {
 
-    SetMultimap<NodeId, ChunkId> unlisted = HashMultimap.create();
+    SetMultimap<NodeId, ChunkId> unlisted = LinkedHashMultimap.create();
     List<CompletableFuture<?>> all = new ArrayList<>();
     for (Extra extra : extras) {
       ChunkId id = extra.chunk().name().toProto();
       int replicas = now.cluster().replicas(extra.chunk().redundancy());
-      Set<NodeId> others = new HashSet<>(sound.get(id));
-      if (extra.listed()) {
-        others.remove(extra.node());
-      }
-      if (!areEnough(extra.chunk(), others, now.cluster())) {
+      if (!isExcess(extra.chunk(), extra.node(), sound.get(id), now.cluster())) {
         continue;
       }
       if (extra.listed()) {
-        all.add(
-            LeaderTerm.propose(
-                journal,
-                RunningCopies.without(extra.chunk(), extra.node(), replicas)
-                    .addAllSites(calls.channels().sites().groups().sites())));
+        all.add(proposals.propose(RunningCopies.without(extra.chunk(), extra.node(), replicas)));
       } else {
         unlisted.put(extra.node(), extra.key().toProto());
       }
@@ -153,17 +146,29 @@ final class ExcessReplicas {
     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
   }
 
-  /** Whether a chunk needs no replicas but those on these listed nodes. */
-  static boolean areEnough(PlacedChunk chunk, Set<NodeId> sound, NodeAvailability cluster) {
-    return sound.size() >= cluster.replicas(chunk.redundancy())
-        && !cluster.zoneGoal().isMissed(ReplicaList.of(chunk), sound::contains);
+  /**
+   * Whether a chunk can lose a replica on this node. That is an unlisted fragment, or any copy.
+   *
+   * @param sound the listed nodes with a sound replica
+   */
+  static boolean isExcess(
+      PlacedChunk chunk, NodeId node, Set<NodeId> sound, NodeAvailability cluster) {
+    int wanted = cluster.replicas(chunk.redundancy());
+    if (chunk.redundancy().isCoded()) {
+      return sound.size() >= wanted
+          && !cluster.lastingRule().missesZones(chunk.list(), sound::contains);
+    }
+    Predicate<NodeId> others = other -> sound.contains(other) && !other.equals(node);
+    return chunk.list().count(others) >= wanted
+        && !cluster.rule().missesZones(chunk.list(), others)
+        && !cluster.lastingRule().needs(chunk.list().with(node), node, others);
   }
 
   private CompletableFuture<?> dropUnlisted(
       NodeId node, Collection<ChunkId> ids, FencingIndex.Point fence, ReportedReplicas reported) {
     DropRequest request = DropRequest.newBuilder().setFence(fence.toProto()).addAllIds(ids).build();
-    return calls
-        .repair(node, ANSWER_MILLIS, stub -> stub.drop(request))
+    return peers
+        .drop(node, ANSWER_MILLIS, request)
         .thenAcceptAsync(done -> ids.forEach(id -> reported.remove(ChunkKey.of(id), node)), thread);
   }
 }

@@ -68,7 +68,7 @@ public final class FencingIndex {
    */
   public synchronized void pass(Point order) {
     try {
-      Point seen = highest == null ? read() : highest;
+      Point seen = newest();
       if (order.compareTo(seen) < 0) {
         refuse(order, seen);
         return;
@@ -78,9 +78,32 @@ public final class FencingIndex {
       }
       highest = order;
     } catch (IOException e) {
-      throw new DefiniteFailure(
-          Failure.Code.DISK_FAILED, "cannot store the newest fence: " + ErrorText.of(e), e);
+      throw unstorable(e);
     }
+  }
+
+  /**
+   * Accepts or refuses a command that only adds a replica. The commands of one leader overtake each
+   * other, so only an older term refuses it. It still makes older deletions stale.
+   *
+   * @throws DefiniteFailure as {@link #pass(Point)}
+   */
+  public synchronized void passInTerm(Point order) {
+    Point seen = newest();
+    pass(order.term() == seen.term() && order.compareTo(seen) < 0 ? seen : order);
+  }
+
+  private Point newest() {
+    try {
+      return highest == null ? read() : highest;
+    } catch (IOException e) {
+      throw unstorable(e);
+    }
+  }
+
+  private static DefiniteFailure unstorable(IOException e) {
+    return new DefiniteFailure(
+        Failure.Code.DISK_FAILED, "cannot store the newest fence: " + ErrorText.of(e), e);
   }
 
   /** Like {@link #pass(Point)}, and runs the action before another command can pass. */

@@ -7,15 +7,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import sandstore.node.metadata.PlacedChunk;
-import sandstore.node.metadata.ReplicaList;
 import sandstore.node.placement.PlacementGroup;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ReplicaList;
 
 /**
  * Decides what to do about one coded chunk, as {@link RepairPlanner} does for copies. Each fragment
  * needs a node of its own, and the plan repairs one fragment at a time. When all fragments exist,
  * it moves them between zones until the chunk meets its zone goal.
+ *
+ * <p>A chunk lists one node for each fragment, so a new fragment takes the old one off the list.
+ *
+ * <ul>
+ *   <li>No fragment leaves its site if the chunk would then not survive the loss of some site.
+ *   <li>A fragment leaves a live node only if {@link SafetyRule} allows that.
+ *   <li>The fragment on a node that is gone stays on its disk. If the node returns and the chunk
+ *       needs that fragment, it is listed again.
+ * </ul>
  */
 record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvailability now) {
   /**
@@ -24,7 +33,12 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
   RepairAction plan(List<NodeId> sources) {
     List<NodeId> nodes = chunk.replicas();
     int needed = chunk.redundancy().data();
-    if (chunk.nodes().stream().filter(node -> !known.faulty().contains(node)).count() < needed) {
+    Optional<RepairAction> listAgain =
+        sources.size() < needed ? listAgain(sources) : Optional.empty();
+    if (listAgain.isPresent()) {
+      return listAgain.get();
+    }
+    if (chunk.list().count(this::isSound) < needed) {
       return new RepairAction.Lost();
     }
     // A fragment without a node comes first, because a node that is gone may return.
@@ -36,24 +50,38 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
                 Comparator.comparing((Integer p) -> sources.contains(nodes.get(p)))
                     .thenComparing(p -> !nodes.get(p).equals(NodeId.NONE)))
             .toList();
-    if (positions.isEmpty() && now.zoneGoal().isMissed(ReplicaList.of(chunk), this::counts)) {
+    if (positions.isEmpty() && now.rule().missesZones(chunk.list(), this::counts)) {
       return spread(sources);
     }
     RepairAction otherwise = new RepairAction.Enough();
     for (int position : positions) {
       NodeId old = nodes.get(position);
-      Optional<NodeId> to = now.canStore(old) ? Optional.of(old) : freeNode(old, now);
+      Optional<NodeId> to = now.canStore(old) ? Optional.of(old) : target(position, now);
       if (sources.size() < needed && !sources.contains(old)) {
         otherwise = new RepairAction.Wait("too few nodes with a fragment are here");
       } else if (to.isEmpty()) {
         otherwise = new RepairAction.Wait("no node without a fragment can take it");
       } else {
-        boolean moves = !old.equals(to.get()) && !old.equals(NodeId.NONE);
-        return new RepairAction.Copy(
-            sources, to.get(), moves ? List.of(old) : List.of(), position + 1);
+        return move(position, to.get(), sources);
       }
     }
     return otherwise;
+  }
+
+  /** The chunk cannot be read now. So an unlisted fragment replaces one that is out of reach. */
+  private Optional<RepairAction> listAgain(List<NodeId> sources) {
+    return known.unlistedFragments().entries().stream()
+        .filter(held -> held.getKey() <= chunk.replicas().size())
+        .filter(held -> !sources.contains(chunk.replicas().get(held.getKey() - 1)))
+        .filter(held -> now.isHere(held.getValue()) && !chunk.replicas().contains(held.getValue()))
+        .findFirst()
+        .map(held -> move(held.getKey() - 1, held.getValue(), List.of(held.getValue())));
+  }
+
+  private RepairAction move(int position, NodeId to, List<NodeId> sources) {
+    NodeId old = chunk.replicas().get(position);
+    boolean moves = !old.equals(to) && !old.equals(NodeId.NONE);
+    return new RepairAction.Copy(sources, to, moves ? List.of(old) : List.of(), position + 1);
   }
 
   /** Moves a fragment from the fullest zone to one that has at least two fewer. */
@@ -62,29 +90,59 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
     if (sources.isEmpty()) {
       return new RepairAction.Wait("too few nodes with a fragment are here");
     }
-    NodeId old = Collections.max(sources, Comparator.comparingLong(n -> now.inZoneOf(n, nodes)));
-    Optional<NodeId> to =
-        freeNode(old, now.avoiding(now.inZonesWith(now.inZoneOf(old, nodes) - 1, nodes)));
-    return to.isEmpty()
-        ? new RepairAction.Wait("no node in another zone can take a fragment")
-        : new RepairAction.Copy(sources, to.get(), List.of(old), nodes.indexOf(old) + 1);
+    NodeId old =
+        Collections.max(
+            sources,
+            Comparator.comparingLong((NodeId n) -> now.inZoneOf(n, nodes))
+                .thenComparing(n -> known.unlistedFragments().containsKey(nodes.indexOf(n) + 1)));
+    return target(
+            nodes.indexOf(old), now.avoiding(now.inZonesWith(now.inZoneOf(old, nodes) - 1, nodes)))
+        .map(to -> move(nodes.indexOf(old), to, sources))
+        .orElse(new RepairAction.Wait("no node in another zone can take a fragment"));
   }
 
   private boolean counts(NodeId node) {
-    return now.counts(node) && !known.faulty().contains(node);
+    return now.counts(node) && isSound(node);
   }
 
-  private Optional<NodeId> freeNode(NodeId replaced, NodeAvailability among) {
+  /** Whether the node's disk has a sound fragment, as far as the leader knows. It may be down. */
+  private boolean isSound(NodeId node) {
+    return now.nodes().containsKey(node) && !known.faulty().contains(node);
+  }
+
+  /** Whether the fragment at this position, from 0, may be listed on another node instead. */
+  boolean mayMove(int position, NodeId to) {
+    ReplicaList before = chunk.list();
+    ReplicaList after = before.moved(position, to);
+    if (after.lags(now.sites())
+        && !before.lags(now.sites())
+        && isSound(before.nodes().get(position))) {
+      return false;
+    }
+    return !now.isHere(before.nodes().get(position))
+        || now.lastingRule().allows(before, this::isSound, after, this::isSound);
+  }
+
+  /** First choice is a node that has this fragment already. Then the placement policy decides. */
+  private Optional<NodeId> target(int position, NodeAvailability among) {
+    List<NodeId> excluded =
+        among.nodes().keySet().stream()
+            .filter(node -> chunk.replicas().contains(node) || !mayMove(position, node))
+            .toList();
+    Optional<NodeId> holder =
+        known.unlistedFragments().get(position + 1).stream()
+            .filter(node -> among.canStore(node) && !excluded.contains(node))
+            .findFirst();
+    if (holder.isPresent()) {
+      return holder;
+    }
     ChunkKey key = chunk.name().toKey();
+    NodeId replaced = chunk.replicas().get(position);
     List<NodeId> counting =
         chunk.nodes().stream().filter(n -> counts(n) && !n.equals(replaced)).toList();
     var request =
         PlacementGroup.of(key.upload(), key.index())
-            .request(
-                chunk.replicas().size(),
-                counting,
-                among.candidates(chunk.replicas()),
-                among.avoid());
+            .request(chunk.replicas().size(), counting, among.candidates(excluded), among.avoid());
     return now.placement().choose(request).stream().findFirst();
   }
 }

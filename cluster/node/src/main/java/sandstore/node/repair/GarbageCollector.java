@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import sandstore.node.journal.Journal;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Collect;
 import sandstore.proto.Operation;
@@ -20,7 +19,7 @@ import sandstore.wire.NodeId;
  * commit that names a marked chunk fails; after an earlier commit the chunk is not marked. Each
  * node moves marked chunks to its trash when it applies the entry.
  */
-record GarbageCollector(RepairCalls calls, Journal journal) {
+record GarbageCollector(RepairCalls calls, LeaderProposals proposals) {
   private static final long ANSWER_MILLIS = 5_000;
   private static final int IDS_PER_ENTRY = 1_000;
 
@@ -61,7 +60,7 @@ record GarbageCollector(RepairCalls calls, Journal journal) {
     for (List<ChunkId> some : Lists.partition(orphans, IDS_PER_ENTRY)) {
       Operation.Builder operation = Operation.newBuilder();
       operation.getMarkGarbageBuilder().addAllIds(some);
-      marks.add(LeaderTerm.propose(journal, operation));
+      marks.add(proposals.propose(operation));
     }
     return CompletableFuture.allOf(marks.toArray(CompletableFuture[]::new))
         .thenApply(done -> orphans.size());

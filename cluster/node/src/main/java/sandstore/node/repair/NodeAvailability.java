@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import sandstore.node.metadata.ReplicaList;
 import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementPolicy;
-import sandstore.node.placement.ZoneGoal;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteGroups;
+import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.ReplicaList;
+import sandstore.wire.chunk.SafetyRule;
 
 /**
  * The nodes as the repair planner sees them.
@@ -23,26 +25,43 @@ import sandstore.wire.chunk.Redundancy;
  * @param nodes all members; a node that is not a member counts as gone
  * @param avoid nodes that recently failed to store a copy
  * @param placement chooses the nodes for new replicas
- * @param zoneGoal for the nodes whose replicas count
+ * @param sites empty in a cluster without sites
+ * @param rule with the goals that repair can reach now, on the nodes whose replicas count
+ * @param lastingRule with the goals for the time when all nodes are back. It judges each change
+ *     that takes a replica away, because an outage must not lower what a chunk survives afterwards
  */
 record NodeAvailability(
     int replicas,
     SortedMap<NodeId, NodeStatus> nodes,
     Set<NodeId> avoid,
     PlacementPolicy placement,
-    ZoneGoal zoneGoal) {
-
+    SiteGroups sites,
+    SafetyRule rule,
+    SafetyRule lastingRule) {
   NodeAvailability(
       int replicas,
       SortedMap<NodeId, NodeStatus> nodes,
       Set<NodeId> avoid,
       PlacementPolicy placement) {
+    this(replicas, nodes, avoid, placement, SiteGroups.NONE);
+  }
+
+  NodeAvailability(
+      int replicas,
+      SortedMap<NodeId, NodeStatus> nodes,
+      Set<NodeId> avoid,
+      PlacementPolicy placement,
+      SiteGroups sites) {
     this(
         replicas,
         nodes,
         avoid,
         placement,
-        new ZoneGoal(zones(nodes), node -> counts(nodes.get(node)), replicas, placement));
+        sites,
+        new SafetyRule(
+            zones(nodes), node -> counts(nodes.get(node)), replicas, placement.usesZones()),
+        new SafetyRule(
+            zones(nodes), node -> stays(nodes.get(node)), replicas, placement.usesZones()));
   }
 
   private static Map<NodeId, String> zones(Map<NodeId, NodeStatus> nodes) {
@@ -85,6 +104,42 @@ record NodeAvailability(
     return status != null && status.presence() != Presence.GONE && !status.draining();
   }
 
+  /** Whether a node is a member that is not draining. It may be down. */
+  boolean stays(NodeId node) {
+    return stays(nodes.get(node));
+  }
+
+  private static boolean stays(@Nullable NodeStatus status) {
+    return status != null && !status.draining();
+  }
+
+  /** The same cluster, in which this node is draining, too. */
+  NodeAvailability leaving(NodeId node) {
+    SortedMap<NodeId, NodeStatus> after = new TreeMap<>(nodes);
+    after.computeIfPresent(
+        node, (id, s) -> new NodeStatus(id, s.zone(), s.freeBytes(), s.presence(), true));
+    return new NodeAvailability(replicas, after, avoid, placement, sites);
+  }
+
+  /** What the best placement survives if this node stays, even if it is draining. */
+  FaultTolerance goalWith(NodeId node, Redundancy redundancy) {
+    return new SafetyRule(
+            zones(nodes),
+            other -> stays(other) || other.equals(node),
+            replicas,
+            placement.usesZones())
+        .goal(redundancy);
+  }
+
+  /**
+   * Whether a chunk needs its replica on a node that is to leave. Only replicas on live nodes that
+   * stay can take its place. Drain and removal both ask this, so a drained node can be removed.
+   */
+  boolean holdsBack(ReplicaList list, NodeId leaving, Set<NodeId> faulty) {
+    return lastingRule.needs(
+        list, leaving, node -> isHere(node) && stays(node) && !faulty.contains(node));
+  }
+
   /** Nodes that are away, within the grace period. */
   List<NodeId> away() {
     return nodes.values().stream()
@@ -97,12 +152,13 @@ record NodeAvailability(
   NodeAvailability withoutAwayNodes() {
     SortedMap<NodeId, NodeStatus> left = new TreeMap<>(nodes);
     left.keySet().removeAll(away());
-    return new NodeAvailability(replicas, left, avoid, placement);
+    return new NodeAvailability(replicas, left, avoid, placement, sites);
   }
 
   /** The same cluster, in which these nodes get no new replicas either. */
   NodeAvailability avoiding(Set<NodeId> more) {
-    return new NodeAvailability(replicas, nodes, Sets.union(avoid, more), placement, zoneGoal);
+    return new NodeAvailability(
+        replicas, nodes, Sets.union(avoid, more), placement, sites, rule, lastingRule);
   }
 
   /** How many of the given nodes are in the zone of this node. */
@@ -152,6 +208,6 @@ record NodeAvailability(
     int full = replicas(list.redundancy());
     return counting > full
         || (counting < full && counting < wanted(list.redundancy()))
-        || zoneGoal.isMissed(list, this::counts);
+        || rule.missesZones(list, this::counts);
   }
 }

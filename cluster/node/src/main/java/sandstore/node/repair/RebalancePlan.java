@@ -5,11 +5,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
-import sandstore.node.metadata.ReplicaList;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ReplicaList;
 
 /**
  * Plans which replicas to move, so that all nodes store about the same number of bytes. A pure
@@ -17,7 +20,7 @@ import sandstore.wire.NodeId;
  *
  * <p>The plan is greedy. It moves at most one replica of each chunk: from the fullest node above
  * the mean to the emptiest node without the chunk. The move must bring both nodes nearer to the
- * mean, and must not reduce the number of zones that have the chunk.
+ * mean, and must not lower what the chunk survives.
  */
 final class RebalancePlan {
   /** Nodes this close to the mean are not changed. */
@@ -72,17 +75,22 @@ final class RebalancePlan {
     return bytes.entrySet().stream()
         .filter(to -> to.getValue() < mean && to.getValue() + 2L * chunk.bytesOnNode() <= onFrom)
         .filter(to -> !chunk.replicas().contains(to.getKey()))
-        .filter(to -> zonesAfter(chunk, from, to.getKey()) >= zonesAfter(chunk, from, from))
+        .filter(to -> isSafe(new Move(chunk, from, to.getKey()), Set.of(), now))
         .min(Map.Entry.<NodeId, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
         .map(Map.Entry::getKey)
         .orElse(null);
   }
 
-  /** How many zone failures the chunk survives after the move. */
-  private int zonesAfter(PlacedChunk chunk, NodeId from, NodeId to) {
-    List<NodeId> nodes = chunk.nodes().stream().map(node -> node.equals(from) ? to : node).toList();
-    return now.zoneGoal()
-        .tolerance(new ReplicaList(chunk.redundancy(), nodes), now::counts)
-        .zones();
+  /**
+   * Whether a chunk survives as much after a move as before: with the live nodes, and with the
+   * nodes that are down. Balance is never worth a loss, even above the goal.
+   */
+  static boolean isSafe(Move move, Set<NodeId> faulty, NodeAvailability now) {
+    ReplicaList before = move.chunk().list();
+    ReplicaList after = before.moved(before.nodes().indexOf(move.from()), move.to());
+    return Stream.<Predicate<NodeId>>of(now::isHere, now::stays, now.nodes()::containsKey)
+        .map(among -> among.and(node -> !faulty.contains(node)))
+        .allMatch(
+            sound -> now.rule().survives(after, sound).covers(now.rule().survives(before, sound)));
   }
 }

@@ -18,18 +18,23 @@ import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ChunkState;
+import sandstore.proto.DropRequest;
+import sandstore.proto.DropResponse;
+import sandstore.proto.FetchRequest;
+import sandstore.proto.FetchResponse;
 import sandstore.proto.RepairServiceGrpc;
 import sandstore.proto.RepairServiceGrpc.RepairServiceFutureStub;
 import sandstore.proto.StatChunksRequest;
 import sandstore.proto.StatChunksResponse;
 import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.error.Failures;
 
 /** Asynchronous calls to other nodes, or to this one. They fail with a {@link StoreException}. */
-public record RepairCalls(Channels channels) {
+public record RepairCalls(Channels channels) implements RepairPeers {
   /**
    * Calls a service of one node.
    *
@@ -70,15 +75,26 @@ public record RepairCalls(Channels channels) {
     return call(to, limitMillis, RepairServiceGrpc::newFutureStub, method);
   }
 
-  /**
-   * Asks a node which of these chunks it has, as {@link ChunkRefs#isSound} judges.
-   *
-   * @return the checksum of its copy or fragment, by the id of the whole chunk; empty if the node
-   *     does not answer in time
-   */
+  @Override
+  public CompletableFuture<FetchResponse> fetch(
+      NodeId node, long limitMillis, FetchRequest request) {
+    return repair(node, limitMillis, stub -> stub.fetch(request));
+  }
+
+  @Override
+  public CompletableFuture<DropResponse> drop(NodeId node, long limitMillis, DropRequest request) {
+    return repair(node, limitMillis, stub -> stub.drop(request));
+  }
+
+  @Override
+  public SiteMap sites() {
+    return channels.sites();
+  }
+
+  @Override
   public CompletableFuture<Map<ChunkId, Integer>> soundReplicas(
-      NodeId node, long limitMillis, Collection<ChunkRef> chunks) {
-    StatChunksRequest.Builder request = StatChunksRequest.newBuilder();
+      NodeId node, long limitMillis, Collection<ChunkRef> chunks, boolean readBytes) {
+    StatChunksRequest.Builder request = StatChunksRequest.newBuilder().setVerify(readBytes);
     chunks.forEach(chunk -> request.addIds(ChunkRefs.idOn(chunk, node.name())));
     return call(
             node, limitMillis, ChunkServiceGrpc::newFutureStub, stub -> stub.stat(request.build()))

@@ -27,7 +27,7 @@ public record RepairExecutor(
    */
   public FetchResponse fetch(FetchRequest request) {
     FencingIndex.Point fence = FencingIndex.Point.of(request.getFence());
-    fencing.pass(fence);
+    fencing.passInTerm(fence);
     List<NodeId> from = request.getFromList().stream().map(NodeId::new).toList();
     if (request.getFragment() != 0) {
       return new FragmentFetcher(self, store, channels)

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import sandstore.node.metadata.PlacedChunk;
-import sandstore.node.metadata.ReplicaList;
 import sandstore.node.placement.PlacementRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
@@ -31,12 +30,18 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
     if (chunk.redundancy().isCoded()) {
       return new FragmentPlanner(chunk, known, now).plan(sources());
     }
+    Optional<NodeId> returned = known.unlisted().stream().filter(now::isHere).findFirst();
+    if (sources().isEmpty() && returned.isPresent()) {
+      // The node verifies its replica, and the leader lists it again. No reader can wait for a
+      // grace period.
+      return new RepairAction.Copy(List.of(returned.get()), returned.get(), List.of());
+    }
     List<NodeId> counting =
         chunk.replicas().stream()
             .filter(n -> now.counts(n) && !known.faulty().contains(n))
             .toList();
     if (counting.size() >= now.wanted(chunk.redundancy())
-        && now.zoneGoal().isMissed(ReplicaList.of(chunk), counting::contains)) {
+        && now.rule().missesZones(chunk.list(), counting::contains)) {
       return new RepairPlanner(chunk, known, now.avoiding(now.inZonesWith(1, counting)))
           .copy(counting);
     }
@@ -87,10 +92,6 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
 
   private RepairAction copy(List<NodeId> counting) {
     if (sources().isEmpty()) {
-      Optional<NodeId> unlisted = unlistedNode();
-      if (unlisted.isPresent()) { // the node verifies its replica, and the leader lists it again
-        return new RepairAction.Copy(List.of(unlisted.get()), unlisted.get(), List.of());
-      }
       boolean allFaulty = known.faulty().containsAll(chunk.replicas());
       return allFaulty
           ? new RepairAction.Lost()

@@ -1,13 +1,14 @@
 package sandstore.node.repair;
 
+import com.google.common.collect.SetMultimap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,18 +16,16 @@ import sandstore.node.chunk.ChunkStore;
 import sandstore.node.journal.Journal;
 import sandstore.node.membership.Membership;
 import sandstore.node.metadata.Namespace;
-import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.placement.PlacementPolicy;
-import sandstore.node.repair.NodeAvailability.NodeStatus;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.BeginResponse;
-import sandstore.proto.ChunkId;
 import sandstore.proto.Failure;
-import sandstore.proto.Health;
-import sandstore.proto.Member;
+import sandstore.proto.Holding;
 import sandstore.proto.NodeState;
 import sandstore.proto.Operation;
+import sandstore.proto.RemovalRequest;
+import sandstore.proto.RemovalResponse;
 import sandstore.proto.RepairSettings;
 import sandstore.proto.ReportRequest;
 import sandstore.proto.ReportResponse;
@@ -49,19 +48,15 @@ public final class RepairScheduler implements AutoCloseable {
   private static final long IDLE_EVERY_MILLIS = 1_000;
   private static final int TICKS_AFTER_ACTIVITY = 8;
 
-  /** Copies 1 GiB in 8 s, and leaves most of the throughput of a usual disk to clients. */
-  private static final long DEFAULT_BYTES_PER_SECOND = 128L << 20;
-
-  private static final long DEFAULT_GRACE_MILLIS = 10_000;
   private static final long DEFAULT_SCRUB_MILLIS = TimeUnit.HOURS.toMillis(1);
   private static final long COLLECT_EVERY_NANOS = TimeUnit.MINUTES.toNanos(10);
   private static final long COLLECT_OLDER_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
   private final NodeSettings settings;
   private final Journal journal;
-  private final Channels channels;
+
   private final Membership membership;
-  private final PlacementPolicy placement;
+
   private final Supplier<RepairSettings> repairSettings;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("upkeep"));
@@ -69,17 +64,17 @@ public final class RepairScheduler implements AutoCloseable {
       new ActivityPoll(thread, EVERY_MILLIS, TICKS_AFTER_ACTIVITY, this::tick);
   private final ReplicaReporter replicaReporter;
   private final Scrubber scrubber;
-  private final ReplicationRepair repair;
+  private final LeaderProposals proposals;
+  private final RepairLeader leader;
   private final GarbageCollector garbageCollector;
-  private final ReplicationCount replicationCount;
-  private final GracePeriodReporter graceTime;
-  private final NodeAbsences absences = new NodeAbsences();
+
   private final AtomicBoolean tickRequested = new AtomicBoolean();
   private long scrubbedNanos = System.nanoTime();
   private long collectedNanos = System.nanoTime();
 
   /**
    * @param repairSettings the current settings; read at every tick
+   * @param copies of a chunk without a policy; read at every tick
    */
   public RepairScheduler(
       NodeSettings settings,
@@ -90,21 +85,26 @@ public final class RepairScheduler implements AutoCloseable {
       ReplicaDifferences differences,
       Channels channels,
       EventReporter reporter,
-      Supplier<RepairSettings> repairSettings) {
+      Supplier<RepairSettings> repairSettings,
+      IntSupplier copies) {
     this.settings = settings;
     this.journal = journal;
-    this.channels = channels;
+
     this.membership = membership;
-    this.placement = placement;
+
     this.repairSettings = repairSettings;
     RepairCalls calls = new RepairCalls(channels);
     replicaReporter =
         new ReplicaReporter(settings.node(), journal, store, calls, differences, reporter);
     scrubber = new Scrubber(settings.node(), store, channels, journal, differences, reporter);
-    repair = new ReplicationRepair(calls, journal, thread, reporter, this::requestTick);
-    garbageCollector = new GarbageCollector(calls, journal);
-    replicationCount = new ReplicationCount(reporter, channels::sites);
-    graceTime = new GracePeriodReporter(reporter);
+    proposals =
+        new LeaderProposals(
+            journal, System::currentTimeMillis, channels::sites, ForkJoinPool.commonPool());
+    var inputs =
+        new RepairLeader.Inputs(membership::members, copies, repairSettings, System::nanoTime);
+    leader =
+        new RepairLeader(inputs, calls, proposals, placement, thread, reporter, this::requestTick);
+    garbageCollector = new GarbageCollector(calls, proposals);
   }
 
   public void start() {
@@ -136,10 +136,7 @@ public final class RepairScheduler implements AutoCloseable {
       if (journal.isCaughtUpLeader()) {
         lead(nowNanos);
       } else {
-        repair.clear();
-        absences.clear();
-        replicationCount.clear();
-        graceTime.clear();
+        leader.clear();
       }
     } catch (RuntimeException e) {
       LOG.warn("repair failed; the next tick tries again", e);
@@ -147,20 +144,8 @@ public final class RepairScheduler implements AutoCloseable {
   }
 
   private void lead(long nowNanos) {
-    Journal.Reading reading = journal.readLocal();
-    Namespace namespace = reading.namespace();
-    NodeAvailability cluster = snapshot(namespace, nowNanos);
-    replicationCount.tick(reading, cluster, repair.reported(), repair.failed(), nowNanos);
-    long leftNanos = absences.graceLeftNanos(nowNanos, graceNanos());
-    graceTime.tick(namespace, cluster, leftNanos, nowNanos);
-    FencingIndex.Point fence = repair.isIdle(namespace, cluster) ? null : LeaderTerm.fence(journal);
-    if (fence != null || leftNanos > 0) {
+    if (leader.tick()) {
       wake();
-    }
-    if (fence != null) {
-      long bytesPerSecond =
-          orDefault(repairSettings.get().getBytesPerSecond(), DEFAULT_BYTES_PER_SECOND);
-      repair.tick(new ReplicationRepair.Round(namespace, cluster, fence, bytesPerSecond, nowNanos));
     }
     if (nowNanos - collectedNanos >= COLLECT_EVERY_NANOS
         && !repairSettings.get().getKeepOrphans()) {
@@ -177,35 +162,8 @@ public final class RepairScheduler implements AutoCloseable {
     }
   }
 
-  private long graceNanos() {
-    return TimeUnit.MILLISECONDS.toNanos(
-        orDefault(repairSettings.get().getGraceMillis(), DEFAULT_GRACE_MILLIS));
-  }
-
   private static long orDefault(long setting, long otherwise) {
     return setting == 0 ? otherwise : setting;
-  }
-
-  private NodeAvailability snapshot(Namespace namespace, long nowNanos) {
-    List<Member> members = membership.members();
-    List<NodeId> all = members.stream().map(m -> new NodeId(m.getNode())).toList();
-    List<NodeId> alive =
-        members.stream()
-            .filter(m -> m.getHealth() == Health.ALIVE)
-            .map(m -> new NodeId(m.getNode()))
-            .toList();
-    absences.observe(all, alive, nowNanos);
-    SortedMap<NodeId, NodeStatus> nodes = new TreeMap<>();
-    for (Member member : members) {
-      NodeId node = new NodeId(member.getNode());
-      var presence = absences.presence(node, nowNanos, graceNanos());
-      // For repair, a witness is a node that is always drained.
-      boolean draining =
-          namespace.draining().contains(node) || !channels.sites().storesChunks(node);
-      nodes.put(
-          node, new NodeStatus(node, member.getZone(), member.getFreeBytes(), presence, draining));
-    }
-    return new NodeAvailability(settings.replicas(), nodes, repair.avoid(nowNanos), placement);
   }
 
   /** Receives a node's report about its replicas. The leader keeps it until another node leads. */
@@ -214,21 +172,27 @@ public final class RepairScheduler implements AutoCloseable {
     if (!journal.isCaughtUpLeader()) { // the node would compare its disk with an old namespace
       throw new DefiniteFailure(Failure.Code.NO_LEADER, settings.node() + " still applies its log");
     }
-    return CompletableFuture.supplyAsync(() -> accept(report), thread);
+    return CompletableFuture.supplyAsync(() -> leader.accept(report), thread);
   }
 
-  private ReportResponse accept(ReportRequest report) {
-    NodeId node = new NodeId(report.getNode());
-    ReportedReplicas reported = repair.reported();
-    Namespace namespace = journal.readLocal().namespace();
-    for (ChunkId id : report.getFaultyList()) {
-      PlacedChunk chunk = namespace.chunk(id);
-      if (id.getFragment() == 0 || (chunk != null && chunk.lists(node, ChunkKey.of(id)))) {
-        reported.addFaulty(ChunkKey.of(id).whole(), node);
-      }
-    }
-    report.getUnlistedList().forEach(id -> reported.addUnlisted(ChunkKey.of(id), node));
-    return ReportResponse.newBuilder().setAppliedIndex(journal.readLocal().appliedIndex()).build();
+  /**
+   * The replicas that were reported as damaged or missing, by whole chunk. Only a leader knows any.
+   */
+  public CompletableFuture<SetMultimap<ChunkKey, NodeId>> faultyReplicas() {
+    return CompletableFuture.supplyAsync(leader::faultyReplicas, thread);
+  }
+
+  /** For each member, what its removal would cost. */
+  public CompletableFuture<List<Holding>> holdings(Namespace namespace) {
+    return CompletableFuture.supplyAsync(() -> leader.holdings(namespace), thread);
+  }
+
+  /** Checks one page of the chunks of a node that is to be removed. It changes nothing. */
+  public CompletableFuture<RemovalResponse> checkRemoval(RemovalRequest request) {
+    requireLeader();
+    return journal
+        .readLinearizable()
+        .thenComposeAsync(fresh -> leader.checkRemoval(request), thread);
   }
 
   /** Starts a task that the lab requests. */
@@ -245,7 +209,7 @@ public final class RepairScheduler implements AutoCloseable {
       case DRAINING:
         Operation.Builder drain = Operation.newBuilder().setSetDraining(request.getDraining());
         return CompletableFuture.runAsync(() -> requireFreeNodes(request.getDraining()), thread)
-            .thenCompose(checked -> LeaderTerm.propose(journal, drain))
+            .thenCompose(checked -> proposals.propose(drain))
             .thenApply(done -> BeginResponse.getDefaultInstance());
       case COLLECT:
         requireLeader();
@@ -259,7 +223,7 @@ public final class RepairScheduler implements AutoCloseable {
             .thenApply(marked -> BeginResponse.newBuilder().setChunks(marked).build());
       case REBALANCE:
         requireLeader();
-        return CompletableFuture.supplyAsync(this::rebalance, thread);
+        return CompletableFuture.supplyAsync(leader::rebalance, thread);
       default:
         throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "nothing was asked for");
     }
@@ -267,30 +231,9 @@ public final class RepairScheduler implements AutoCloseable {
 
   /** Refuses a drain that could never end. */
   private void requireFreeNodes(SetDraining drain) {
-    if (!drain.getOn() || !journal.leads()) {
-      return;
+    if (drain.getOn() && journal.leads()) {
+      leader.checkDrain(new NodeId(drain.getNode()));
     }
-    Namespace namespace = journal.readLocal().namespace();
-    long stuck =
-        DrainProgress.withoutFreeNode(
-            namespace, new NodeId(drain.getNode()), snapshot(namespace, System.nanoTime()));
-    if (stuck > 0) {
-      throw new DefiniteFailure(
-          Failure.Code.INSUFFICIENT_REPLICAS,
-          "%s has %s that no other live node is free to take; add a node first: member add"
-              .formatted(drain.getNode(), stuck + (stuck == 1 ? " fragment" : " fragments")));
-    }
-  }
-
-  private BeginResponse rebalance() {
-    long nowNanos = System.nanoTime();
-    Namespace namespace = journal.readLocal().namespace();
-    List<RebalancePlan.Move> moves =
-        repair.rebalance(namespace, snapshot(namespace, nowNanos), nowNanos);
-    return BeginResponse.newBuilder()
-        .setChunks(moves.size())
-        .setBytes(moves.stream().mapToLong(m -> m.chunk().bytesOnNode()).sum())
-        .build();
   }
 
   private void requireLeader() {

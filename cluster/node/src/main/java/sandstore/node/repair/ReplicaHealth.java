@@ -5,12 +5,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
-import sandstore.node.metadata.ReplicaList;
-import sandstore.node.placement.ZoneGoal;
 import sandstore.proto.RepairBlocked;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.ReplicaList;
+import sandstore.wire.chunk.SafetyRule;
 
 /**
  * Counts the chunks that are under-replicated, and those that repair cannot help. It also finds
@@ -18,7 +18,7 @@ import sandstore.wire.chunk.FaultTolerance;
  */
 final class ReplicaHealth {
   private final NodeAvailability now;
-  private final ZoneGoal liveGoal;
+  private final SafetyRule liveGoal;
   private final int usableNodes;
   private FaultTolerance tolerance = FaultTolerance.NOTHING_TO_LOSE;
   private long underReplicated;
@@ -27,14 +27,14 @@ final class ReplicaHealth {
 
   ReplicaHealth(Namespace namespace, ReportedReplicas reported, NodeAvailability now) {
     this.now = now;
-    this.liveGoal = now.withoutAwayNodes().zoneGoal();
+    this.liveGoal = now.withoutAwayNodes().rule();
     this.usableNodes = (int) now.nodes().keySet().stream().filter(now::counts).count();
     namespace.replicaCounts().forEach((list, chunks) -> add(list, Set.of(), chunks));
     for (ChunkKey key : reported.faulty()) {
       PlacedChunk chunk = namespace.chunk(key.toProto());
       if (chunk != null) {
-        add(ReplicaList.of(chunk), Set.of(), -1); // it was counted as sound
-        add(ReplicaList.of(chunk), reported.of(key).faulty(), 1);
+        add(chunk.list(), Set.of(), -1); // it was counted as sound
+        add(chunk.list(), reported.of(key).faulty(), 1);
       }
     }
   }
@@ -42,10 +42,10 @@ final class ReplicaHealth {
   private void add(ReplicaList list, Set<NodeId> faulty, long chunks) {
     Predicate<NodeId> readable = node -> now.isHere(node) && !faulty.contains(node);
     int wanted = now.replicas(list.redundancy());
-    FaultTolerance survives = liveGoal.tolerance(list, readable);
+    FaultTolerance survives = liveGoal.survives(list, readable);
     tolerance = tolerance.and(survives);
     boolean tooFew = list.count(readable) < wanted;
-    if (tooFew || liveGoal.isMissed(list, readable)) {
+    if (tooFew || liveGoal.missesZones(list, readable)) {
       underReplicated += chunks;
     }
     if (!survives.isAvailable()) {

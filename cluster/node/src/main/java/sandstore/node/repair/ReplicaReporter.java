@@ -37,7 +37,7 @@ final class ReplicaReporter {
   private final ReplicaDifferences differences;
   private final EventReporter reporter;
   private ReportRequest sent = ReportRequest.getDefaultInstance();
-  private @Nullable NodeId sentTo;
+  private volatile @Nullable NodeId sentTo;
   private long sentNanos;
   private volatile long leaderIndex = -1; // the leader's applied index after this node's start
   private volatile long orphans = -1;
@@ -95,7 +95,7 @@ final class ReplicaReporter {
   /** Whether this namespace is at least as new as the leader's was after this node's start. */
   private boolean canCompare(@Nullable NodeId leader) {
     if (leaderIndex < 0 && leader != null && !sending) {
-      send(leader, ReportRequest.newBuilder().setNode(self.name()).build());
+      send(leader, ReportRequest.newBuilder().setNode(self.name()).setOnlyAsks(true).build());
     }
     return leaderIndex >= 0 && journal.readLocal().appliedIndex() >= leaderIndex;
   }
@@ -130,7 +130,10 @@ final class ReplicaReporter {
                   if (response != null && leaderIndex < 0) {
                     leaderIndex = response.getAppliedIndex();
                   }
-                  sending = false; // after a problem, a later tick sends it again
+                  if (problem != null) {
+                    sentTo = null; // a later tick sends it again
+                  }
+                  sending = false;
                 });
   }
 }

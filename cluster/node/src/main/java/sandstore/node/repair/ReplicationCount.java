@@ -2,7 +2,7 @@ package sandstore.node.repair;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.journal.Journal;
 import sandstore.node.metadata.SiteQueries;
@@ -11,7 +11,6 @@ import sandstore.proto.Event;
 import sandstore.proto.RepairBlocked;
 import sandstore.proto.ReplicationCounted;
 import sandstore.wire.NodeId;
-import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.FaultTolerance;
 
 /**
@@ -23,7 +22,7 @@ final class ReplicationCount {
   private static final List<Long> NOT_BLOCKED = List.of(0L, 0L, 0L);
 
   private final EventReporter reporter;
-  private final Supplier<SiteMap> sites;
+  private final LongSupplier clock;
 
   private @Nullable ReplicationCounted last;
   private long reportedNanos;
@@ -31,16 +30,21 @@ final class ReplicationCount {
   private List<Long> announcedCounts = NOT_BLOCKED;
   private long blockedSinceNanos;
 
-  ReplicationCount(EventReporter reporter, Supplier<SiteMap> sites) {
-    this.sites = sites;
+  ReplicationCount(EventReporter reporter, LongSupplier clock) {
+    this.clock = clock;
     this.reporter = reporter;
   }
 
+  /**
+   * @param allReported false while nodes may know damage that the leader does not; the count then
+   *     promises nothing
+   */
   void tick(
       Journal.Reading now,
       NodeAvailability cluster,
       ReportedReplicas reported,
       FailedCopies failed,
+      boolean allReported,
       long nowNanos) {
     ReplicaHealth health = new ReplicaHealth(now.namespace(), reported, cluster);
     var alive = cluster.nodes().keySet().stream().filter(cluster::isHere);
@@ -53,12 +57,13 @@ final class ReplicationCount {
             .setBlocked(failed.describe(health.blocked()))
             .addAllBelievedAlive(alive.map(NodeId::name).toList());
     FaultTolerance tolerance = failed.hasUnreadable() ? FaultTolerance.LOST : health.tolerance();
-    if (!tolerance.equals(FaultTolerance.NOTHING_TO_LOSE)) {
+    if (allReported && !tolerance.equals(FaultTolerance.NOTHING_TO_LOSE)) {
       count.getToleranceBuilder().setNodes(tolerance.nodes()).setZones(tolerance.zones());
     }
-    if (!sites.get().isEmpty()) {
+    if (!cluster.sites().isEmpty()) {
       count.setLag(
-          new SiteQueries(now.namespace(), sites.get().groups()).lag(System.currentTimeMillis()));
+          new SiteQueries(now.namespace(), cluster.sites(), reported.faultyReplicas())
+              .lag(clock.getAsLong()));
     }
     ReplicationCounted counted = count.build();
     announce(counted.getBlocked(), nowNanos);

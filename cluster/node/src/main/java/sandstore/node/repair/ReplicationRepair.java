@@ -13,15 +13,14 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import sandstore.node.journal.Journal;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Event;
 import sandstore.proto.RepairProgress;
 import sandstore.proto.Work;
-import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.chunk.ChunkKey;
@@ -52,11 +51,12 @@ final class ReplicationRepair {
 
   private final EventReporter reporter;
   private final Runnable copyEnded;
-  private final Channels channels;
+  private final RepairPeers peers;
+  private final LongSupplier nanoTime;
   private final LinkCredit links = new LinkCredit();
   private final RunningCopies copies;
   private final ExcessReplicas excessReplicas;
-  private final DrainProgress drainProgress;
+
   private final ReportedReplicas reported = new ReportedReplicas();
   private final RepairQueue queue = new RepairQueue();
   private final FailedCopies failed = new FailedCopies();
@@ -81,17 +81,18 @@ final class ReplicationRepair {
    * @param copyEnded called when a copy has ended, so that another can start
    */
   ReplicationRepair(
-      RepairCalls calls,
-      Journal journal,
+      RepairPeers peers,
+      LeaderProposals proposals,
       Executor thread,
+      LongSupplier nanoTime,
       EventReporter reporter,
       Runnable copyEnded) {
     this.reporter = reporter;
     this.copyEnded = copyEnded;
-    this.channels = calls.channels();
-    this.copies = new RunningCopies(calls, journal, thread, reporter);
-    this.excessReplicas = new ExcessReplicas(calls, journal, thread);
-    this.drainProgress = new DrainProgress(reporter);
+    this.peers = peers;
+    this.nanoTime = nanoTime;
+    this.copies = new RunningCopies(peers, proposals, thread, reporter);
+    this.excessReplicas = new ExcessReplicas(peers, proposals.journal(), proposals, thread);
   }
 
   ReportedReplicas reported() {
@@ -116,7 +117,7 @@ final class ReplicationRepair {
     moves.clear();
     removable.clear();
     lost.clear();
-    drainProgress.clear();
+
     repair.abandon();
     rebalance.abandon();
     waiting = 0;
@@ -129,7 +130,7 @@ final class ReplicationRepair {
     startCopies(now);
     excessReplicas.drop(now, reported, removable, copies);
     removable.clear();
-    drainProgress.tick(now.namespace(), now.cluster());
+
     updateProgress(now.nowNanos());
   }
 
@@ -166,7 +167,7 @@ final class ReplicationRepair {
     } else {
       ChunkSurvey.addFaulty(queue, now.namespace(), reported, now.cluster());
     }
-    surveyNanos = System.nanoTime() - now.nowNanos();
+    surveyNanos = nanoTime.getAsLong() - now.nowNanos();
   }
 
   private void startCopies(Round now) {
@@ -252,7 +253,7 @@ final class ReplicationRepair {
   private List<NodeId> sources(RepairAction.Copy copy, Round now) {
     return copy.from().stream()
         .sorted(
-            channels
+            peers
                 .sites()
                 .nearestTo(copy.to())
                 .thenComparing(now.cluster()::isDraining)
@@ -262,7 +263,7 @@ final class ReplicationRepair {
 
   private boolean hasBandwidth(PlacedChunk chunk, RepairAction.Copy copy, Round now) {
     return links.take(
-        channels.sites(),
+        peers.sites(),
         sources(copy, now).stream().limit(chunk.redundancy().needed()).toList(),
         copy.to(),
         chunk.bytesOnNode(),
@@ -323,7 +324,7 @@ final class ReplicationRepair {
     if (problem == null) {
       if (failed.contains(key)) {
         failed.remove(key);
-        progress.begin(System.nanoTime()); // the task may have ended without this chunk
+        progress.begin(nanoTime.getAsLong()); // the task may have ended without this chunk
       }
       progress.done(chunk.bytesOnNode());
       reported.remove(key, to);
@@ -340,10 +341,10 @@ final class ReplicationRepair {
       StoreException failure = Failures.fromStatus(cause, true);
       progress.failed(to + ": " + cause.getMessage());
       if (progress == repair) {
-        failed.add(key, to, failure, System.nanoTime());
+        failed.add(key, to, failure, nanoTime.getAsLong());
       }
       if (FailedCopies.isFaultOfTarget(failure)) {
-        avoidUntil.put(to, System.nanoTime() + AVOID_NANOS);
+        avoidUntil.put(to, nanoTime.getAsLong() + AVOID_NANOS);
       }
     }
     copyEnded.run();
@@ -358,7 +359,10 @@ final class ReplicationRepair {
           || !chunk.replicas().equals(move.chunk().replicas())
           || copies.contains(chunk.name().toKey())
           || !now.cluster().isHere(move.from())
-          || !now.cluster().isHere(move.to())) {
+          || !now.cluster().isHere(move.to())
+          || now.cluster().isDraining(move.to())
+          || !RebalancePlan.isSafe(
+              move, reported.of(chunk.name().toKey()).faulty(), now.cluster())) {
         moves.remove(); // the cluster has changed since the plan
         continue;
       }

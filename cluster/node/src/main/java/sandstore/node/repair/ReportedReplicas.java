@@ -1,11 +1,13 @@
 package sandstore.node.repair;
 
-import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 
@@ -19,15 +21,25 @@ final class ReportedReplicas {
    * The reports about one chunk.
    *
    * @param faulty listed nodes without a sound replica
-   * @param unlisted nodes with a replica that may be sound
+   * @param unlisted nodes with a whole copy that may be sound
+   * @param unlistedFragments the same for each fragment, from 1
    */
-  record Copies(Set<NodeId> faulty, Set<NodeId> unlisted) {}
+  record Copies(
+      Set<NodeId> faulty, Set<NodeId> unlisted, SetMultimap<Integer, NodeId> unlistedFragments) {
+    Copies(Set<NodeId> faulty, Set<NodeId> unlisted) {
+      this(faulty, unlisted, ImmutableSetMultimap.of());
+    }
+  }
 
-  private final SetMultimap<ChunkKey, NodeId> faulty = HashMultimap.create();
-  private final SetMultimap<ChunkKey, NodeId> unlisted = HashMultimap.create();
+  private final SetMultimap<ChunkKey, NodeId> faulty = LinkedHashMultimap.create();
+  private final SetMultimap<ChunkKey, NodeId> unlisted = LinkedHashMultimap.create();
 
   Copies of(ChunkKey chunk) {
-    return new Copies(faulty.get(chunk), unlisted.get(chunk));
+    ImmutableSetMultimap.Builder<Integer, NodeId> fragments = ImmutableSetMultimap.builder();
+    for (int fragment = 1; !unlisted.isEmpty() && fragment <= ChunkKey.MAX_FRAGMENT; fragment++) {
+      fragments.putAll(fragment, unlisted.get(chunk.withFragment(fragment)));
+    }
+    return new Copies(faulty.get(chunk), unlisted.get(chunk), fragments.build());
   }
 
   void addFaulty(ChunkKey chunk, NodeId node) {
@@ -59,6 +71,25 @@ final class ReportedReplicas {
   /** A copy of the unlisted replicas, by chunk and node. */
   Collection<Map.Entry<ChunkKey, NodeId>> unlisted() {
     return List.copyOf(unlisted.entries());
+  }
+
+  /** A copy of the faulty replicas, by whole chunk. */
+  SetMultimap<ChunkKey, NodeId> faultyReplicas() {
+    return ImmutableSetMultimap.copyOf(faulty);
+  }
+
+  /** The whole chunks of which this node has an unlisted copy or fragment. */
+  Set<ChunkKey> unlistedOn(NodeId node) {
+    return unlisted.entries().stream()
+        .filter(entry -> entry.getValue().equals(node))
+        .map(entry -> entry.getKey().whole())
+        .collect(Collectors.toSet());
+  }
+
+  /** Forgets the reports of the nodes that are no members any more. */
+  void retainNodes(Set<NodeId> members) {
+    faulty.values().retainAll(members);
+    unlisted.values().retainAll(members);
   }
 
   boolean isEmpty() {

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import sandstore.node.journal.Journal;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.ChunkId;
@@ -27,16 +26,17 @@ final class RunningCopies {
   /** Added to the deadlines of the sources. */
   private static final long LIMIT_MILLIS = 5000;
 
-  private final RepairCalls calls;
-  private final Journal journal;
+  private final RepairPeers peers;
+  private final LeaderProposals proposals;
   private final Executor thread;
   private final EventReporter reporter;
   private final Map<ChunkKey, PlacedChunk> running = new HashMap<>();
   private final Map<NodeId, Integer> load = new HashMap<>();
 
-  RunningCopies(RepairCalls calls, Journal journal, Executor thread, EventReporter reporter) {
-    this.calls = calls;
-    this.journal = journal;
+  RunningCopies(
+      RepairPeers peers, LeaderProposals proposals, Executor thread, EventReporter reporter) {
+    this.peers = peers;
+    this.proposals = proposals;
     this.thread = thread;
     this.reporter = reporter;
   }
@@ -85,8 +85,8 @@ final class RunningCopies {
             .addAllFrom(from.stream().map(NodeId::name).toList())
             .build();
     long limit = LIMIT_MILLIS + from.size() * ReplicaFetcher.limitMillis(chunk.length());
-    return calls
-        .repair(copy.to(), limit, stub -> stub.fetch(request))
+    return peers
+        .fetch(copy.to(), limit, request)
         .thenCompose(fetched -> replaceNodes(chunk, copy, fence).thenApply(done -> fetched))
         .whenCompleteAsync(
             (fetched, problem) -> {
@@ -111,8 +111,7 @@ final class RunningCopies {
         .addAdd(copy.to().name())
         .addAllRemove(copy.drop().stream().map(NodeId::name).toList())
         .setDecidedIndex(fence.index());
-    return LeaderTerm.propose(
-        journal, operation.addAllSites(calls.channels().sites().groups().sites()));
+    return proposals.propose(operation);
   }
 
   /**

@@ -32,7 +32,7 @@
  * computes it from k others ({@link sandstore.node.repair.FragmentRebuild}).
  *
  * <p><b>Zones.</b> A chunk also needs repair if a better placement would survive more zone failures
- * ({@link sandstore.node.placement.ZoneGoal}), for example after a zone has returned.
+ * ({@link sandstore.wire.chunk.SafetyRule}), for example after a zone has returned.
  *
  * <p><b>Failures.</b> A chunk whose copy failed waits behind all others ({@link
  * sandstore.node.repair.FailedCopies}). The leader avoids the target only if the fault was the

@@ -9,19 +9,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
-import sandstore.node.repair.RepairCalls;
+import sandstore.node.repair.RepairPeers;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
-import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.PackedChunkList;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.ReplicaList;
 import sandstore.wire.erasure.FragmentChecksums;
 
 /**
@@ -30,7 +32,7 @@ import sandstore.wire.erasure.FragmentChecksums;
  *
  * @param minReplicas the copies that a commit requires, unless the chunk wants fewer
  */
-record ChunkVerification(Channels channels, int minReplicas) {
+record ChunkVerification(RepairPeers peers, IntSupplier minReplicas) {
   /** A node that does not answer in this time does not count. */
   private static final long ANSWER_MILLIS = 1500;
 
@@ -39,12 +41,16 @@ record ChunkVerification(Channels channels, int minReplicas) {
 
   /**
    * Returns the commit with only the replicas that exist. Fails with {@code INSUFFICIENT_REPLICAS}
-   * if a chunk has too few.
+   * if a chunk has too few, or has lost those that the loss of a site would leave.
    *
    * @param namespace knows how the chunks are stored that the file already has
    */
   CompletableFuture<CommitFile> verify(CommitFile commit, Namespace namespace) {
-    RepairCalls calls = new RepairCalls(channels);
+    SiteGroups sites = peers.sites().groups();
+    SiteGroups required =
+        sites.isEmpty() || (!commit.getConvert() && namespace.isAsync(commit.getPath()))
+            ? SiteGroups.NONE
+            : sites;
     List<ChunkRef> chunks =
         chunks(commit).stream().map(chunk -> asStored(chunk, namespace)).toList();
     Map<String, List<ChunkRef>> byNode = new TreeMap<>();
@@ -60,12 +66,12 @@ record ChunkVerification(Channels channels, int minReplicas) {
           Map<ChunkId, Integer> onNode = new ConcurrentHashMap<>();
           sound.put(node, onNode);
           for (List<ChunkRef> some : Lists.partition(listed, MAX_IDS)) {
-            var answer = calls.soundReplicas(new NodeId(node), ANSWER_MILLIS, some);
+            var answer = peers.soundReplicas(new NodeId(node), ANSWER_MILLIS, some, false);
             answers.add(answer.thenAccept(onNode::putAll));
           }
         });
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-        .thenApply(done -> with(commit, keepSound(chunks, sound, namespace)));
+        .thenApply(done -> with(commit, keepSound(chunks, sound, namespace, required)));
   }
 
   /** A client of the first release drops the redundancy of the chunks that an append keeps. */
@@ -118,9 +124,13 @@ record ChunkVerification(Channels channels, int minReplicas) {
 
   /** A chunk that a file has already only must be readable: the commit does not change its risk. */
   private List<ChunkRef> keepSound(
-      List<ChunkRef> chunks, Map<String, Map<ChunkId, Integer>> sound, Namespace namespace) {
+      List<ChunkRef> chunks,
+      Map<String, Map<ChunkId, Integer>> sound,
+      Namespace namespace,
+      SiteGroups sites) {
     List<ChunkRef> verified = new ArrayList<>();
-    ShortChunks lacking = new ShortChunks(minReplicas);
+    int minimum = minReplicas.getAsInt();
+    ShortChunks lacking = new ShortChunks(minimum, sites);
     for (ChunkRef chunk : chunks) {
       Redundancy redundancy = Redundancy.of(chunk);
       List<String> nodes = new ArrayList<>();
@@ -136,9 +146,11 @@ record ChunkVerification(Channels channels, int minReplicas) {
       }
       ChunkRef kept = chunk.toBuilder().clearReplicas().addAllReplicas(nodes).build();
       boolean isNew = !namespace.isReferenced(chunk.getId());
-      int needed = isNew ? redundancy.neededToCommit(minReplicas) : redundancy.needed();
+      int needed = isNew ? redundancy.neededToCommit(minimum) : redundancy.needed();
       if (checksums.size() < needed) {
         lacking.add(chunk, kept, needed);
+      } else if (isNew && ReplicaList.of(kept).lags(sites) && !ReplicaList.of(chunk).lags(sites)) {
+        lacking.addLagging(chunk, kept);
       } else if (redundancy.isCoded() && isNew && !FragmentChecksums.fit(chunk, checksums)) {
         throw new DefiniteFailure(
             Failure.Code.CHUNK_CORRUPT,

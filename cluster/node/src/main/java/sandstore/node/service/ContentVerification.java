@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import sandstore.node.metadata.EqualFiles;
 import sandstore.node.metadata.PlacedChunk;
@@ -38,14 +39,14 @@ final class ContentVerification {
 
   private final RepairCalls calls;
   private final Supplier<? extends Collection<NodeId>> alive;
-  private final int minReplicas;
+  private final IntSupplier minReplicas;
 
   /** Concurrent commits share one verification, by the id of the content. */
   private final Map<Long, CompletableFuture<Table<ChunkId, NodeId, ChunkState>>> running =
       new ConcurrentHashMap<>();
 
   ContentVerification(
-      Channels channels, Supplier<? extends Collection<NodeId>> alive, int minReplicas) {
+      Channels channels, Supplier<? extends Collection<NodeId>> alive, IntSupplier minReplicas) {
     this.calls = new RepairCalls(channels);
     this.alive = alive;
     this.minReplicas = minReplicas;
@@ -75,7 +76,7 @@ final class ContentVerification {
     boolean enough =
         redundancy.isCoded()
             ? states.size() > redundancy.data() && FragmentChecksums.fit(chunk, checksums)
-            : states.size() >= Math.min(minReplicas, redundancy.nodes(minReplicas));
+            : states.size() >= redundancy.neededToCommit(minReplicas.getAsInt());
     return enough
         && states.values().stream().allMatch(state -> ChunkRefs.isSound(chunk, state))
         && sites.survivesAnySite(states.keySet(), redundancy.needed());

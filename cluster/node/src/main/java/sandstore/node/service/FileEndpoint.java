@@ -1,5 +1,6 @@
 package sandstore.node.service;
 
+import com.google.common.collect.SetMultimap;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +15,8 @@ import sandstore.node.membership.SlowNodeTracker;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.SiteQueries;
 import sandstore.node.placement.FaultToleranceCounts;
-import sandstore.node.placement.PlacementPolicy;
+import sandstore.node.repair.RepairCalls;
+import sandstore.node.repair.RepairScheduler;
 import sandstore.proto.CommitFile;
 import sandstore.proto.ExposedRequest;
 import sandstore.proto.ExposedResponse;
@@ -42,11 +44,11 @@ import sandstore.proto.UsageResponse;
 import sandstore.wire.Channels;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.PackedChunkList;
 import sandstore.wire.server.CallerId;
-import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.transport.DaemonThreads;
 
 /** The gRPC service for whole files: upload plans, commits, manifests. */
@@ -55,6 +57,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
   private final NamespaceAccess access;
   private final Membership membership;
   private final SlowNodeTracker slowWriters;
+  private final RepairScheduler repair;
   private final UploadPlanner planner;
   private final ChunkVerification verification;
   private final Deduplication deduplication;
@@ -63,24 +66,24 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
   private final SmallGets smallGets;
 
   public FileEndpoint(
-      NodeSettings settings,
-      NamespaceAccess access,
+      UploadPlanner planner,
       Membership membership,
       SlowNodeTracker slowWriters,
-      PlacementPolicy placement,
+      RepairScheduler repair,
       Channels channels,
       ChunkStore chunks) {
-
-    this.access = access;
+    this.access = planner.access();
     this.membership = membership;
     this.slowWriters = slowWriters;
-    this.planner = new UploadPlanner(settings, access, membership, slowWriters, placement);
-    this.verification = new ChunkVerification(channels, settings.minReplicas());
+    this.repair = repair;
+    this.planner = planner;
+    this.verification = new ChunkVerification(new RepairCalls(channels), planner.copies()::minimum);
     this.smallPuts = new SmallPuts(access, planner, chunks, channels);
     this.smallGets = new SmallGets(access.self(), chunks, blocking);
     this.deduplication =
         new Deduplication(
-            access, new ContentVerification(channels, membership::alive, settings.minReplicas()));
+            access,
+            new ContentVerification(channels, membership::alive, planner.copies()::minimum));
   }
 
   @Override
@@ -181,10 +184,13 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         () ->
             access
                 .read(request.getConsistency())
-                .thenApplyAsync(reading -> countFaultTolerance(request, reading)));
+                .thenCombineAsync(
+                    repair.faultyReplicas(),
+                    (reading, faulty) -> countFaultTolerance(request, reading, faulty)));
   }
 
-  private PromisesResponse countFaultTolerance(PromisesRequest request, Journal.Reading reading) {
+  private PromisesResponse countFaultTolerance(
+      PromisesRequest request, Journal.Reading reading, SetMultimap<ChunkKey, NodeId> faulty) {
     Set<NodeId> alive =
         request.getAliveList().stream().map(NodeId::new).collect(Collectors.toSet());
     Map<NodeId, String> zones =
@@ -194,7 +200,7 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         PromisesResponse.newBuilder().setStamp(access.stamp(reading));
     boolean coded =
         reading.namespace().replicaCounts().chunks(list -> list.redundancy().isCoded()) > 0;
-    FaultToleranceCounts.count(reading.namespace(), alive, zones)
+    FaultToleranceCounts.count(reading.namespace(), alive, faulty, zones)
         .forEach(
             (faultTolerance, files) -> {
               PromiseCount.Builder count =
@@ -276,9 +282,10 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
         () ->
             access
                 .read(request.getConsistency())
-                .thenApplyAsync(
-                    now ->
-                        new SiteQueries(now.namespace(), access.sites().get().groups())
+                .thenCombineAsync(
+                    repair.faultyReplicas(),
+                    (now, faulty) ->
+                        new SiteQueries(now.namespace(), access.sites().get().groups(), faulty)
                             .exposed(request, access.clock().getAsLong())
                             .setStamp(access.stamp(now))
                             .build()));

@@ -3,6 +3,7 @@ package sandstore.node.service;
 import com.google.common.base.Strings;
 import io.grpc.stub.StreamObserver;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -11,17 +12,20 @@ import sandstore.node.membership.Membership;
 import sandstore.node.membership.Quorum;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.SiteQueries;
-import sandstore.node.placement.PlacementPolicy;
+import sandstore.node.repair.RepairScheduler;
 import sandstore.proto.ConfigureRequest;
 import sandstore.proto.ConfigureResponse;
 import sandstore.proto.ExposedRequest;
 import sandstore.proto.Failure;
+import sandstore.proto.Holding;
 import sandstore.proto.InspectRequest;
 import sandstore.proto.InspectResponse;
 import sandstore.proto.MemberServiceGrpc;
 import sandstore.proto.Operation;
 import sandstore.proto.ProposeRequest;
 import sandstore.proto.ProposeResponse;
+import sandstore.proto.RemovalRequest;
+import sandstore.proto.RemovalResponse;
 import sandstore.proto.SnapshotRequest;
 import sandstore.proto.SnapshotResponse;
 import sandstore.proto.TableRequest;
@@ -32,16 +36,15 @@ import sandstore.proto.VouchRequest;
 import sandstore.proto.VouchResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
-import sandstore.wire.settings.NodeSettings;
 
 /** The gRPC service that adds and removes members and voters. */
 public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBase {
-  private final NodeSettings settings;
+  private final RepairScheduler repair;
   private final NamespaceAccess access;
   private final Membership membership;
 
-  public MemberEndpoint(NodeSettings settings, NamespaceAccess access, Membership membership) {
-    this.settings = settings;
+  public MemberEndpoint(NamespaceAccess access, Membership membership, RepairScheduler repair) {
+    this.repair = repair;
     this.access = access;
     this.membership = membership;
   }
@@ -107,22 +110,36 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
 
   @Override
   public void table(TableRequest request, StreamObserver<TableResponse> to) {
-    access.reply(to, request.getConsistency(), (namespace, stamp) -> table(namespace));
+    UnaryReply.replyAsync(
+        to,
+        () ->
+            access
+                .read(request.getConsistency())
+                .thenCompose(
+                    now ->
+                        repair
+                            .holdings(now.namespace())
+                            .thenApply(holdings -> table(now.namespace(), holdings))));
   }
 
-  private TableResponse table(Namespace namespace) {
+  @Override
+  public void checkRemoval(RemovalRequest request, StreamObserver<RemovalResponse> to) {
+    UnaryReply.replyAsync(
+        to,
+        () -> {
+          node(request.getNode());
+          return repair.checkRemoval(request);
+        });
+  }
+
+  private TableResponse table(Namespace namespace, List<Holding> holdings) {
     VotingGroup.Votes now = group().votes();
     return TableResponse.newBuilder()
         .addAllMembers(namespace.members().all())
         .addAllVoters(now.voters())
         .addAllLearners(now.learners())
         .setLeader(access.journal().leaderName())
-        .addAllHoldings(
-            NodeRemovalCheck.of(
-                namespace,
-                settings.replicas(),
-                PlacementPolicy.named(settings.placement()),
-                access.sites().get()))
+        .addAllHoldings(holdings)
         .build();
   }
 

@@ -8,6 +8,7 @@ import sandstore.proto.ChunkRef;
 import sandstore.proto.Failure;
 import sandstore.proto.Shortage;
 import sandstore.wire.DefiniteFailure;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.Redundancy;
 
@@ -17,12 +18,17 @@ final class ShortChunks {
   private static final int MAX_LISTED = 32;
 
   private final int minReplicas;
+  private final SiteGroups sites;
   private final Set<String> uploads = new TreeSet<>();
   private final Set<String> nodes = new TreeSet<>();
   private boolean readable = true;
   private String reason = "";
 
-  ShortChunks(int minReplicas) {
+  /**
+   * @param sites those whose loss the chunks must survive
+   */
+  ShortChunks(int minReplicas, SiteGroups sites) {
+    this.sites = sites;
     this.minReplicas = minReplicas;
   }
 
@@ -42,7 +48,21 @@ final class ShortChunks {
                   redundancy.isCoded() ? "fragments" : "copies",
                   needed);
     }
-    readable &= holders.size() >= redundancy.needed();
+    record(listed, holders);
+  }
+
+  /** Adds a chunk whose verified replicas are enough in number, but in too few sites. */
+  void addLagging(ChunkRef listed, ChunkRef verified) {
+    if (reason.isEmpty()) {
+      reason =
+          "chunk %s has lost a node, and would not survive the loss of a site; nothing is visible"
+              .formatted(listed.getId().getIndex());
+    }
+    record(listed, ChunkRefs.nodes(verified));
+  }
+
+  private void record(ChunkRef listed, List<String> holders) {
+    readable &= holders.size() >= Redundancy.of(listed).needed();
     uploads.add(listed.getId().getUpload());
     ChunkRefs.nodes(listed).stream().filter(node -> !holders.contains(node)).forEach(nodes::add);
   }
@@ -59,7 +79,8 @@ final class ShortChunks {
           Shortage.newBuilder()
               .addAllUploads(uploads)
               .addAllNodes(nodes)
-              .setMinReplicas(minReplicas));
+              .setMinReplicas(minReplicas)
+              .addAllSites(sites.sites()));
     }
     throw new DefiniteFailure(failure.build());
   }

@@ -2,12 +2,13 @@
 package sandstore.node.service;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import sandstore.node.membership.Membership;
-import sandstore.node.membership.SlowNodeTracker;
+import java.util.function.Supplier;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.placement.ClusterCopies;
 import sandstore.node.placement.PlacementCandidate;
 import sandstore.node.placement.PlacementGroup;
 import sandstore.node.placement.PlacementPolicy;
@@ -23,14 +24,19 @@ import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
-import sandstore.wire.settings.NodeSettings;
 
-/** Chooses how the chunks of an upload are stored, and on which nodes. It creates no state. */
-record UploadPlanner(
-    NodeSettings settings,
+/**
+ * Chooses how the chunks of an upload are stored, and on which nodes. It creates no state.
+ *
+ * @param chunkSize in bytes, for a file without a policy
+ * @param slowWriters the nodes that make clients wait
+ */
+public record UploadPlanner(
+    int chunkSize,
+    ClusterCopies copies,
     NamespaceAccess access,
-    Membership membership,
-    SlowNodeTracker slowWriters,
+    Supplier<List<Member>> members,
+    Supplier<? extends Collection<NodeId>> slowWriters,
     PlacementPolicy placement) {
   private static final int MAX_PLAN = 256;
 
@@ -41,13 +47,13 @@ record UploadPlanner(
 
     StoragePolicy policy = policy(request, namespace);
     Redundancy redundancy = policy.redundancy();
-    int wanted = redundancy.nodes(settings.replicas());
+    int wanted = redundancy.nodes(copies.wanted());
     List<PlacementCandidate> candidates = candidates(namespace);
     int required =
-        redundancy.isCoded() ? redundancy.data() + 1 : Math.min(settings.minReplicas(), wanted);
+        redundancy.isCoded() ? redundancy.data() + 1 : Math.min(copies.minimum(), wanted);
     // At least two copies, unless fewer nodes are alive or fewer are wanted.
     int minReplicas = Math.max(required, Math.min(2, Math.min(alive(candidates), wanted)));
-    Set<NodeId> avoid = new HashSet<>(slowWriters.slowForPlan());
+    Set<NodeId> avoid = new HashSet<>(slowWriters.get());
     List<PlacementCandidate> fast =
         candidates.stream().map(c -> c.excludedIf(avoid.contains(c.node()))).toList();
     SiteMap sites = access.sites().get();
@@ -57,7 +63,7 @@ record UploadPlanner(
     request.getAvoidList().forEach(n -> avoid.add(new NodeId(n)));
     PlanUploadResponse.Builder plan =
         PlanUploadResponse.newBuilder()
-            .setChunkSize(policy.chunkSize() == 0 ? settings.chunkSize() : policy.chunkSize())
+            .setChunkSize(policy.chunkSize() == 0 ? chunkSize : policy.chunkSize())
             .setReplicas(wanted)
             .setMinReplicas(minReplicas);
     for (int i = 0; i < Math.min(Math.max(1, request.getCount()), MAX_PLAN); i++) {
@@ -74,7 +80,7 @@ record UploadPlanner(
         chain =
             group.byFragment(
                 placement.choose(group.request(wanted, List.of(), candidates, avoid)),
-                membership::zoneOf,
+                this::zoneOf,
                 avoid);
       } else {
         chain =
@@ -87,6 +93,14 @@ record UploadPlanner(
       plan.addChainsBuilder().addAllNodes(chain.stream().map(NodeId::name).toList());
     }
     return (policy.isDefault() ? plan : plan.setPolicy(policy.toProto())).build();
+  }
+
+  private String zoneOf(NodeId node) {
+    return members.get().stream()
+        .filter(member -> member.getNode().equals(node.name()))
+        .map(Member::getZone)
+        .findFirst()
+        .orElse("");
   }
 
   private static SitePlacement near(NodeId caller, SiteMap sites) {
@@ -124,14 +138,14 @@ record UploadPlanner(
             ? "%s needs %s live nodes to write, and %s alive"
                 .formatted(redundancy.describe(0), required, alive + (alive == 1 ? " is" : " are"))
             : "%s knows of %s live nodes, and a chunk needs %s"
-                .formatted(settings.node(), alive, required);
+                .formatted(access.self(), alive, required);
     return new DefiniteFailure(Failure.Code.INSUFFICIENT_REPLICAS, reason + "; nothing was stored");
   }
 
   /** All members. A witness or a draining node gets no chunks, so it counts as not alive. */
   private List<PlacementCandidate> candidates(Namespace namespace) {
     List<PlacementCandidate> candidates = new ArrayList<>();
-    for (Member member : membership.members()) {
+    for (Member member : members.get()) {
       NodeId node = new NodeId(member.getNode());
       boolean alive =
           member.getHealth() == Health.ALIVE

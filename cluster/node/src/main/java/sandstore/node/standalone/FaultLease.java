@@ -57,7 +57,7 @@ final class FaultLease {
       return; // a late release of its old lease
     }
     if (other || sent.getVersion() >= orders.getVersion()) {
-      orders = sent.toBuilder().clearAddresses().clearFormat().clearSites().build();
+      orders = sent.toBuilder().clearAddresses().clearFormat().clearCopies().clearSites().build();
     }
     untilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(lease.getMillis());
     if (lease.getMillis() == 0) {

@@ -14,7 +14,6 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 import sandstore.node.metadata.ChunkName;
 import sandstore.node.metadata.PlacedChunk;
-import sandstore.node.metadata.ReplicaList;
 import sandstore.node.placement.CopysetPlacement;
 import sandstore.node.placement.PlacementRequest;
 import sandstore.node.placement.SpreadPlacement;
@@ -46,7 +45,7 @@ final class RandomRepairTest {
       PlacedChunk repaired = repair(chunk, faulty, cluster, input);
 
       assertBest(sound(repaired, faulty, cluster), form, cluster, input);
-      assertThat(cluster.needsRepair(ReplicaList.of(repaired))).as(input).isFalse();
+      assertThat(cluster.needsRepair(repaired.list())).as(input).isFalse();
     }
   }
 
@@ -70,7 +69,7 @@ final class RandomRepairTest {
     Redundancy form = chunk.redundancy();
     int best = bestZones(form, cluster);
     for (int step = 0; step < 20; step++) {
-      if (faulty.isEmpty() && !cluster.needsRepair(ReplicaList.of(chunk))) {
+      if (faulty.isEmpty() && !cluster.needsRepair(chunk.list())) {
         return chunk; // no survey finds it
       }
       int before = zonesSurvived(sound(chunk, faulty, cluster), form, cluster);

@@ -55,8 +55,10 @@ final class ZoneRepairTest {
     PlacedChunk chunk = Chunks.placed(0, 1, nodes(1, 2, 3));
     Set<NodeId> sound = Set.copyOf(chunk.nodes());
 
-    assertThat(ExcessReplicas.areEnough(chunk, sound, situation("1a 2a 3a 4b"))).isFalse();
-    assertThat(ExcessReplicas.areEnough(chunk, sound, situation("1a 2a 3b 4b"))).isTrue();
+    assertThat(ExcessReplicas.isExcess(chunk, NodeId.of(4), sound, situation("1a 2a 3a 4b")))
+        .isFalse();
+    assertThat(ExcessReplicas.isExcess(chunk, NodeId.of(4), sound, situation("1a 2a 3b 4b")))
+        .isTrue();
   }
 
   @ParameterizedTest
@@ -64,7 +66,9 @@ final class ZoneRepairTest {
   void aDrainWaitsForTheCopyThatReplacesIt(String cluster, long left) {
     Namespace namespace = Chunks.file(List.of(nodes(1, 2, 3, 4)));
 
-    assertThat(DrainProgress.chunksLeft(namespace, NodeId.of(4), situation(cluster)))
+    assertThat(
+            DrainProgress.chunksLeft(
+                namespace, NodeId.of(4), new ReportedReplicas(), situation(cluster)))
         .isEqualTo(left);
   }
 }

@@ -17,7 +17,10 @@ final class RepairEventCases {
     return switch (e.getKindCase()) {
       case REPAIR_PROGRESS -> {
         var work = e.getRepairProgress().getWork();
-        yield repair.with(work.getWhat(), node, work);
+        yield repair
+            .with(work.getWhat(), node, work)
+            .withoutDrained(
+                drain -> !work.getFinished() && work.getWhat().equals("drain " + drain));
       }
       case SCRUB_PROGRESS -> repair.with("scrub " + node, node, e.getScrubProgress().getWork());
       case ORPHANS_COUNTED -> repair.withOrphans(node, e.getOrphansCounted().getChunks());

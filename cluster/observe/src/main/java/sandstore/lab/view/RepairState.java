@@ -169,6 +169,12 @@ public record RepairState(
         works, orphans, draining, drained, Math.min(index, drainingIndex), awaited, health);
   }
 
+  /** Chunks need these nodes again. */
+  RepairState withoutDrained(Predicate<NodeId> needed) {
+    TreePSet<NodeId> still = drained.minusAll(drained.stream().filter(needed).toList());
+    return new RepairState(works, orphans, draining, still, drainingIndex, awaited, health);
+  }
+
   RepairState withDrained(NodeId node) {
     return new RepairState(
         works, orphans, draining, drained.plus(node), drainingIndex, awaited, health);

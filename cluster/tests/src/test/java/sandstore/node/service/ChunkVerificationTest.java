@@ -18,6 +18,7 @@ import sandstore.client.Listener;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
 import sandstore.node.metadata.Namespace;
+import sandstore.node.repair.RepairCalls;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
 import sandstore.proto.Failure;
@@ -48,7 +49,7 @@ final class ChunkVerificationTest {
           new Call(Optional.empty(), Duration.ofSeconds(60), false),
           Progress.NONE);
     }
-    verification = new ChunkVerification(nodes.client(), 2);
+    verification = new ChunkVerification(new RepairCalls(nodes.client()), () -> 2);
     commit =
         CommitFile.newBuilder()
             .setPath("/f")
@@ -66,7 +67,10 @@ final class ChunkVerificationTest {
   @Test
   void nothingOfAnUploadIsKeptInALeaderSoAnyCanVerifyIt() {
     assertThat(verification.verify(commit, Namespace.EMPTY).join()).isEqualTo(commit);
-    assertThat(new ChunkVerification(nodes.client(), 2).verify(commit, Namespace.EMPTY).join())
+    assertThat(
+            new ChunkVerification(new RepairCalls(nodes.client()), () -> 2)
+                .verify(commit, Namespace.EMPTY)
+                .join())
         .isEqualTo(commit);
   }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import sandstore.wire.NodeId;
 
 /**
  * How many simultaneous failures the data or the quorum survives. It counts only live nodes. Two
@@ -79,21 +78,14 @@ public record FaultTolerance(int nodes, int zones) implements Comparable<FaultTo
     return of(usable.stream().sorted(largestFirst).limit(count).toList(), needed);
   }
 
-  /** Returns the tolerance of a chunk that has copies on these nodes. */
-  public static FaultTolerance ofCopies(Collection<NodeId> alive, Map<NodeId, String> zones) {
-    return ofChunk(Redundancy.DEFAULT, alive, zones);
-  }
-
-  /** Returns the tolerance of a chunk that has copies or fragments on these nodes. */
-  public static FaultTolerance ofChunk(
-      Redundancy redundancy, Collection<NodeId> alive, Map<NodeId, String> zones) {
-    return of(
-        alive.stream().map(n -> zones.getOrDefault(n, n.name())).toList(), redundancy.needed());
-  }
-
   /** Returns what both survive, for example two chunks of one file. */
   public FaultTolerance and(FaultTolerance other) {
     return new FaultTolerance(Math.min(nodes, other.nodes), Math.min(zones, other.zones));
+  }
+
+  /** Whether this survives at least as many nodes, and at least as many zones, as the other. */
+  public boolean covers(FaultTolerance other) {
+    return nodes >= other.nodes && zones >= other.zones;
   }
 
   /** Whether enough copies or voters are alive now. */

@@ -26,6 +26,12 @@ public record StoragePolicy(
   /** The format that a home needs for sites and for deduplication. */
   public static final int SITES_AND_DEDUP_FORMAT = 5;
 
+  /**
+   * The format from which safe versions have numbers of their own, and no restore returns other
+   * content.
+   */
+  public static final int EXACT_VERSIONS_FORMAT = 7;
+
   public static final int MAX_VERSIONS = 1000;
   public static final int MIN_CHUNK_SIZE = 64 << 10;
   public static final int MAX_CHUNK_SIZE = 64 << 20;

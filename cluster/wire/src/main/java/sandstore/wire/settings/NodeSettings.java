@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Properties;
 import sandstore.wire.NodeId;
 import sandstore.wire.TlsCredentials;
-import sandstore.wire.object.ObjectKeys;
+import sandstore.wire.chunk.StoragePolicy;
 
 /**
  * The settings with which a node starts. The lab writes them to {@code node.properties} in the
@@ -65,7 +65,7 @@ public record NodeSettings(
   public static final String FILE = "node.properties";
 
   /** The newest format of the log and of a home that this version knows. */
-  public static final int NEWEST_FORMAT = ObjectKeys.BUCKET_FORMAT;
+  public static final int NEWEST_FORMAT = StoragePolicy.EXACT_VERSIONS_FORMAT;
 
   /**
    * A system property. If it is true, the lab starts the first election, and no timer does in term

@@ -413,6 +413,9 @@ final class StoreModel {
             .filter(version -> !version.marker() && (number == 0 || version.number() == number))
             .findFirst();
     require(found.isPresent() && !state.isBlocked(parent(path)), Code.NOT_FOUND);
+    require(
+        number != 0 || state.exists(path) || found.orElseThrow().number() == older.get(0).number(),
+        Code.NOT_FOUND);
     restoreParents(parent(path));
     if (!state.exists(path) && found.orElseThrow().number() == older.get(0).number()) {
       undoRemoval(path);

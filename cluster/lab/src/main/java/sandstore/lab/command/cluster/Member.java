@@ -16,10 +16,12 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.MembershipChanges;
+import sandstore.lab.command.shared.CopiesText;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
 import sandstore.proto.MemberEntry;
 import sandstore.proto.TableResponse;
 import sandstore.wire.NodeId;
@@ -33,8 +35,9 @@ import sandstore.wire.NodeId;
     footer = {
       "A new node joins as a learner, and becomes a voter when it has the log. At most five nodes",
       "vote. remove takes the node's vote, and then ends its process. No later member can use its",
-      "folder. Chunks that only this node has are lost, so remove then needs --force. Drain the",
-      "node first. The generation counts how often a node has joined with an empty disk.",
+      "folder. Before that, the other nodes read their copies of its chunks. If a chunk would be",
+      "less safe than the remaining nodes allow, remove needs --force: drain the node first.",
+      "The generation counts how often a node has joined with an empty disk.",
       "",
       "  member",
       "  member add",
@@ -66,7 +69,7 @@ public final class Member implements LabCommand {
   @Option(names = "--learner", description = "add: it gets the log and no vote")
   private boolean learner;
 
-  @Option(names = "--force", description = "remove: even if chunks are on it")
+  @Option(names = "--force", description = "remove: even if chunks need it")
   private boolean force;
 
   @Override
@@ -79,6 +82,7 @@ public final class Member implements LabCommand {
           context.note(step);
         };
     NodeId changed;
+    List<String> warnings = new ArrayList<>();
     switch (verb) {
       case "" -> {
         list(context);
@@ -98,7 +102,23 @@ public final class Member implements LabCommand {
           throw new UsageException("NODE is missing", "member remove node2");
         }
         changed = context.nodes(List.of(node)).get(0);
-        changes.remove(changed, force, report::accept);
+        long chunks = context.view().node(changed).map(NodeView::chunks).orElse(0L);
+        changes
+            .remove(
+                changed,
+                force,
+                report,
+                checked ->
+                    context.progress(
+                        "member remove",
+                        checked,
+                        Math.max(checked, chunks),
+                        "chunks",
+                        "checking the other copies"))
+            .ifPresent(warnings::add);
+        if (CopiesText.storingNodes(context.cluster()) < context.cluster().copies()) {
+          warnings.add(Style.strip(CopiesText.of(context.cluster())) + "; member add adds one");
+        }
       }
       default ->
           throw new UsageException(
@@ -116,7 +136,10 @@ public final class Member implements LabCommand {
     String text = Style.NODE.of(changed) + (added ? state : " is no longer a member");
     String quorum = changes.quorumText();
     boolean reported = !steps.isEmpty() && steps.get(steps.size() - 1).endsWith(quorum);
-    context.result("member", fields, reported ? text : text + "; " + quorum);
+    fields.put("warnings", warnings);
+    List<String> lines = new ArrayList<>(List.of(reported ? text : text + "; " + quorum));
+    warnings.forEach(warning -> lines.add(Style.WARN.of("warning: " + warning)));
+    context.result("member", fields, lines);
   }
 
   private static void list(CommandContext context) throws InterruptedException {

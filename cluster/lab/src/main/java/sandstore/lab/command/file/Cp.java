@@ -2,7 +2,10 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +58,9 @@ public final class Cp implements LabCommand {
       description = "only if the new path has this etag; none: only if there is no file")
   private @Nullable Long ifEtag;
 
+  @Option(names = "--force", description = "replace a file even by one that is less safe")
+  private boolean force;
+
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
@@ -64,6 +70,8 @@ public final class Cp implements LabCommand {
     Call call = options.call(context);
     String source = RemoteFiles.path(context.remote(from));
     String target = RemoteFiles.target(context.remote(to), RemoteFiles.name(source));
+    ReplacementCheck safety = new ReplacementCheck(context);
+    Optional<String> warning = safety.check(source, target, true, force);
     if (!cluster.format().has(StoragePolicy.FORMAT)) {
       // A mistyped line must not change the format of the home.
       if (cluster.client().stat(source, call).getInfo().getFolder()) {
@@ -82,15 +90,18 @@ public final class Cp implements LabCommand {
       if (cluster.client().stat(source, call).getInfo().getFolder()) {
         throw folder(source);
       }
-      copy = client.copy(source, RemoteFiles.in(target, RemoteFiles.name(source)), ifEtag, call);
+      String inFolder = RemoteFiles.in(target, RemoteFiles.name(source));
+      warning = safety.check(source, inFolder, true, force);
+      copy = client.copy(source, inFolder, ifEtag, call);
     }
     Map<String, Object> fields = RemoteFiles.fields(copy);
     fields.put("from", source);
-    context.result(
-        "cp",
-        fields,
+    List<String> text = new ArrayList<>();
+    text.add(
         RemoteFiles.describe(copy)
             + (copy.getLength() == 0 ? "" : "; shares its chunks with " + Style.sanitize(source)));
+    warning.map(Style.WARN::of).ifPresent(text::add);
+    context.result("cp", fields, text);
   }
 
   private static UsageException folder(String path) {

@@ -1,7 +1,10 @@
 package sandstore.lab.command.file;
 
 import com.google.auto.service.AutoService;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -13,6 +16,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.Style;
 import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 
@@ -36,6 +40,9 @@ public final class Mv implements LabCommand {
   @Option(names = "--replace", description = "replace an existing file at the new path")
   private boolean replace;
 
+  @Option(names = "--force", description = "replace it even by a file that is less safe")
+  private boolean force;
+
   @Mixin private CallOptions options = new CallOptions();
 
   @Override
@@ -44,6 +51,8 @@ public final class Mv implements LabCommand {
     Call call = options.call(context);
     String oldPath = RemoteFiles.path(context.remote(from));
     String newPath = RemoteFiles.target(context.remote(to), RemoteFiles.name(oldPath));
+    ReplacementCheck safety = new ReplacementCheck(context);
+    Optional<String> warning = safety.check(oldPath, newPath, replace, force);
     try {
       client.rename(oldPath, newPath, replace, call);
     } catch (DefiniteFailure e) {
@@ -53,8 +62,11 @@ public final class Mv implements LabCommand {
         throw e;
       }
       newPath = RemoteFiles.in(newPath, RemoteFiles.name(oldPath));
+      warning = safety.check(oldPath, newPath, replace, force);
       client.rename(oldPath, newPath, replace, call);
     }
-    context.result("mv", Map.of("from", oldPath, "to", newPath), oldPath + " is now " + newPath);
+    List<String> text = new ArrayList<>(List.of(oldPath + " is now " + newPath));
+    warning.map(Style.WARN::of).ifPresent(text::add);
+    context.result("mv", Map.of("from", oldPath, "to", newPath), text);
   }
 }

@@ -19,6 +19,7 @@ import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.explain.UploadTimeText;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
 import sandstore.lab.view.Survival;
 import sandstore.lab.view.SurvivalText;
 import sandstore.proto.ChunkRef;
@@ -28,6 +29,8 @@ import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.ReplicaList;
+import sandstore.wire.chunk.SafetyRule;
 import sandstore.wire.chunk.StoragePolicy;
 
 /** Reports the progress of a transfer, at most every 50 ms, and its result. */
@@ -161,12 +164,12 @@ final class TransferReport implements Progress {
   /** A plain file in a cluster without zones gets only the fields, to keep its reply short. */
   private void describeSurvival(FileInfo info, List<String> text, Map<String, Object> fields) {
     ClusterView view = context.view();
-    Map<NodeId, String> zones = view.zones();
+    SafetyRule rule = SafetyRule.inZones(view.zones());
     FaultTolerance bytes = FaultTolerance.NOTHING_TO_LOSE;
     for (ChunkRef chunk : chunks) {
-      List<NodeId> alive =
-          view.nodeIds(n -> n.alive() && chunk.getReplicasList().contains(n.id().name()));
-      bytes = bytes.and(FaultTolerance.ofChunk(Redundancy.of(chunk), alive, zones));
+      bytes =
+          bytes.and(
+              rule.survives(ReplicaList.of(chunk), node -> view.hasNode(node, NodeView::alive)));
     }
     Survival survival = Survival.now(bytes, view);
     if (info.hasPolicy() || view.hasSharedZones()) {

@@ -2,7 +2,6 @@ package sandstore.lab.command.observe;
 
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +21,7 @@ import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.command.shared.ReplicaStates;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.eventtext.PlacementPicture;
 import sandstore.lab.reply.Style;
@@ -34,7 +34,6 @@ import sandstore.proto.FileInfo;
 import sandstore.proto.Manifest;
 import sandstore.proto.ManifestResponse;
 import sandstore.proto.OwnersResponse;
-import sandstore.proto.StatChunksRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
@@ -50,7 +49,7 @@ import sandstore.wire.chunk.StoragePolicy;
     description = "Shows the chunks of a file or of each node, and which failures files survive.",
     footer = {"  chunks", "  chunks /big.iso"})
 public final class Chunks implements LabCommand {
-  private static final int CHUNKS_PER_REQUEST = 1000;
+
   private static final int NAMED_OWNERS = 12;
 
   @Parameters(paramLabel = "REMOTE", arity = "0..1", description = "a file in the store")
@@ -96,7 +95,7 @@ public final class Chunks implements LabCommand {
     ClusterView view = context.view();
     Map<NodeId, Map<ChunkKey, ChunkState.Condition>> found = new HashMap<>();
     Map<NodeId, Map<ChunkKey, ChunkState>> states = new HashMap<>();
-    view.running().forEach(n -> states.put(n.id(), states(cluster, n.id(), chunks)));
+    view.running().forEach(n -> states.put(n.id(), ReplicaStates.on(cluster, n.id(), chunks)));
     states.forEach(
         (node, on) -> found.put(node, Maps.transformValues(on, ChunkState::getCondition)));
     FaultToleranceText toleranceText = new FaultToleranceText(view);
@@ -191,19 +190,6 @@ public final class Chunks implements LabCommand {
         + ": "
         + names
         + (more > 0 ? " and " + more + " more" : "");
-  }
-
-  /** The state of each chunk on a node, as the node reports it. */
-  private static Map<ChunkKey, ChunkState> states(
-      Cluster cluster, NodeId node, List<ChunkRef> chunks) {
-    Map<ChunkKey, ChunkState> byChunk = new HashMap<>();
-    for (List<ChunkRef> part : Lists.partition(chunks, CHUNKS_PER_REQUEST)) {
-      StatChunksRequest.Builder request = StatChunksRequest.newBuilder();
-      part.forEach(c -> request.addIds(ChunkRefs.idOn(c, node.name())));
-      var states = cluster.calls().chunks(node).stat(request.build()).getStatesList();
-      states.forEach(s -> byChunk.put(ChunkKey.of(s.getId()).whole(), s));
-    }
-    return byChunk;
   }
 
   private static Map<String, Object> placement(

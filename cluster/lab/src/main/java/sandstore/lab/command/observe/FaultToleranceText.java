@@ -26,16 +26,20 @@ import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
 import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.chunk.ReplicaList;
+import sandstore.wire.chunk.SafetyRule;
 import sandstore.wire.erasure.FragmentChecksums;
 
 /** Describes how many nodes or zones may fail before data is lost, from the nodes that run now. */
 final class FaultToleranceText {
   private final ClusterView view;
   private final Map<NodeId, String> zones;
+  private final SafetyRule rule;
 
   FaultToleranceText(ClusterView view) {
     this.view = view;
     this.zones = view.zones();
+    this.rule = SafetyRule.inZones(zones);
   }
 
   /**
@@ -62,12 +66,12 @@ final class FaultToleranceText {
       }
     }
     Redundancy redundancy = Redundancy.of(chunk);
-    FaultTolerance tolerance = FaultTolerance.ofChunk(redundancy, sound, zones);
+    ReplicaList list = ReplicaList.of(chunk);
+    FaultTolerance tolerance = rule.survives(list, sound::contains);
     if (redundancy.isCoded() && !FragmentChecksums.fit(chunk, checksums)) {
       for (NodeId wrong : sound) { // a fragment is wrong, and it can be any of them
         tolerance =
-            tolerance.and(
-                FaultTolerance.ofChunk(redundancy, Sets.difference(sound, Set.of(wrong)), zones));
+            tolerance.and(rule.survives(list, Sets.difference(sound, Set.of(wrong))::contains));
       }
     }
     return tolerance;

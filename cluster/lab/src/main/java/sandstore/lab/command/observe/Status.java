@@ -21,6 +21,7 @@ import sandstore.lab.cluster.CertificateExpiries;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.network.FaultRules;
 import sandstore.lab.command.network.HeldMessageNames;
+import sandstore.lab.command.shared.CopiesText;
 import sandstore.lab.command.shared.JoinedText;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
@@ -101,6 +102,8 @@ public final class Status implements LabCommand {
                   Stream.of("files", "chunks", "underReplicated", "corrupt", "orphans")
                       .map(field -> Objects.requireNonNullElse(fields.get(field), "not known yet"))
                       .toArray()));
+      text.add(CopiesText.of(context.cluster()));
+      fields.put("copies", context.cluster().copies());
       text.addAll(SurvivalText.ofStore(view));
       if (!view.sites().isEmpty()) {
         SiteReport.ask(context.cluster(), "/", Consistency.STALE)

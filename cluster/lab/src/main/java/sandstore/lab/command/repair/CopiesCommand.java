@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.command.repair;
+
+import com.google.auto.service.AutoService;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.command.shared.CopiesText;
+import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.condition.StatusDocument;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.ACTING_KEY)
+@Command(
+    name = "copies",
+    headerHeading = "Copies",
+    description = "Shows the cluster's number of copies, or raises it.",
+    footer = {
+      "The number holds for each file without a policy of its own, also for the files that exist.",
+      "Repair makes the new copies. Adding or removing a node never changes the number.",
+      "",
+      "  copies",
+      "  copies 3",
+      "  copies 3; wait underReplicated == 0 within 60s"
+    })
+public final class CopiesCommand implements LabCommand {
+  private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(3);
+
+  @Parameters(paramLabel = "N", arity = "0..1", description = "the new number")
+  private @Nullable Integer wanted;
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    boolean raises = wanted != null && wanted != cluster.copies();
+    if (wanted != null && raises) {
+      check(wanted, cluster);
+      cluster.raiseCopies(wanted);
+      // A wait in the next line must not see the count from before.
+      var unused = context.await(CopiesCommand::hasWorkOrNoChunks, COUNT_TIMEOUT);
+    }
+    context.result(
+        "copies",
+        Map.of("copies", cluster.copies()),
+        CopiesText.of(cluster) + (raises ? "; repair makes those that are missing" : ""));
+  }
+
+  private static boolean hasWorkOrNoChunks(ClusterView view) {
+    Map<String, @Nullable Object> status = StatusDocument.of(view);
+    return Objects.equals(status.get("chunks"), 0L)
+        || (status.get("underReplicated") instanceof Long chunks && chunks > 0);
+  }
+
+  private static void check(int copies, Cluster cluster) {
+    if (copies < cluster.copies()) {
+      throw new UsageException(
+          "the cluster has "
+              + Quantities.count(cluster.copies(), "copy", "copies")
+              + " of each chunk, and that number can only rise",
+          "policy FOLDER --copies N gives the new files of a folder fewer");
+    }
+    int nodes = CopiesText.storingNodes(cluster);
+    if (copies > nodes) {
+      throw new UsageException(
+          copies + " copies need as many nodes that store chunks, and the cluster has " + nodes,
+          cluster.spec().isRaft() ? "member add adds one" : "");
+    }
+    if (cluster.joined().isPresent()) {
+      throw new UsageException(
+          "the nodes of a joined cluster read this number from their cluster file",
+          "lab deploy again with --replicas " + copies + ", then restart one node after the other");
+    }
+  }
+}
