@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import sandstore.proto.ChunkRef;
 import sandstore.wire.NodeId;
 
 /**
@@ -66,6 +67,13 @@ public final class SafetyRule {
         redundancy, r -> FaultTolerance.best(stayingZones, r.nodes(defaultCopies), r.needed()));
   }
 
+  /** The lowest goal of the chunks of a file. */
+  public FaultTolerance goal(List<ChunkRef> chunks) {
+    return chunks.stream()
+        .map(chunk -> goal(Redundancy.of(chunk)))
+        .reduce(FaultTolerance.NOTHING_TO_LOSE, FaultTolerance::and);
+  }
+
   /**
    * Whether the sound replicas survive fewer zone failures than the goal. Always false if each node
    * has a zone of its own, because the number of replicas decides then.
@@ -113,7 +121,7 @@ public final class SafetyRule {
    *
    * @param before what the old file survives now
    * @param now what the new file survives now
-   * @param stored the lowest {@link #goal} of the new file's chunks
+   * @param stored the goal of the new file
    * @param minReplicas the cluster's minimum of copies for a commit
    */
   public boolean allowsReplacement(

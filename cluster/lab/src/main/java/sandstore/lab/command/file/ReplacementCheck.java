@@ -75,10 +75,7 @@ record ReplacementCheck(Cluster cluster, ClusterView view) {
             PlacementName.usesZones(spec.placement()));
     Redundancy asked = policy(node.get().id(), RemoteFiles.parent(to));
     List<ChunkRef> target = replaces ? chunks(node.get().id(), to) : List.of();
-    FaultTolerance stored =
-        source.stream()
-            .map(chunk -> rule.goal(Redundancy.of(chunk)))
-            .reduce(FaultTolerance.NOTHING_TO_LOSE, FaultTolerance::and);
+    FaultTolerance stored = rule.goal(source);
     if (!force && !target.isEmpty()) {
       FaultTolerance before = survives(target, rule);
       FaultTolerance now = survives(source, rule);

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.operator;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import sandstore.node.metadata.Namespace;
+import sandstore.node.metadata.PlacedChunk;
+import sandstore.node.repair.RepairPeers;
+import sandstore.proto.ChunkId;
+import sandstore.proto.ChunkRef;
+import sandstore.proto.DropRequest;
+import sandstore.proto.DropResponse;
+import sandstore.proto.Failure;
+import sandstore.proto.FetchRequest;
+import sandstore.proto.FetchResponse;
+import sandstore.proto.ReportRequest;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+import sandstore.wire.SiteMap;
+import sandstore.wire.checksum.Crc32c;
+import sandstore.wire.chunk.ChunkKey;
+import sandstore.wire.chunk.ChunkRefs;
+import sandstore.wire.chunk.Redundancy;
+
+/**
+ * The nodes of the operator model: whether they run, and what their disks hold. All bytes are zero,
+ * so a replica is only a key and a condition. A copy takes effect when the model lets it finish.
+ */
+final class MemoryNodes implements RepairPeers {
+  private static final Map<Integer, Integer> CRC_OF_ZEROS = new ConcurrentHashMap<>();
+
+  enum Condition {
+    SOUND,
+    /** Damaged, and not read since. */
+    ROTTEN,
+    QUARANTINED
+  }
+
+  static final class Host {
+    final SortedMap<ChunkKey, Condition> disk = new TreeMap<>();
+    boolean alive = true;
+    boolean full;
+    boolean wiped;
+
+    /** Reads a replica whole, and returns whether it is sound. */
+    boolean read(ChunkKey key) {
+      disk.replace(key, Condition.ROTTEN, Condition.QUARANTINED);
+      return disk.get(key) == Condition.SOUND;
+    }
+
+    boolean has(ChunkKey key) {
+      return disk.getOrDefault(key, Condition.QUARANTINED) != Condition.QUARANTINED;
+    }
+  }
+
+  final SortedMap<NodeId, Host> hosts = new TreeMap<>();
+  private final Deque<Runnable> copies = new ArrayDeque<>();
+  private final MemoryJournal journal;
+  private final Supplier<SiteMap> sites;
+
+  MemoryNodes(MemoryJournal journal, Supplier<SiteMap> sites) {
+    this.journal = journal;
+    this.sites = sites;
+  }
+
+  static int crcOfZeros(int length) {
+    return CRC_OF_ZEROS.computeIfAbsent(length, n -> Crc32c.of(new byte[n], 0, n));
+  }
+
+  boolean isAlive(NodeId node) {
+    return hosts.containsKey(node) && hosts.get(node).alive;
+  }
+
+  /** Finishes the copies that are under way. */
+  void finishCopies() {
+    while (!copies.isEmpty()) {
+      copies.remove().run();
+    }
+  }
+
+  /** The leader that has ordered these copies is gone. */
+  void abandonCopies() {
+    copies.clear();
+  }
+
+  /** Compares a disk with the namespace, and deletes what no file has. */
+  ReportRequest report(NodeId node) {
+    Host host = hosts.get(node);
+    Namespace namespace = journal.namespace();
+    ReportRequest.Builder report = ReportRequest.newBuilder().setNode(node.name());
+    host.disk.keySet().removeIf(key -> namespace.chunk(key.toProto()) == null);
+    namespace.forEachChunk(
+        chunk -> {
+          if (chunk.replicas().contains(node) && !host.has(chunk.keyOn(node))) {
+            report.addFaulty(chunk.keyOn(node).toProto());
+          }
+        });
+    host.disk.keySet().stream()
+        .filter(key -> host.has(key) && !namespace.chunk(key.toProto()).lists(node, key))
+        .forEach(key -> report.addUnlisted(key.toProto()));
+    return report.build();
+  }
+
+  @Override
+  public CompletableFuture<FetchResponse> fetch(
+      NodeId node, long limitMillis, FetchRequest request) {
+    return CompletableFuture.supplyAsync(() -> fetch(node, request), copies::add);
+  }
+
+  private FetchResponse fetch(NodeId node, FetchRequest request) {
+    ChunkRef chunk = request.getChunk();
+    ChunkKey key = ChunkKey.of(chunk.getId()).withFragment(request.getFragment());
+    if (!isAlive(node)) {
+      throw new DefiniteFailure(Failure.Code.UNREACHABLE, node + " is down");
+    }
+    Host target = hosts.get(node);
+    if (!target.read(key)) {
+      if (target.full) {
+        throw new DefiniteFailure(Failure.Code.NO_SPACE, node + " is full");
+      }
+      Set<ChunkKey> found = new HashSet<>();
+      int needed = Redundancy.of(chunk).needed();
+      for (String name : request.getFromList()) {
+        ChunkKey held = ChunkKey.of(ChunkRefs.idOn(chunk, name));
+        if (found.size() < needed
+            && isAlive(new NodeId(name))
+            && hosts.get(new NodeId(name)).read(held)) {
+          found.add(held);
+        }
+      }
+      if (found.size() < needed && !found.contains(key)) {
+        throw new DefiniteFailure(Failure.Code.INSUFFICIENT_REPLICAS, "too few sources of " + key);
+      }
+      target.disk.put(key, Condition.SOUND);
+    }
+    return FetchResponse.getDefaultInstance();
+  }
+
+  @Override
+  public CompletableFuture<DropResponse> drop(NodeId node, long limitMillis, DropRequest request) {
+    if (!isAlive(node)) {
+      return CompletableFuture.failedFuture(
+          new DefiniteFailure(Failure.Code.UNREACHABLE, node + " is down"));
+    }
+    for (ChunkId id : request.getIdsList()) {
+      PlacedChunk chunk = journal.namespace().chunk(id);
+      if (chunk != null && !chunk.lists(node, ChunkKey.of(id))) {
+        hosts.get(node).disk.remove(ChunkKey.of(id));
+      }
+    }
+    return CompletableFuture.completedFuture(DropResponse.getDefaultInstance());
+  }
+
+  @Override
+  public CompletableFuture<Map<ChunkId, Integer>> soundReplicas(
+      NodeId node, long limitMillis, Collection<ChunkRef> chunks, boolean readBytes) {
+    Map<ChunkId, Integer> sound = new HashMap<>();
+    for (ChunkRef chunk : isAlive(node) ? chunks : List.<ChunkRef>of()) {
+      ChunkKey key = ChunkKey.of(ChunkRefs.idOn(chunk, node.name()));
+      if (readBytes ? hosts.get(node).read(key) : hosts.get(node).has(key)) {
+        sound.put(chunk.getId(), crcOfZeros(ChunkRefs.bytesOnNode(chunk)));
+      }
+    }
+    return CompletableFuture.completedFuture(sound);
+  }
+
+  @Override
+  public SiteMap sites() {
+    return sites.get();
+  }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import sandstore.lab.chaos.operator.OperatorPlan;
+import sandstore.lab.chaos.operator.OperatorPlanner;
+import sandstore.lab.chaos.operator.OperatorRun;
+import sandstore.lab.chaos.operator.OperatorStep.Kind;
+import sandstore.lab.chaos.operator.OperatorViolationException;
+import sandstore.lab.chaos.operator.ReplicaCensus;
+
+/** Seeded sequences of an operator break no rule of {@link SafetyOracle}, in memory. */
+final class OperatorModelTest {
+  private static final int STEPS = 40;
+
+  @Test
+  void threeHundredSeedsBreakNoRuleAndCarryOutEachKindOfStep() throws InterruptedException {
+    assertThat(check(1, 300).elementSet()).containsExactlyInAnyOrder(Kind.values());
+  }
+
+  @Test
+  @Tag("prove")
+  void tenThousandSeedsBreakNoRule() throws InterruptedException {
+    assertThat(check(Long.getLong("seed", 1), Integer.getInteger("seeds", 10_000))).isNotEmpty();
+  }
+
+  @Test
+  void aSeedRepeats() throws InterruptedException {
+    List<ReplicaCensus> ends = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      OperatorPlan plan = OperatorPlanner.plan(7, STEPS);
+      MemoryTarget target = new MemoryTarget(plan);
+      new OperatorRun(plan, target).run();
+      ends.add(target.census().orElseThrow());
+    }
+    assertThat(ends.get(0).chunks()).isNotEmpty().isEqualTo(ends.get(1).chunks());
+  }
+
+  /** For {@link OperatorMutantsTest}: prints the first failure of so many seeds. */
+  public static void main(String[] arguments) throws InterruptedException {
+    try {
+      var unused = check(1, Integer.parseInt(arguments[0]));
+    } catch (AssertionError e) {
+      System.out.println(e.getMessage());
+    }
+  }
+
+  /** Returns the steps that were carried out. A failure has the shortest script that was found. */
+  private static Multiset<Kind> check(long first, int seeds) throws InterruptedException {
+    Multiset<Kind> done = EnumMultiset.create(Kind.class);
+    for (long seed = first; seed < first + seeds; seed++) {
+      OperatorPlan plan = OperatorPlanner.plan(seed, STEPS);
+      OperatorRun run = new OperatorRun(plan, new MemoryTarget(plan));
+      try {
+        run.run();
+      } catch (OperatorViolationException e) {
+        OperatorPlan shortest =
+            OperatorRun.shrink(
+                plan,
+                other -> violation(other).filter(found -> found.rule() == e.rule()).isPresent());
+        throw new AssertionError(
+            "seed %s breaks %s%n%s"
+                .formatted(seed, violation(shortest).orElseThrow().getMessage(), shortest.script()),
+            e);
+      }
+      done.addAll(run.done());
+    }
+    return done;
+  }
+
+  private static Optional<OperatorViolationException> violation(OperatorPlan plan) {
+    try {
+      new OperatorRun(plan, new MemoryTarget(plan)).run();
+      return Optional.empty();
+    } catch (OperatorViolationException e) {
+      return Optional.of(e);
+    } catch (InterruptedException e) {
+      throw new AssertionError("nothing waits in memory", e);
+    }
+  }
+}
