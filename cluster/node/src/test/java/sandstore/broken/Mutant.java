@@ -1,14 +1,9 @@
 package sandstore.broken;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import javax.tools.JavaCompiler;
-import javax.tools.ToolProvider;
 
 /**
  * A part of a node with one passage replaced.
@@ -114,38 +109,6 @@ record Mutant(String mistake, Detectors detector, String source, String passage,
    * @param classes a folder, to stand before the node's own classes
    */
   void compile(Path classes) throws IOException {
-    String text = Files.readString(SOURCES.resolve(source), UTF_8);
-    int at = text.indexOf(passage);
-    if (at < 0 || text.indexOf(passage, at + 1) >= 0) {
-      throw new AssertionError(
-          mistake + ": this passage has to be in " + source + " exactly once: " + passage);
-    }
-    Path changed = Files.createDirectories(classes.resolveSibling(classes.getFileName() + ".src"));
-    Path file = changed.resolve(String.valueOf(Path.of(source).getFileName()));
-    Files.writeString(
-        file, text.substring(0, at) + instead + text.substring(at + passage.length()), UTF_8);
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    StringWriter problems = new StringWriter();
-    boolean compiled =
-        compiler
-            .getTask(
-                problems,
-                null,
-                null,
-                List.of(
-                    "-d",
-                    Files.createDirectories(classes).toString(),
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    "-proc:none",
-                    "-nowarn",
-                    "--release",
-                    "17"),
-                null,
-                compiler.getStandardFileManager(null, null, UTF_8).getJavaFileObjects(file))
-            .call();
-    if (!compiled) {
-      throw new AssertionError(mistake + " does not compile:\n" + problems);
-    }
+    new SourceChange(mistake, SOURCES.resolve(source), passage, instead).compile(classes);
   }
 }

@@ -53,7 +53,12 @@ import sandstore.wire.settings.NodeSettings;
  * one log that takes entries while a majority of the voters runs.
  */
 final class MemoryTarget implements OperatorTarget {
-  private static final int MAX_ROUNDS = 40;
+  private static final int MAX_ROUNDS = 60;
+
+  /**
+   * In rounds of a second: longer than the grace period, and than the pause after a failed copy.
+   */
+  private static final int QUIET_ROUNDS = 12;
 
   private final OperatorPlan plan;
   private final MemoryHome home;
@@ -301,24 +306,26 @@ final class MemoryTarget implements OperatorTarget {
    */
   @Override
   public void advance(boolean toTheEnd) {
-    int rounds = 0;
+    int quiet = 0;
     boolean busy = leads != null;
-    while (busy) {
+    for (int round = 0; busy && round < MAX_ROUNDS && quiet < QUIET_ROUNDS; round++) {
       millis += toTheEnd ? 1000 : 250;
+      long index = journal.namespace().lastIndex();
       nodes.finishCopies();
-      nodes.hosts.keySet().stream()
-          .filter(nodes::isAlive)
-          .forEach(node -> leader.accept(nodes.report(node)));
-      busy = leader.tick() && toTheEnd && ++rounds < MAX_ROUNDS;
+      busy = reportAndTick() && toTheEnd;
+      quiet = journal.namespace().lastIndex() == index ? quiet + 1 : 0;
     }
     // A round can find damage. The nodes report it in the next one.
     if (leads != null) {
-      millis += 1;
-      nodes.hosts.keySet().stream()
-          .filter(nodes::isAlive)
-          .forEach(node -> leader.accept(nodes.report(node)));
-      var unused = leader.tick();
+      var unused = reportAndTick();
     }
+  }
+
+  private boolean reportAndTick() {
+    nodes.hosts.keySet().stream()
+        .filter(nodes::isAlive)
+        .forEach(node -> leader.accept(nodes.report(node)));
+    return leader.tick();
   }
 
   @Override

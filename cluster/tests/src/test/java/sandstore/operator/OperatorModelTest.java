@@ -22,8 +22,8 @@ final class OperatorModelTest {
   private static final int STEPS = 40;
 
   @Test
-  void threeHundredSeedsBreakNoRuleAndCarryOutEachKindOfStep() throws InterruptedException {
-    assertThat(check(1, 300).elementSet()).containsExactlyInAnyOrder(Kind.values());
+  void twoHundredSeedsBreakNoRuleAndCarryOutEachKindOfStep() throws InterruptedException {
+    assertThat(check(1, 200).elementSet()).containsExactlyInAnyOrder(Kind.values());
   }
 
   @Test

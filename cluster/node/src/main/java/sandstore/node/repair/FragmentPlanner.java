@@ -4,6 +4,7 @@ package sandstore.node.repair;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import sandstore.node.metadata.PlacedChunk;
@@ -70,10 +71,18 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
 
   /** The chunk cannot be read now. So an unlisted fragment replaces one that is out of reach. */
   private Optional<RepairAction> listAgain(List<NodeId> sources) {
-    return known.unlistedFragments().entries().stream()
-        .filter(held -> held.getKey() <= chunk.replicas().size())
-        .filter(held -> !sources.contains(chunk.replicas().get(held.getKey() - 1)))
-        .filter(held -> now.isHere(held.getValue()) && !chunk.replicas().contains(held.getValue()))
+    var useful =
+        known.unlistedFragments().entries().stream()
+            .filter(held -> held.getKey() <= chunk.replicas().size())
+            .filter(held -> !sources.contains(chunk.replicas().get(held.getKey() - 1)))
+            .filter(
+                held -> now.isHere(held.getValue()) && !chunk.replicas().contains(held.getValue()))
+            .toList();
+    boolean helps =
+        sources.size() + useful.stream().map(Map.Entry::getKey).distinct().count()
+            >= chunk.redundancy().data();
+    return useful.stream()
+        .filter(held -> helps)
         .findFirst()
         .map(held -> move(held.getKey() - 1, held.getValue(), List.of(held.getValue())));
   }

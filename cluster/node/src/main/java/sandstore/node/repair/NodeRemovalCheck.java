@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.metadata.ReplicaCounts;
@@ -57,10 +58,14 @@ record NodeRemovalCheck(Namespace namespace, NodeAvailability now) {
     if (!unlisted || chunk.replicas().contains(node)) {
       return after.holdsBack(chunk.list(), node, faulty);
     }
-    return chunk.redundancy().isCoded()
-        ? chunk.list().count(other -> after.isHere(other) && !faulty.contains(other))
-            < chunk.replicas().size()
-        : after.holdsBack(chunk.list().with(node), node, faulty);
+    if (!chunk.redundancy().isCoded()) {
+      return after.holdsBack(chunk.list().with(node), node, faulty);
+    }
+    Set<NodeId> sound =
+        chunk.nodes().stream()
+            .filter(other -> after.isHere(other) && !faulty.contains(other))
+            .collect(Collectors.toSet());
+    return !ExcessReplicas.isExcess(chunk, node, sound, after);
   }
 
   /** Checks the next chunks of a node, by what their other nodes answer now. */

@@ -8,11 +8,16 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sandstore.proto.ExposedFile;
 import sandstore.proto.ExposedRequest;
 import sandstore.proto.ExposedResponse;
+import sandstore.proto.FileHistory;
+import sandstore.proto.FileInfo;
 import sandstore.proto.Lag;
+import sandstore.proto.ManifestRequest;
+import sandstore.proto.VersionsRequest;
 import sandstore.wire.SiteGroups;
 
 /** node1 and node2 are one site, so a put of one chunk lags until it is placed on node3. */
@@ -103,6 +108,44 @@ final class SiteRulesTest {
   void noLaggingChunkEntersASynchronousFolderOrAConversion(String write) {
     run("mkdir /a/d; put /a/d/g a2 20");
     assertThat(run(write)).contains("failed INSUFFICIENT_REPLICAS", "--async");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "put /a/g a2 20; mv -f /a/g /a/f",
+        "put /a/f a3 10; place a3-0-0 +node3; put /a/g a2 20; mv -f /a/g /a/f",
+        "policy /a versions=5; put /a/g a3 30; put /a/g a2 20; policy /a versions=0; mv -f /a/g /a/f",
+        "policy /a versions=5; rm /a/f; put /a/g a3 10; place a3-0-0 +node3; put /a/g a2 20; mv /a/g /a/f",
+        "policy /a versions=5; mkdir /a/d; put /a/d/f a3 10; place a3-0-0 +node3; put /a/d/f a2 20; mkdir /a/e; put /a/e/f a4 40; rm -r /a/e; mv /a/d /a/e; mv -f /a/e/f /a/f"
+      })
+  void theNumberOfTheSafeVersionNamesNoOtherVersion(String steps) {
+    run("format 7;" + steps);
+    VersionQueries versions = trace.namespace.versionQueries();
+    FileHistory history =
+        versions.list(VersionsRequest.newBuilder().setPath("/a/f").build()).getFiles(0);
+    long number = history.getSafe().getVersion();
+    assertThat(number).isPositive().isLessThan(history.getVersions(0).getInfo().getVersion());
+    FileInfo read =
+        versions
+            .manifest(ManifestRequest.newBuilder().setPath("/a/f").setVersion(number).build())
+            .getInfo();
+    assertThat(read.getEtag()).isEqualTo(history.getSafe().getEtag());
+    assertThat(read.getLength()).isEqualTo(10);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 1", "7, 2"})
+  void anOlderEntryKeepsTheNumberThatItGave(int format, long version) {
+    run("format " + format + "; put /a/g a2 20; mv -f /a/g /a/f");
+    assertThat(trace.namespace.stat("/a/f").getVersion()).isEqualTo(version);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, false", "7, true"})
+  void aLaggingFileReplacesNoFileOfAFolderThatHasBecomeSynchronous(int format, boolean refused) {
+    run("format " + format + "; put /a/g a2 20; policy /a no-async");
+    assertThat(run("mv -f /a/g /a/f").contains("failed INSUFFICIENT_REPLICAS")).isEqualTo(refused);
   }
 
   @Test

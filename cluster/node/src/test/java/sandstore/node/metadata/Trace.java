@@ -198,8 +198,8 @@ final class Trace {
       String[] parts = word.split("[=+]", -1);
       if (parts[0].equals("versions")) {
         policy.setVersions(Integer.parseInt(parts[1]));
-      } else if (word.equals("async")) {
-        policy.setAsync(true);
+      } else if (word.equals("async") || word.equals("no-async")) {
+        policy.setAsync(word.equals("async"));
       } else if (word.equals("dedup")) {
         policy.setDedup(true);
       } else if (parts[0].equals("code")) {

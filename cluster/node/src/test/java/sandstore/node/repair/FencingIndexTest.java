@@ -47,6 +47,16 @@ final class FencingIndexTest {
   }
 
   @Test
+  void theCopiesOfOneLeaderMayOvertakeEachOther() {
+    FencingIndex fencingIndex = fencingIndex();
+    fencingIndex.passInTerm(new FencingIndex.Point(3, 80));
+    fencingIndex.passInTerm(new FencingIndex.Point(3, 70));
+    refused(fencingIndex, 3, 79); // a late deletion
+    assertThatThrownBy(() -> fencingIndex.passInTerm(new FencingIndex.Point(2, 900)))
+        .hasMessageContaining("older");
+  }
+
+  @Test
   void aCopyThatALaterLeaderOvertookGetsNoName() {
     FencingIndex fencingIndex = fencingIndex();
     FencingIndex.Point order = new FencingIndex.Point(3, 70);

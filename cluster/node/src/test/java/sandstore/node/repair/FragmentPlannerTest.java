@@ -3,16 +3,21 @@ package sandstore.node.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSetMultimap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.node.metadata.ChunkName;
 import sandstore.node.metadata.PlacedChunk;
+import sandstore.proto.Places;
 import sandstore.wire.NodeId;
+import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.Redundancy;
 
 /** Nodes as in {@link RepairPlannerTest}. The chunk is 3+2: {@code _} is a missing fragment. */
@@ -51,6 +56,51 @@ final class FragmentPlannerTest {
                 RepairPlannerTest.situation(nodes))
             .plan();
     assertThat(text(action)).isEqualTo(plan);
+  }
+
+  private static final PlacedChunk IN_TWO_ZONES =
+      new PlacedChunk(
+          new ChunkName(1, 0, 0),
+          1 << 20,
+          0,
+          new Redundancy(2, 2),
+          RepairPlannerTest.nodes(1, 2, 4, 5));
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "false | fragment 3 to node3, drop [node4]",
+        "true | wait: no node without a fragment can take it"
+      })
+  void aFragmentLeavesAZoneThatIsDownButNoSite(boolean asSites, String plan) {
+    NodeAvailability zones = RepairPlannerTest.situation("1a 2a 3a 4b! 5b!");
+    SiteGroups sites =
+        new SiteGroups(
+            Stream.of(List.of(1, 2, 3), List.of(4, 5))
+                .map(site -> Places.newBuilder().addAllNodes(site).build())
+                .toList());
+    var cluster =
+        new NodeAvailability(
+            3, zones.nodes(), Set.of(), zones.placement(), asSites ? sites : SiteGroups.NONE);
+    assertThat(
+            text(
+                new RepairPlanner(
+                        IN_TWO_ZONES, new ReportedReplicas.Copies(Set.of(), Set.of()), cluster)
+                    .plan()))
+        .isEqualTo(plan);
+  }
+
+  @Test
+  void aReturnedFragmentIsListedAgainWithinTheGracePeriod() {
+    var returned =
+        new ReportedReplicas.Copies(Set.of(), Set.of(), ImmutableSetMultimap.of(3, NodeId.of(3)));
+    assertThat(
+            text(
+                new RepairPlanner(
+                        IN_TWO_ZONES, returned, RepairPlannerTest.situation("1a 2a? 3a 4b? 5b?"))
+                    .plan()))
+        .isEqualTo("fragment 3 to node3, drop [node4]");
   }
 
   private static String text(RepairAction action) {

@@ -43,6 +43,25 @@ final class ZoneRepairTest {
   }
 
   @Test
+  void aDamagedCopyDoesNotReplaceThatOfADrainingNode() {
+    ReportedReplicas reported = new ReportedReplicas();
+    assertThat(DrainProgress.chunksLeft(onFirstThree, NodeId.of(3), reported, situation("1 2 3-")))
+        .isZero();
+    onFirstThree.forEachChunk(chunk -> reported.addFaulty(chunk.name().toKey(), NodeId.of(1)));
+    assertThat(DrainProgress.chunksLeft(onFirstThree, NodeId.of(3), reported, situation("1 2 3-")))
+        .isOne();
+  }
+
+  @Test
+  void noMoveReliesOnADamagedCopy() {
+    var move =
+        new RebalancePlan.Move(Chunks.placed(0, 1, nodes(1, 2, 3)), NodeId.of(3), NodeId.of(4));
+    assertThat(RebalancePlan.isSafe(move, Set.of(), situation("1a 2b 3b 4a"))).isTrue();
+    assertThat(RebalancePlan.isSafe(move, Set.of(NodeId.of(2)), situation("1a 2b 3b 4a")))
+        .isFalse();
+  }
+
+  @Test
   void randomPlacementStaysRandom() {
     var cluster =
         new NodeAvailability(3, situation("1a 2a 3a 4b").nodes(), Set.of(), new RandomPlacement());

@@ -152,19 +152,19 @@ public final class SafetyOracle {
         require(
             sites.survives(now.ref(), now.listed(), node -> true)
                     >= Math.min(1, sites.survives(old.ref(), old.listed(), node -> true))
-                || isListedAgain(old, before),
+                || isListedAgain(old, now),
             Rule.SITES_STAY_LISTED,
             () -> old + " became " + now);
       }
     }
   }
 
-  /** Whether the chunk could not be read, so that repair may list any fragment that it finds. */
-  private static boolean isListedAgain(ReplicaCensus.Chunk chunk, ReplicaCensus census) {
-    return chunk.listed().size() < chunk.sound().size()
-        && new LossCount(census.members(), false)
-                .survives(chunk.ref(), chunk.listed(), where(census, ReplicaCensus.Member::alive))
-            < 0;
+  /**
+   * Whether only fragments that existed were listed again. Repair does that for an unreadable
+   * chunk.
+   */
+  private static boolean isListedAgain(ReplicaCensus.Chunk old, ReplicaCensus.Chunk now) {
+    return now.ref().getData() > 1 && old.sound().entries().containsAll(now.listed().entries());
   }
 
   /** Judges what the screens say. */

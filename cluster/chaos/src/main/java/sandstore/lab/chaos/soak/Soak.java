@@ -15,9 +15,14 @@ import sandstore.wire.StoreException;
 final class Soak {
   private final CommandContext context;
   private final Path folder;
+  private final boolean withOperator;
   private final Map<String, TrialResult> results = new TreeMap<>();
 
-  Soak(CommandContext context, Path folder) {
+  /**
+   * @param withOperator whether a share of the trials also runs the operator model
+   */
+  Soak(CommandContext context, Path folder, boolean withOperator) {
+    this.withOperator = withOperator;
     this.context = context;
     this.folder = folder;
   }
@@ -39,6 +44,10 @@ final class Soak {
         phase -> context.progress("soak " + plan.name(), results.size(), 0, "trials", phase);
     try {
       TrialResult result = new SoakTrial(context.lab(), plan, folder, progress).run();
+      if (withOperator && OperatorTrial.isPartOf(result.seed())) {
+        progress.accept("an operator at work");
+        result = result.with(new OperatorTrial(context.lab(), result.seed(), folder).run());
+      }
       result.write(file);
       return result;
     } catch (StoreException e) {

@@ -33,6 +33,7 @@ import sandstore.wire.settings.TopologyKind;
     description = "Runs many trials, each with a new cluster and seed, and reports the result.",
     footer = {
       "A trial runs all workloads with three or four kinds of faults, then checks all invariants.",
+      "On raft, every fourth seed then adds, drains and removes nodes, and counts the sound copies.",
       "The folder keeps one result for each seed, and report.md and report.html. soak skips seeds",
       "that have a result, so an interrupted soak continues. It needs a home without a cluster.",
       "Exit status: 0 no invariant was broken, 1 one was, 3 some trials could not have found a bug,",
@@ -114,7 +115,8 @@ public final class SoakCommand implements LabCommand {
   public void run(CommandContext context) throws InterruptedException, IOException {
     validate(context);
     Path to = context.local(folder);
-    Soak soak = new Soak(context, to);
+    Soak soak =
+        new Soak(context, to, topology() == TopologyKind.RAFT && !scripted && nemeses.isEmpty());
     long started = System.nanoTime();
     try {
       for (TrialPlan plan : plans()) {

@@ -84,14 +84,19 @@ public final class SoakTrial {
       runOrThrow("repair --grace 2s");
       return runOn(lab.cluster().orElseThrow());
     } finally {
-      boolean interrupted = Thread.interrupted();
-      if (lab.cluster().isPresent()) {
-        lab.lifecycle().down();
-      }
-      lab.lifecycle().reset();
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
+      removeCluster(lab);
+    }
+  }
+
+  /** Ends the lab's cluster and deletes its data, also after an interrupt. */
+  static void removeCluster(Lab lab) throws IOException, InterruptedException {
+    boolean interrupted = Thread.interrupted();
+    if (lab.cluster().isPresent()) {
+      lab.lifecycle().down();
+    }
+    lab.lifecycle().reset();
+    if (interrupted) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import sandstore.lab.process.LabHome;
 
@@ -87,6 +88,36 @@ public record TrialResult(
         List.of(),
         List.of("it did not begin: " + why),
         List.of());
+  }
+
+  /** Adds the operator's part of the trial. */
+  TrialResult with(OperatorTrial.Finding operator) {
+    List<Broken> allBroken = new ArrayList<>(broken);
+    operator
+        .violation()
+        .ifPresent(sentence -> allBroken.add(new Broken(OperatorTrial.ID, sentence)));
+    List<String> allVain = new ArrayList<>(vain);
+    if (operator.judged() == 0) {
+      allVain.add("no step of the operator could be judged");
+    }
+    return new TrialResult(
+        name,
+        seed,
+        topology,
+        nodes,
+        seconds,
+        operations,
+        acknowledged,
+        during,
+        unknown,
+        before,
+        lost,
+        compared,
+        faults,
+        allBroken,
+        allVain,
+        inconclusive,
+        buckets);
   }
 
   /** Whether an invariant was broken. */
