@@ -39,7 +39,7 @@ record NodeRemoval(
       NodeId node, boolean force, Consumer<String> report, LongConsumer progress)
       throws InterruptedException {
     NodeList.Member member = stateFile.nodeList().member(node);
-    RemovalCost cost = steps.removalCost(node, !force, progress);
+    RemovalCost cost = cost(node, !force, progress);
     if (cost.needsForce() && !force) {
       throw new UsageException(cost.loss(node), advice(node));
     }
@@ -63,7 +63,7 @@ record NodeRemoval(
       control.kill(node);
     }
     // A put may have placed replicas on the node since the first check.
-    RemovalCost last = steps.removalCost(node, false, progress);
+    RemovalCost last = cost(node, false, progress);
     if (last.needsForce() && !force) {
       throw new DefiniteFailure(
           Failure.Code.INSUFFICIENT_REPLICAS,
@@ -81,6 +81,16 @@ record NodeRemoval(
     steps.awaitView(node + " is still seen", view -> view.node(node).isEmpty());
     report.accept(node + " is stopped and left the cluster; its folder stays");
     return last.warning(unit);
+  }
+
+  /**
+   * The leader counts no replica on a node that it has not heard from, such as one that has just
+   * started.
+   */
+  private RemovalCost cost(NodeId node, boolean readBytes, LongConsumer progress)
+      throws InterruptedException {
+    var unused = feed.await(view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT);
+    return steps.removalCost(node, readBytes, progress);
   }
 
   private String advice(NodeId node) {

@@ -1,6 +1,7 @@
 /**
  * Repair: keeps the wanted number of intact replicas of every chunk, while an intact replica
- * exists. Start with {@link sandstore.node.repair.RepairScheduler} to nodes and disks.
+ * exists. Start with {@link sandstore.node.repair.RepairLeader}. {@link
+ * sandstore.node.repair.RepairScheduler} connects it to threads, nodes and disks.
  *
  * <p><b>Finding differences.</b> The namespace lists the nodes of each chunk. Only a log entry
  * ({@code ReplaceReplicas}) changes that list, after a copy was made and verified. Each node
@@ -43,9 +44,9 @@
  *
  * <ul>
  *   <li>A chunk that no file has is deleted only after the log entry {@code MarkGarbage}.
- *   <li>A surplus replica is deleted only if the wanted number of other nodes have confirmed a
+ *   <li>A surplus replica is deleted only if the wanted number of other nodes have just read an
  *       intact replica, and the node's own namespace does not list it.
- *   <li>A node refuses commands that are older than the newest one it has accepted ({@link
+ *   <li>A node refuses deletions that are older than the newest one it has accepted ({@link
  *       sandstore.node.repair.FencingIndex}).
  *   <li>A damaged replica is deleted only after an intact one was verified.
  * </ul>
