@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import sandstore.lab.chaos.model.ModelStep;
 import sandstore.proto.Policy;
 import sandstore.wire.chunk.StoragePolicy;
-import sandstore.wire.object.ObjectKeys;
+import sandstore.wire.settings.NodeSettings;
 
 /** The state machine answers as the reference model does. */
 final class ReferenceModelTest {
@@ -29,7 +29,7 @@ final class ReferenceModelTest {
   private static void compare(int operations) throws InterruptedException {
     Multiset<ModelStep.Kind> accepted = HashMultiset.create();
     for (int seed = 1; seed <= operations / ModelSequence.LENGTH; seed++) {
-      ModelSequence sequence = ModelSequence.of(seed, ObjectKeys.BUCKET_FORMAT);
+      ModelSequence sequence = ModelSequence.of(seed, NodeSettings.NEWEST_FORMAT);
       if (sequence.difference(step -> accepted.add(step.kind())).isPresent()) {
         throw new AssertionError("seed " + seed + " shrinks to:\n" + sequence.shrunk().script());
       }

@@ -5,6 +5,7 @@ import com.google.common.reflect.Reflection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.VotingGroup;
 import sandstore.node.metadata.Namespace;
@@ -17,6 +18,15 @@ import sandstore.wire.NodeId;
 /** One log that commits each entry at once. It stands for a Raft group that has a leader. */
 final class MemoryJournal implements Journal {
   private Namespace namespace = Namespace.EMPTY;
+
+  private final Executor later;
+
+  /**
+   * The executor confirms the linearizable reads, so a step can come between a read and its answer.
+   */
+  MemoryJournal(Executor later) {
+    this.later = later;
+  }
 
   Namespace namespace() {
     return namespace;
@@ -34,7 +44,7 @@ final class MemoryJournal implements Journal {
 
   @Override
   public CompletableFuture<Reading> readLinearizable() {
-    return CompletableFuture.completedFuture(readLocal());
+    return CompletableFuture.supplyAsync(this::readLocal, later);
   }
 
   @Override

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.operator;
 
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
@@ -65,11 +64,12 @@ final class MemoryNodes implements RepairPeers {
   }
 
   final SortedMap<NodeId, Host> hosts = new TreeMap<>();
-  private final Deque<Runnable> copies = new ArrayDeque<>();
+  private final Executor later;
   private final MemoryJournal journal;
   private final Supplier<SiteMap> sites;
 
-  MemoryNodes(MemoryJournal journal, Supplier<SiteMap> sites) {
+  MemoryNodes(MemoryJournal journal, Supplier<SiteMap> sites, Executor later) {
+    this.later = later;
     this.journal = journal;
     this.sites = sites;
   }
@@ -80,18 +80,6 @@ final class MemoryNodes implements RepairPeers {
 
   boolean isAlive(NodeId node) {
     return hosts.containsKey(node) && hosts.get(node).alive;
-  }
-
-  /** Finishes the copies that are under way. */
-  void finishCopies() {
-    while (!copies.isEmpty()) {
-      copies.remove().run();
-    }
-  }
-
-  /** The leader that has ordered these copies is gone. */
-  void abandonCopies() {
-    copies.clear();
   }
 
   /** Compares a disk with the namespace, and deletes what no file has. */
@@ -115,7 +103,7 @@ final class MemoryNodes implements RepairPeers {
   @Override
   public CompletableFuture<FetchResponse> fetch(
       NodeId node, long limitMillis, FetchRequest request) {
-    return CompletableFuture.supplyAsync(() -> fetch(node, request), copies::add);
+    return CompletableFuture.supplyAsync(() -> fetch(node, request), later);
   }
 
   private FetchResponse fetch(NodeId node, FetchRequest request) {

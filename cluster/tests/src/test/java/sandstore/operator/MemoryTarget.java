@@ -4,8 +4,10 @@ package sandstore.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,7 +64,11 @@ final class MemoryTarget implements OperatorTarget {
 
   private final OperatorPlan plan;
   private final MemoryHome home;
-  private final MemoryJournal journal = new MemoryJournal();
+
+  /** The copies and deletions that the leader has begun. */
+  private final Deque<Runnable> underWay = new ArrayDeque<>();
+
+  private final MemoryJournal journal = new MemoryJournal(underWay::add);
   private final MemoryNodes nodes;
   private final MemoryClient client;
   private @Nullable NodeId leads;
@@ -73,7 +79,7 @@ final class MemoryTarget implements OperatorTarget {
   MemoryTarget(OperatorPlan plan) {
     this.plan = plan;
     home = new MemoryHome(plan);
-    nodes = new MemoryNodes(journal, home::sites);
+    nodes = new MemoryNodes(journal, home::sites, underWay::add);
     home.zones().forEach(this::admit);
     lastNode = plan.nodes();
     var access =
@@ -127,7 +133,7 @@ final class MemoryTarget implements OperatorTarget {
       leader =
           new MemoryLeader(
               journal, nodes, this::members, () -> home.copies().getWanted(), () -> millis);
-      nodes.abandonCopies();
+      underWay.clear();
     }
   }
 
@@ -311,7 +317,9 @@ final class MemoryTarget implements OperatorTarget {
     for (int round = 0; busy && round < MAX_ROUNDS && quiet < QUIET_ROUNDS; round++) {
       millis += toTheEnd ? 1000 : 250;
       long index = journal.namespace().lastIndex();
-      nodes.finishCopies();
+      while (!underWay.isEmpty()) {
+        underWay.remove().run();
+      }
       busy = reportAndTick() && toTheEnd;
       quiet = journal.namespace().lastIndex() == index ? quiet + 1 : 0;
     }

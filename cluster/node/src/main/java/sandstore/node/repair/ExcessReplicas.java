@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
+import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.PlacedChunk;
 import sandstore.proto.ChunkId;
 import sandstore.proto.DropRequest;
@@ -128,10 +129,14 @@ final class ExcessReplicas {
 
     SetMultimap<NodeId, ChunkId> unlisted = LinkedHashMultimap.create();
     List<CompletableFuture<?>> all = new ArrayList<>();
+    // During the audit, a drain may have begun, or the number of copies may have risen.
+    Namespace namespace = journal.readLocal().namespace();
+    NodeAvailability cluster = now.later().apply(namespace);
     for (Extra extra : extras) {
       ChunkId id = extra.chunk().name().toProto();
-      int replicas = now.cluster().replicas(extra.chunk().redundancy());
-      if (!isExcess(extra.chunk(), extra.node(), sound.get(id), now.cluster())) {
+      int replicas = cluster.replicas(extra.chunk().redundancy());
+      if (!extra.chunk().equals(namespace.chunk(id))
+          || !isExcess(extra.chunk(), extra.node(), sound.get(id), cluster)) {
         continue;
       }
       if (extra.listed()) {
@@ -149,16 +154,17 @@ final class ExcessReplicas {
   /**
    * Whether a chunk can lose a replica on this node. That is an unlisted fragment, or any copy.
    *
-   * @param sound the listed nodes with a sound replica
+   * @param sound the listed nodes with a sound replica; those that are draining do not count
    */
   static boolean isExcess(
       PlacedChunk chunk, NodeId node, Set<NodeId> sound, NodeAvailability cluster) {
     int wanted = cluster.replicas(chunk.redundancy());
+    Predicate<NodeId> lasting = other -> sound.contains(other) && cluster.stays(other);
     if (chunk.redundancy().isCoded()) {
-      return sound.size() >= wanted
-          && !cluster.lastingRule().missesZones(chunk.list(), sound::contains);
+      return chunk.list().count(lasting) >= wanted
+          && !cluster.lastingRule().missesZones(chunk.list(), lasting);
     }
-    Predicate<NodeId> others = other -> sound.contains(other) && !other.equals(node);
+    Predicate<NodeId> others = lasting.and(other -> !other.equals(node));
     return chunk.list().count(others) >= wanted
         && !cluster.rule().missesZones(chunk.list(), others)
         && !cluster.lastingRule().needs(chunk.list().with(node), node, others);

@@ -115,7 +115,12 @@ final class RepairLeader {
       long rate = inputs.settings().get().getBytesPerSecond();
       repair.tick(
           new ReplicationRepair.Round(
-              namespace, cluster, fence, rate == 0 ? DEFAULT_BYTES_PER_SECOND : rate, nowNanos));
+              namespace,
+              cluster,
+              this::cluster,
+              fence,
+              rate == 0 ? DEFAULT_BYTES_PER_SECOND : rate,
+              nowNanos));
     }
     if (allReported) {
       drainProgress.tick(namespace, repair.reported(), cluster);

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Namespace;
@@ -41,10 +42,15 @@ final class ReplicationRepair {
   /** Surveys use at most this part of the time: one in 20. */
   private static final long SURVEY_SHARE = 20;
 
-  /** What the leader knows when it repairs. */
+  /**
+   * What the leader knows when it repairs.
+   *
+   * @param later describes the nodes again, for a step that has waited for answers
+   */
   record Round(
       Namespace namespace,
       NodeAvailability cluster,
+      Function<Namespace, NodeAvailability> later,
       FencingIndex.Point fence,
       long bytesPerSecond,
       long nowNanos) {}
