@@ -31,8 +31,11 @@ public final class CommandContext {
   private final Runner runner;
   private final List<String> typed;
   private final CommandSource source;
+  private final CompletedChanges changes;
 
-  CommandContext(Lab lab, Runner runner, List<String> typed, CommandSource source) {
+  CommandContext(
+      Lab lab, Runner runner, List<String> typed, CommandSource source, CompletedChanges changes) {
+    this.changes = changes;
     this.lab = lab;
     this.runner = runner;
     this.typed = List.copyOf(typed);
@@ -214,6 +217,17 @@ public final class CommandContext {
   /** Runs another line, and sends its replies to the consumer. */
   public CommandResult run(String line, Consumer<Reply> replies) {
     return runner.run(line, source.withReplies(replies));
+  }
+
+  /**
+   * Records one of several changes. If the command fails later, its message lists them, and its
+   * status is not 2.
+   *
+   * @param action such as {@code kill}
+   * @param target such as {@code node2}
+   */
+  public void changed(String action, Object target) {
+    changes.add(action, target.toString());
   }
 
   /** If the result is a failure, ends this command with it. */

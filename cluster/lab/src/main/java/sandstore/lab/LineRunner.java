@@ -100,6 +100,7 @@ final class LineRunner {
     List<String> typed = arguments(statement).map(Word::typed).toList();
     boolean json = source.json() || statement.arguments().stream().anyMatch(Word::asksForJson);
     CommandOutcomes outcomes = new CommandOutcomes(lab, statement.name());
+    CompletedChanges changes = new CompletedChanges();
     try {
       parseArguments(parser, statement);
       if (source.access().isRemote()) {
@@ -111,14 +112,14 @@ final class LineRunner {
         throw veto.get();
       }
       LabCommand command = parser.getCommand();
-      command.run(new CommandContext(lab, this::run, typed, source.withJson(json)));
+      command.run(new CommandContext(lab, this::run, typed, source.withJson(json), changes));
       return CommandResult.OK;
     } catch (ParameterException e) {
-      return outcomes.misuse(parser, clarify(statement, e));
+      return changes.addTo(outcomes.misuse(parser, clarify(statement, e)));
     } catch (InterruptedException e) {
-      return outcomes.interrupted();
+      return changes.addTo(outcomes.interrupted());
     } catch (IOException | RuntimeException | Error e) {
-      return outcomes.of(e);
+      return changes.addTo(outcomes.of(e));
     }
   }
 

@@ -104,10 +104,10 @@ function drawLink({from, to, fault, both, tone}, at) {
 const drawFault = ({from, to, fault, both, tone}, at) =>
   h('text', {class: `halo fault ${tone}`, dy: 4, ...between(at(from), at(to), both ? 0.5 : 0.6)}, fault);
 
-function drawVotes({election, majority, voters}) {
+function drawVotes({election, voters}) {
   if (!election || !voters.length) return false;
   return h('p', {id: 'votes'},
-    h('strong', {}, `Election of term ${election.term}: ${election.outcome}. `), `It takes ${majority} of ${voters.length} votes. `,
+    h('strong', {}, `Election of term ${election.term}: ${election.outcome}. `), election.majority > 0 && `It takes ${election.majority} of ${election.voters.length} votes. `,
     Object.entries(election.votes).map(([candidate, votes]) => `${candidate} has ${votes.length}${votes.length ? ` (${votes.join(', ')})` : ''}. `));
 }
 

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.DiskDamage;
+import sandstore.lab.process.NodeHandle;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.BytesFlipped;
 import sandstore.proto.Event;
@@ -27,15 +29,26 @@ public record DiskCommands(
    * Kills the nodes at once, then removes what they had not forced to disk. An exited node loses
    * its unforced data too.
    *
+   * @param changed gets each completed step and its node, also if a later step fails
    * @return what each node lost
    */
-  public Map<NodeId, PowerFailure> losePower(List<NodeId> nodes) throws InterruptedException {
-    control.losePower(nodes);
+  public Map<NodeId, PowerFailure> losePower(List<NodeId> nodes, BiConsumer<String, NodeId> changed)
+      throws InterruptedException {
+    List<NodeHandle> running =
+        nodes.stream().flatMap(node -> processes.process(node).stream()).toList();
+    try {
+      control.losePower(nodes);
+    } finally {
+      running.stream()
+          .filter(this::hasEnded)
+          .forEach(process -> changed.accept("kill", process.node()));
+    }
     Map<NodeId, PowerFailure> lost = new LinkedHashMap<>();
     for (NodeId node : nodes) {
       try {
         PowerFailure failure = processes.powerCut(node);
         lost.put(node, failure);
+        changed.accept("undo the unforced writes of", node);
         var event = PowerLost.newBuilder().setNode(node.name());
         event.setFiles(failure.files()).setBytes(failure.bytes()).setNames(failure.names());
         labEvents.report(Event.newBuilder().setPowerLost(event));
@@ -45,6 +58,10 @@ public record DiskCommands(
       }
     }
     return lost;
+  }
+
+  private boolean hasEnded(NodeHandle process) {
+    return processes.process(process.node()).filter(now -> now.pid() == process.pid()).isEmpty();
   }
 
   /**
@@ -72,9 +89,7 @@ public record DiskCommands(
    * as a new generation.
    */
   public void wipe(NodeId node) throws InterruptedException {
-    if (processes.process(node).isPresent()) {
-      throw new UsageException(node + " is running", "stop " + node + " first");
-    }
+    requireWipeable(node);
     if (stateFile.spec().isRaft()) {
       stateFile.change(
           nodeList -> nodeList.changed(node, NodeList.Member::asWiped)); // before the data is gone
@@ -83,6 +98,13 @@ public record DiskCommands(
       processes.wipe(node);
     } catch (IOException e) {
       throw failed("the data of " + node + " cannot be removed", e);
+    }
+  }
+
+  /** Throws a usage error if the node runs. */
+  public void requireWipeable(NodeId node) {
+    if (processes.process(node).isPresent()) {
+      throw new UsageException(node + " is running", "stop " + node + " first");
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -90,15 +91,29 @@ public final class HeldMessages {
 
   /** Sends one request for each run of consecutive messages that the same process holds. */
   private List<Held> sendAll(List<Held> held, ReleaseRequest request) {
+    held.forEach(message -> requireNotPaused(message.holder()));
     List<Held> done = new ArrayList<>();
     int start = 0;
     for (int end = 1; end <= held.size(); end++) {
       if (end == held.size() || !held.get(end).holder().equals(held.get(start).holder())) {
-        done.addAll(send(held.subList(start, end), request.toBuilder()));
+        try {
+          done.addAll(send(held.subList(start, end), request.toBuilder()));
+        } catch (UsageException | DefiniteFailure e) {
+          throw done.isEmpty() ? e : failedAfter(done, request, e);
+        }
         start = end;
       }
     }
     return done;
+  }
+
+  private static DefiniteFailure failedAfter(
+      List<Held> done, ReleaseRequest request, RuntimeException e) {
+    String action =
+        request.getCopy() ? "dup" : request.getFate() == HeldFate.DROPPED ? "drop" : "deliver";
+    String ids = done.stream().map(Held::id).collect(Collectors.joining(", "));
+    return new DefiniteFailure(
+        Failure.Code.UNREACHABLE, e.getMessage() + "; already done: " + action + " " + ids, e);
   }
 
   private List<Held> send(List<Held> held, ReleaseRequest.Builder request) {
@@ -116,11 +131,15 @@ public final class HeldMessages {
     return request.getCopy() ? holds.copy(numbers) : holds.release(numbers, request.getFate());
   }
 
-  private Collection<Long> sendToNode(NodeId holder, ReleaseRequest request) {
+  private void requireNotPaused(NodeId holder) {
     if (ProcessControl.state(feed.view(), holder) == NodeView.Process.PAUSED) {
       throw new UsageException(
           holder + " is paused, and the message waits in it", "resume " + holder + " first");
     }
+  }
+
+  private Collection<Long> sendToNode(NodeId holder, ReleaseRequest request) {
+    requireNotPaused(holder);
     try {
       return calls.faults(holder, TIMEOUT).release(request).getHeldList();
     } catch (StatusRuntimeException e) {

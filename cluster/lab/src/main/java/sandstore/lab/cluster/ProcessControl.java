@@ -74,11 +74,7 @@ public final class ProcessControl implements NodeControl {
   /** Sends SIGTERM, so that the node closes its files. Sends SIGKILL after 5 s. */
   public void stop(NodeId node) throws InterruptedException {
     NodeHandle process = require(node);
-    if (state(node) == Process.PAUSED) {
-      throw new UsageException(
-          node + " is paused, and could not close its files",
-          "resume " + node + " first, or kill it");
-    }
+    requireStoppable(node);
     signal(process::stop);
     if (!feed.await(view -> hasExited(view, process), STOP_TIMEOUT)) {
       signal(process::kill);
@@ -108,9 +104,7 @@ public final class ProcessControl implements NodeControl {
   /** Sends SIGSTOP. The node's connections stay open. */
   public void pause(NodeId node) throws InterruptedException {
     NodeHandle process = require(node);
-    if (state(node) == Process.PAUSED) {
-      throw new UsageException(node + " is paused already", "resume " + node + " lets it go on");
-    }
+    requirePausable(node);
     signal(process::pause);
     labEvents.report(
         Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));
@@ -142,6 +136,29 @@ public final class ProcessControl implements NodeControl {
       signal.send();
     } catch (IOException e) {
       throw new DefiniteFailure(Failure.Code.INTERNAL, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Throws a usage error if the node has no process. */
+  public void requireRunning(NodeId node) {
+    var unused = require(node);
+  }
+
+  /** Throws a usage error if {@link #stop} would refuse the node. */
+  public void requireStoppable(NodeId node) {
+    requireRunning(node);
+    if (state(node) == Process.PAUSED) {
+      throw new UsageException(
+          node + " is paused, and could not close its files",
+          "resume " + node + " first, or kill it");
+    }
+  }
+
+  /** Throws a usage error if {@link #pause} would refuse the node. */
+  public void requirePausable(NodeId node) {
+    requireRunning(node);
+    if (state(node) == Process.PAUSED) {
+      throw new UsageException(node + " is paused already", "resume " + node + " lets it go on");
     }
   }
 

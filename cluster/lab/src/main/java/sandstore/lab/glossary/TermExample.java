@@ -2,6 +2,7 @@
 package sandstore.lab.glossary;
 
 import com.google.common.base.CaseFormat;
+import com.google.common.collect.Lists;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -46,6 +47,11 @@ public final class TermExample {
         .flatMap(Optional::stream)
         .filter(e -> which.test(e.event()))
         .findFirst()
+        .or(
+            () ->
+                Lists.reverse(events.retained()).stream()
+                    .filter(e -> which.test(e.event()))
+                    .findFirst())
         .map(e -> EventSentence.of(e.event()) + " (e" + e.order() + ")");
   }
 

@@ -87,7 +87,10 @@ public final class UsersCommand implements LabCommand {
 
   private static List<LoadMeasured> lastSeconds(Cluster cluster) {
     long since = System.nanoTime() - TimeUnit.SECONDS.toNanos(SECONDS_SHOWN);
-    return cluster.events().after(0, Integer.MAX_VALUE).stream()
+    return cluster
+        .events()
+        .snapshot()
+        .available()
         .filter(e -> e.event().hasLoadMeasured() && e.receivedNanos() - since > 0)
         .map(e -> e.event().getLoadMeasured())
         .toList();

@@ -215,10 +215,10 @@ final class ConditionValues {
 
   /** The elections after a term. */
   static List<Map<String, Object>> elections(ClusterView view, long afterTerm) {
-    int needed = view.majority();
+
     return view.elections().stream()
         .filter(e -> e.term() > afterTerm)
-        .map(e -> election(e, needed))
+        .map(e -> election(e, e.quorum().orElse(view.majority())))
         .toList();
   }
 

@@ -6,10 +6,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.EventFold;
+import sandstore.proto.Event;
 
 /**
  * A ring buffer of the latest events. It also keeps every 256th view, from which it computes the
- * views in between. Thread-safe.
+ * views in between. Events that leave the ring go to {@link RetainedEvents}. Thread-safe.
  */
 public final class EventLog implements EventTimeline {
   static final int CAPACITY = 100_000;
@@ -80,6 +81,11 @@ public final class EventLog implements EventTimeline {
   @Override
   public synchronized List<LabEvent> retained() {
     return retained == null ? List.of() : retained.all();
+  }
+
+  @Override
+  public synchronized long droppedUpTo(Event.KindCase kind) {
+    return Math.max(begin - 1, retained == null ? 0 : retained.droppedUpTo(kind));
   }
 
   @Override

@@ -2,7 +2,10 @@ package sandstore.lab.event;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import sandstore.lab.view.ClusterView;
+import sandstore.proto.Event;
 
 /**
  * The ordered events of a running cluster or a recording, and the view after each. Any thread may
@@ -34,5 +37,20 @@ public interface EventTimeline {
   /** Some events from before {@link #first}, oldest first; see {@link RetainedEvents}. */
   default List<LabEvent> retained() {
     return List.of();
+  }
+
+  /**
+   * The order of the newest event of this kind that may be missing; 0 if none is. All later ones
+   * are in {@link #available}.
+   */
+  default long droppedUpTo(Event.KindCase kind) {
+    return first() - 1;
+  }
+
+  /** The retained events, then those from {@link #first} to {@link #last}. */
+  default Stream<LabEvent> available() {
+    return Stream.concat(
+        retained().stream(),
+        LongStream.rangeClosed(first(), last()).mapToObj(this::event).flatMap(Optional::stream));
   }
 }

@@ -1,26 +1,36 @@
 package sandstore.lab.event;
 
-import com.google.common.collect.EvictingQueue;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Queue;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Set;
 import sandstore.proto.Event;
 import sandstore.proto.RequestServed;
 import sandstore.proto.Role;
-import sandstore.wire.NodeId;
 
 /**
- * Keeps events that the ring has dropped: S3 requests that had trouble, and the events that can
- * explain them. Each kind has a limit of its own, so no kind pushes another out. Not thread-safe.
+ * Keeps the latest events of each kind after they have left the ring. Each kind has a limit of its
+ * own, so load cannot push out elections, faults and other rare events. Not thread-safe.
  */
 public final class RetainedEvents {
-  private static final int PER_KIND = 5_000;
+  /** For elections, faults, and S3 requests that had trouble. */
+  private static final int RARE_LIMIT = 5_000;
 
-  private final Queue<LabEvent> causes = EvictingQueue.create(PER_KIND);
-  private final Queue<LabEvent> faults = EvictingQueue.create(PER_KIND);
-  private final Queue<LabEvent> refused = EvictingQueue.create(PER_KIND);
-  private final Queue<LabEvent> slowOrFailed = EvictingQueue.create(PER_KIND);
+  private static final int ROUTINE_LIMIT = 1_000;
+  private static final Set<String> ELECTION_RPCS = Set.of("PreVote", "RequestVote", "TimeoutNow");
+
+  /**
+   * Events that share one limit.
+   *
+   * @param variant sets the rare events of a kind apart; one of a few fixed words, or empty
+   */
+  private record Group(Event.KindCase kind, String variant) {}
+
+  private final Map<Group, ArrayDeque<LabEvent>> groups = new HashMap<>();
+  private final Map<Event.KindCase, Long> droppedUpTo = new EnumMap<>(Event.KindCase.class);
 
   RetainedEvents() {}
 
@@ -49,31 +59,59 @@ public final class RetainedEvents {
     };
   }
 
-  void offer(LabEvent dropped) {
-    RequestServed request = dropped.event().getRequestServed();
-    if (request.getSlow() || request.getFaultsCount() > 0 || request.getStatus() >= 500) {
-      slowOrFailed.add(dropped);
-    } else if (request.getStatus() >= 400) {
-      refused.add(dropped);
-    } else if (dropped.event().getNode().equals(NodeId.LAB.name()) && isCause(dropped.event())) {
-      faults.add(dropped);
-    } else if (isCause(dropped.event())) {
-      causes.add(dropped);
+  void offer(LabEvent old) {
+    Event event = old.event();
+    Group group = new Group(event.getKindCase(), variant(event));
+    ArrayDeque<LabEvent> kept = groups.computeIfAbsent(group, unused -> new ArrayDeque<>());
+    kept.addLast(old);
+    boolean rare = !group.variant().isEmpty() || isCause(event) || event.hasVoteCast();
+    if (kept.size() > (rare ? RARE_LIMIT : ROUTINE_LIMIT)) {
+      droppedUpTo.merge(group.kind(), kept.removeFirst().order(), Math::max);
     }
+  }
+
+  private static String variant(Event event) {
+    return switch (event.getKindCase()) {
+      case RPC_SENT -> electionRpc(event.getRpcSent().getKind());
+      case RPC_RECEIVED -> electionRpc(event.getRpcReceived().getKind());
+      case RPC_ANSWERED -> electionRpc(event.getRpcAnswered().getKind());
+      case RPC_DROPPED -> electionRpc(event.getRpcDropped().getKind());
+      case RPC_FAILED -> electionRpc(event.getRpcFailed().getKind());
+      case REQUEST_SERVED -> trouble(event.getRequestServed());
+      case ROLE_CHANGED -> isCause(event) ? "leads" : "";
+      case INVARIANT_JUDGED -> event.getInvariantJudged().getBroken() ? "broken" : "";
+      case REPAIR_PROGRESS -> event.getRepairProgress().getWork().getFinished() ? "finished" : "";
+      default -> "";
+    };
+  }
+
+  private static String electionRpc(String kind) {
+    return ELECTION_RPCS.contains(kind) ? kind : "";
+  }
+
+  private static String trouble(RequestServed request) {
+    if (request.getSlow() || request.getFaultsCount() > 0 || request.getStatus() >= 500) {
+      return "slow or failed";
+    }
+    return request.getStatus() >= 400 ? "refused" : "";
+  }
+
+  /** The order of the newest event of this kind that was not kept; 0 if all were. */
+  long droppedUpTo(Event.KindCase kind) {
+    return droppedUpTo.getOrDefault(kind, 0L);
   }
 
   RetainedEvents copy() {
     RetainedEvents copy = new RetainedEvents();
-    copy.causes.addAll(causes);
-    copy.faults.addAll(faults);
-    copy.refused.addAll(refused);
-    copy.slowOrFailed.addAll(slowOrFailed);
+    groups.forEach((group, kept) -> copy.groups.put(group, new ArrayDeque<>(kept)));
+    copy.droppedUpTo.putAll(droppedUpTo);
     return copy;
   }
 
+  /** Oldest first. */
   List<LabEvent> all() {
-    return Stream.of(faults, causes, refused, slowOrFailed)
-        .flatMap(Queue::stream)
+    return groups.values().stream()
+        .flatMap(ArrayDeque::stream)
         .sorted(Comparator.comparingLong(LabEvent::order))
         .toList();
   }

@@ -2,6 +2,7 @@ package sandstore.lab.eventtext;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ClusterView.Election;
@@ -15,10 +16,14 @@ public final class VotesPicture {
   /** Returns the elections, oldest first, then one line for each node. */
   public static List<String> draw(ClusterView view) {
     List<String> lines = new ArrayList<>();
-    int needed = view.majority();
+    if (view.elections().size() == Election.MAX_KEPT) {
+      lines.add(
+          "the lab keeps the latest %s elections, and has dropped any before term %s"
+              .formatted(Election.MAX_KEPT, view.elections().get(0).term()));
+    }
     for (Election e : view.elections()) {
-      lines.add("term " + e.term() + ": " + outcome(e, needed));
-      e.tally().forEach((node, voters) -> lines.add("  " + node + " has " + votes(voters, view)));
+      lines.add("term " + e.term() + ": " + outcome(e));
+      e.tally().forEach((node, voters) -> lines.add("  " + node + " has " + votes(voters, e)));
     }
     if (lines.isEmpty()) {
       lines.add(
@@ -36,7 +41,8 @@ public final class VotesPicture {
     return List.copyOf(lines);
   }
 
-  private static String outcome(Election e, int needed) {
+  private static String outcome(Election e) {
+    int needed = e.quorum().orElse(Integer.MAX_VALUE);
     return switch (e.outcome()) {
       case "won" -> e.leader().map(l -> "won by " + l).orElse("won");
       case "none" ->
@@ -48,10 +54,13 @@ public final class VotesPicture {
     };
   }
 
-  private static String votes(List<NodeId> voters, ClusterView view) {
+  private static String votes(List<NodeId> voters, Election election) {
     String names = voters.stream().map(NodeId::name).collect(Collectors.joining(" "));
-    int all = view.voters().size();
-    String needed = all == 0 ? "" : " (" + view.majority() + " of " + all + " needed)";
+    OptionalInt quorum = election.quorum();
+    String needed =
+        quorum.isEmpty()
+            ? ""
+            : " (" + quorum.getAsInt() + " of " + election.voters().size() + " needed)";
     return EventSentence.count(voters.size(), "vote") + needed + ": " + names;
   }
 }

@@ -16,6 +16,7 @@ import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
+import sandstore.proto.Event.KindCase;
 import sandstore.proto.FileCommitted;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.Redundancy;
@@ -63,6 +64,11 @@ public final class ChunkQuestion implements Question {
     var file = story.newest(e -> e.hasFileCommitted() && meant.test(e.getFileCommitted()));
     if (file.isEmpty()) {
       String what = path.isEmpty() ? "a file with a chunk " + index : Style.sanitize(path);
+      if (story.hasDropped(KindCase.FILE_COMMITTED)) {
+        throw new UsageException(
+            "the lab has dropped its older events, and no later one is a commit of " + what,
+            "chunks FILE shows where the chunks are now");
+      }
       throw new UsageException("the lab saw no commit of " + what, USAGE);
     }
     long chunks = file.get().event().getFileCommitted().getChunks();
@@ -79,7 +85,7 @@ public final class ChunkQuestion implements Question {
     story.cite(file);
 
     Map<NodeId, LabEvent> latest = new TreeMap<>();
-    for (LabEvent e : story.all(e -> isOf(e, committed, index))) {
+    for (LabEvent e : story.all(e -> isOf(id(e), committed, index))) {
       latest.put(new NodeId(e.event().getNode()), e);
       story.cite(e);
     }
@@ -106,6 +112,13 @@ public final class ChunkQuestion implements Question {
           }
         });
     String what = "chunk " + index + " of " + committed.getPath();
+    if (mayLackCopies(story, file, index)) {
+      return story.answer(
+          what
+              + ": the lab has dropped events that say where it was stored; chunks "
+              + committed.getPath()
+              + " shows where it is now");
+    }
     if (latest.isEmpty()) {
       return story.answer(what + ": the lab did not see where it was stored");
     }
@@ -129,8 +142,26 @@ public final class ChunkQuestion implements Question {
     return story.answer(there + missing);
   }
 
-  private static boolean isOf(Event e, FileCommitted file, int position) {
-    ChunkId id = id(e);
+  /** Whether the lab has dropped reports on copies since the upload of this chunk began. */
+  private static boolean mayLackCopies(EventStory story, LabEvent file, int index) {
+    FileCommitted committed = file.event().getFileCommitted();
+    long began =
+        story
+            .all(e -> e.hasChunkStarted() && isOf(e.getChunkStarted().getId(), committed, index))
+            .stream()
+            .mapToLong(LabEvent::order)
+            .filter(order -> order < file.order())
+            .min()
+            .orElse(0);
+    return story.hasDroppedAfter(
+        began,
+        KindCase.CHUNK_STORED,
+        KindCase.REPLICA_CORRUPT,
+        KindCase.REPLICA_REPAIRED,
+        KindCase.CHUNK_TRASHED);
+  }
+
+  private static boolean isOf(ChunkId id, FileCommitted file, int position) {
     int upload = file.getUploadsList().indexOf(id.getUpload());
     return upload >= 0
         && id.getIndex() + (file.getShiftsCount() > upload ? file.getShifts(upload) : 0)

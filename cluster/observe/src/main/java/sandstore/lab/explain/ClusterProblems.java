@@ -43,6 +43,9 @@ final class ClusterProblems {
 
   /** The same for a moment of the past, without remedies. */
   static List<String> earlier(EventStory story) {
+    if (!story.hasView()) {
+      return List.of("the lab has dropped the state of the cluster at that time");
+    }
     return find(story).stream().map(p -> "at that time, " + p.text()).toList();
   }
 

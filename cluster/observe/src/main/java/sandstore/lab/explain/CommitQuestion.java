@@ -13,6 +13,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
+import sandstore.proto.Event.KindCase;
 import sandstore.proto.Role;
 import sandstore.wire.NodeId;
 
@@ -42,9 +43,19 @@ public final class CommitQuestion implements Question {
         view.nodes().values().stream().filter(n -> !backups || n.leads()).toList();
     if (know.stream().anyMatch(n -> n.commitIndex() >= index)) {
       List<String> names = know.stream().map(n -> n.id().name()).toList();
-      committed(story, index, e -> names.contains(e.getNode())).ifPresent(story::cite);
-      entry.cite(entry.holders(members(view), 0));
-      return story.answer("entry " + index + " is committed");
+      boolean dropped =
+          story.hasDropped(KindCase.COMMIT_ADVANCED)
+              && story
+                  .newest(e -> e.hasCommitAdvanced() && e.getCommitAdvanced().getTo() <= index)
+                  .isEmpty();
+      if (!dropped) {
+        committed(story, index, e -> names.contains(e.getNode())).ifPresent(story::cite);
+        entry.cite(entry.holders(members(entry), 0));
+      }
+      return story
+          .answer("entry " + index + " is committed")
+          .withDetails(
+              dropped ? List.of("the lab has dropped the events of its commit") : List.of());
     }
     if (leader.isEmpty()) {
       story.citeNewest(CommitQuestion::interruptsLeadership);
@@ -72,8 +83,9 @@ public final class CommitQuestion implements Question {
   }
 
   /** The nodes whose logs count: the voters, or all nodes in a topology without votes. */
-  private static List<NodeId> members(ClusterView view) {
-    return view.voters().isEmpty() ? List.copyOf(view.nodes().keySet()) : view.voters();
+  private static List<NodeId> members(EntryHolders entry) {
+    List<NodeId> voters = entry.voters();
+    return voters.isEmpty() ? List.copyOf(entry.story().view().nodes().keySet()) : voters;
   }
 
   /** The first event that reported the commit, or else the newest state that shows it. */
@@ -94,7 +106,7 @@ public final class CommitQuestion implements Question {
     if (truncation.isPresent()) {
       answer += "; " + truncation.get().event().getNode() + " had one, and struck it out";
     }
-    List<NodeId> others = entry.holders(members(story.view()), 0);
+    List<NodeId> others = entry.holders(members(entry), 0);
     entry.cite(others);
     if (!others.isEmpty()) {
       answer += "; " + EntryHolders.names(others) + " had it from an earlier leader";

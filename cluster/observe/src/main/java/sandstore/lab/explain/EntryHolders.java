@@ -2,11 +2,15 @@ package sandstore.lab.explain;
 
 import static sandstore.lab.explain.EventStory.by;
 
+import com.google.common.collect.Lists;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import sandstore.lab.view.HeldMessagesView.Held;
 import sandstore.lab.view.LogTerms;
 import sandstore.lab.view.NodeView;
+import sandstore.proto.ConfigurationChanged;
 import sandstore.proto.Event;
 import sandstore.proto.RpcDetail;
 import sandstore.wire.NodeId;
@@ -24,6 +28,31 @@ record EntryHolders(EventStory story, long index, String kind) {
         .filter(n -> term == 0 || termAt(n) == term)
         .map(NodeView::id)
         .toList();
+  }
+
+  /**
+   * The voters of the configuration that the entry was appended in. A later change of members does
+   * not count.
+   */
+  List<NodeId> voters() {
+    Optional<NodeId> leader = story.view().leader().map(NodeView::id);
+    List<ConfigurationChanged> changes =
+        story
+            .all(
+                e ->
+                    e.hasConfigurationChanged()
+                        && leader.map(id -> id.name().equals(e.getNode())).orElse(true))
+            .stream()
+            .map(e -> e.event().getConfigurationChanged())
+            .toList();
+    if (changes.stream().noneMatch(change -> change.getIndex() > index)) {
+      return story.view().voters();
+    }
+    return Lists.reverse(changes).stream()
+        .filter(change -> change.getIndex() <= index)
+        .max(Comparator.comparingLong(ConfigurationChanged::getIndex))
+        .map(change -> change.getVotersList().stream().map(NodeId::new).sorted().toList())
+        .orElse(story.view().voters());
   }
 
   /** The term of the entry in the node's log. */

@@ -1,5 +1,7 @@
 package sandstore.lab.explain;
 
+import com.google.common.collect.Lists;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,12 +26,14 @@ final class EventStory {
   private final EventTimeline timeline;
   private final long last;
   private final ClusterView view;
+  private final List<LabEvent> retained;
   private final TreeMap<Long, Explanation.Citation> chain = new TreeMap<>();
 
   EventStory(EventTimeline timeline) {
     this.timeline = timeline;
     this.last = timeline.last();
     this.view = timeline.viewAt(last);
+    this.retained = timeline.retained();
   }
 
   /** The view after the last event. */
@@ -48,25 +52,53 @@ final class EventStory {
   }
 
   Optional<LabEvent> newest(Predicate<Event> which) {
-    return newestIn(timeline.first(), last, which);
+    return newestIn(1, last, which);
   }
 
   Optional<LabEvent> newestBefore(LabEvent end, Predicate<Event> which) {
-    return newestIn(timeline.first(), end.order() - 1, which);
+    return newestIn(1, end.order() - 1, which);
   }
 
   /** Both ends of the range are included. */
   Optional<LabEvent> newestIn(long from, long to, Predicate<Event> which) {
-    return matching(LongStream.iterate(to, n -> n >= from, n -> n - 1), which).findFirst();
+    long oldest = Math.max(from, timeline.first());
+    return matching(LongStream.iterate(to, n -> n >= oldest, n -> n - 1), which)
+        .findFirst()
+        .or(
+            () ->
+                Lists.reverse(retained).stream()
+                    .filter(e -> from <= e.order() && e.order() <= to && which.test(e.event()))
+                    .findFirst());
   }
 
   Optional<LabEvent> firstAfter(LabEvent begin, Predicate<Event> which) {
-    return matching(LongStream.rangeClosed(begin.order() + 1, last), which).findFirst();
+    return oldestFirst(which).filter(e -> e.order() > begin.order()).findFirst();
   }
 
   /** Oldest first. */
   List<LabEvent> all(Predicate<Event> which) {
-    return matching(LongStream.rangeClosed(timeline.first(), last), which).toList();
+    return oldestFirst(which).toList();
+  }
+
+  /** Whether the lab may have dropped an event of one of these kinds. */
+  boolean hasDropped(Event.KindCase... kinds) {
+    return hasDroppedAfter(0, kinds);
+  }
+
+  /** Like {@link #hasDropped}, for the events after this order. */
+  boolean hasDroppedAfter(long order, Event.KindCase... kinds) {
+    return Arrays.stream(kinds).anyMatch(kind -> timeline.droppedUpTo(kind) > order);
+  }
+
+  /** Whether the lab still has the state after the last event. If not, {@link #view} is empty. */
+  boolean hasView() {
+    return timeline.first() == 1 || view.order() > 0;
+  }
+
+  private Stream<LabEvent> oldestFirst(Predicate<Event> which) {
+    return Stream.concat(
+        retained.stream().filter(e -> which.test(e.event())),
+        matching(LongStream.rangeClosed(timeline.first(), last), which));
   }
 
   private Stream<LabEvent> matching(LongStream ids, Predicate<Event> which) {
@@ -81,7 +113,7 @@ final class EventStory {
 
   /** Cites the event that reported the held message, if the timeline still has it. */
   void citeHeld(Held message) {
-    timeline.event(message.order()).ifPresent(this::cite);
+    newestIn(message.order(), message.order(), e -> true).ifPresent(this::cite);
   }
 
   /** Cites and returns the newest matching event. */

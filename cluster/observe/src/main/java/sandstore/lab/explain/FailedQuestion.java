@@ -10,6 +10,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
+import sandstore.proto.Event.KindCase;
 import sandstore.proto.Failure;
 import sandstore.proto.OperationFailed;
 import sandstore.proto.OperationUnknown;
@@ -32,6 +33,10 @@ public final class FailedQuestion implements Question {
     EventStory story = new EventStory(timeline);
     Questions.requireWords(this, words);
     Optional<LabEvent> last = story.newest(e -> e.hasOperationFailed() || e.hasOperationUnknown());
+    if (last.isEmpty() && story.hasDropped(KindCase.OPERATION_FAILED, KindCase.OPERATION_UNKNOWN)) {
+      return story.answer(
+          "the lab has dropped its older events, and no operation has failed since");
+    }
     if (last.isEmpty()) {
       return story.answer(
           "the lab has no event of a failed operation; why request explains those of S3");

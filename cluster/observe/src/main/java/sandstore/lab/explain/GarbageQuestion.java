@@ -12,6 +12,7 @@ import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Event;
+import sandstore.proto.Event.KindCase;
 import sandstore.proto.GarbageMarked;
 import sandstore.proto.Origin;
 
@@ -39,6 +40,10 @@ public final class GarbageQuestion implements Question {
     Optional<LabEvent> last =
         story.all(Event::hasGarbageMarked).stream()
             .max(Comparator.comparingLong(e -> e.event().getGarbageMarked().getIndex()));
+    if (last.isEmpty() && story.hasDropped(KindCase.GARBAGE_MARKED)) {
+      return story.answer(
+          "the lab has dropped its older events, and no chunk has lost an owner since");
+    }
     if (last.isEmpty()) {
       return story.answer(
           "the lab saw no chunk lose an owner; a chunk is garbage when no file and no older version has it");

@@ -9,6 +9,7 @@ import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
+import sandstore.proto.Event.KindCase;
 import sandstore.proto.LinkRule;
 import sandstore.wire.NodeId;
 
@@ -24,7 +25,9 @@ final class LeadershipPeriod {
   static String predecessor(EventStory story, NodeId node, LabEvent event) {
     var began = story.newestBefore(event, e -> begins(e) && !e.getNode().equals(node.name()));
     if (began.isEmpty()) {
-      return "no leader was known";
+      return story.hasDropped(KindCase.ROLE_CHANGED)
+          ? "it heard no leader (the lab has dropped the events before that)"
+          : "no leader was known";
     }
     story.cite(began.get());
     String leader = began.get().event().getNode();
@@ -38,9 +41,19 @@ final class LeadershipPeriod {
       }
     }
     cause.ifPresent(story::cite);
+    boolean dropped =
+        story.hasDroppedAfter(
+            from - 1,
+            KindCase.NODE_EXITED,
+            KindCase.NODE_PAUSED,
+            KindCase.NODE_STALLED,
+            KindCase.LEADER_STEPPED,
+            KindCase.FAULT_SET);
+    String unknown =
+        dropped ? "the lab has dropped events of that time" : "the lab did not see why";
     return cause
         .map(e -> clause(e.event(), leader, node.name()))
-        .orElse("it heard nothing from " + leader + " for too long (the lab did not see why)");
+        .orElse("it heard nothing from " + leader + " for too long (" + unknown + ")");
   }
 
   /**
@@ -92,13 +105,25 @@ final class LeadershipPeriod {
     end.ifPresent(story::cite);
     String ended =
         end.map(e -> e.event().hasNodeExited() ? "it has ended since" : "it stepped down later")
-            .orElse("the lab did not see it step down");
+            .orElse(
+                story.hasDroppedAfter(began.order(), KindCase.LEADER_STEPPED, KindCase.NODE_EXITED)
+                    ? "the lab has dropped events of the time after that"
+                    : "the lab did not see it step down");
     var next = story.citeNewest(e -> begins(e) && e.getRoleChanged().getTerm() > term);
     if (next.isPresent()) {
       Event won = next.get().event();
       ended += ", and " + won.getNode() + " took over in term " + won.getRoleChanged().getTerm();
     }
     return story.answer(node + " led " + how + "; " + ended);
+  }
+
+  /** Answers for a node whose time as leader, if it had one, began among the dropped events. */
+  static Explanation dropped(EventStory story, NodeId node) {
+    return story.answer(
+        "the lab has dropped its older events, and "
+            + node
+            + " has not become leader since; "
+            + now(story));
   }
 
   /** Names the current leader in a clause, and cites the latest change of leader. */

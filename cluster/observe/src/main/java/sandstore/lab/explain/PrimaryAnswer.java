@@ -1,6 +1,7 @@
 package sandstore.lab.explain;
 
 import sandstore.lab.event.LabEvent;
+import sandstore.proto.Event.KindCase;
 import sandstore.proto.Role;
 import sandstore.proto.RoleChanged;
 import sandstore.wire.NodeId;
@@ -20,6 +21,9 @@ final class PrimaryAnswer {
   }
 
   static Explanation never(EventStory story, NodeId node) {
+    if (story.hasDropped(KindCase.ROLE_CHANGED)) {
+      return LeadershipPeriod.dropped(story, node);
+    }
     String now = LeadershipPeriod.now(story);
     return story.answer("the lab did not see " + node + " become primary; " + now);
   }

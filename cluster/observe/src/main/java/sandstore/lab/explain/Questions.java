@@ -10,6 +10,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
+import sandstore.proto.Event;
 
 /** Finds and asks the questions of {@code why}. */
 public final class Questions {
@@ -75,6 +76,16 @@ public final class Questions {
       @Override
       public ClusterView viewAt(long wanted) {
         return timeline.viewAt(Math.min(wanted, order));
+      }
+
+      @Override
+      public List<LabEvent> retained() {
+        return timeline.retained().stream().filter(event -> event.order() <= order).toList();
+      }
+
+      @Override
+      public long droppedUpTo(Event.KindCase kind) {
+        return timeline.droppedUpTo(kind);
       }
     };
   }

@@ -14,11 +14,11 @@ final class RaftCommitAnswer {
   /** Explains an entry that the leader has in its log but has not reported as committed. */
   static Explanation explain(EntryHolders entry, NodeView leader) {
     EventStory story = entry.story();
-    List<NodeId> voters = story.view().voters();
+    List<NodeId> voters = entry.voters();
     long term = entry.termAt(leader);
     List<NodeId> have = entry.holders(voters, term);
     entry.cite(have);
-    int needed = story.view().majority();
+    int needed = voters.size() / 2 + 1;
     String counted = entry.counted(have) + ", ";
     if (have.size() >= needed && term != leader.term()) {
       story.citeNewest(by(leader.id(), e -> e.hasRoleChanged()));

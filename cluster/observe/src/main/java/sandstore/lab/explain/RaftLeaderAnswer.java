@@ -3,11 +3,15 @@ package sandstore.lab.explain;
 import static sandstore.lab.explain.EventStory.by;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.Event;
+import sandstore.proto.Event.KindCase;
 import sandstore.wire.NodeId;
 
 /** Explains why a node started a Raft election, and which nodes voted for it. */
@@ -21,14 +25,56 @@ final class RaftLeaderAnswer {
     String start =
         started
             .map(s -> "it started an election because " + cause(story, node, s))
-            .orElse("the lab did not see its election start");
-    int votes = citeVotes(story, node, term);
-    int needed = story.view().majority();
-    String got = "it got " + EventSentence.count(votes, "vote") + " and needed " + needed;
-    String saw = EventSentence.count(needed, "vote") + ", of which the lab saw " + votes;
-    String result = votes >= needed ? got : "it needed " + saw;
-    String how = "in term " + term + ": " + start + "; " + result;
+            .orElse(
+                story.hasDropped(KindCase.ELECTION_STARTED)
+                    ? "the lab has dropped the start of its election"
+                    : "the lab did not see its election start");
+    String how = "in term " + term + ": " + start + "; " + result(story, node, term, won);
     return LeadershipPeriod.answer(story, node, won, how);
+  }
+
+  private static String result(EventStory story, NodeId winner, long term, LabEvent won) {
+    int votes = citeVotes(story, winner, term);
+    OptionalInt quorum = quorum(story, term, won);
+    if (quorum.isPresent() && votes >= quorum.getAsInt()) {
+      return "it got " + EventSentence.count(votes, "vote") + " and needed " + quorum.getAsInt();
+    }
+    String needed =
+        quorum.isPresent()
+            ? EventSentence.count(quorum.getAsInt(), "vote")
+            : "a majority of the votes";
+    return "it needed "
+        + needed
+        + (story.hasDropped(KindCase.VOTE_CAST)
+            ? ", of which the lab still has " + votes + " (it has dropped older events)"
+            : ", of which the lab saw " + votes);
+  }
+
+  /**
+   * The votes that a candidate needed in a term. The view has only the latest elections; for an
+   * older one, the candidate's last configuration before its event counts.
+   */
+  private static OptionalInt quorum(EventStory story, long term, LabEvent ofCandidate) {
+    OptionalInt known = election(story, term).map(Election::quorum).orElse(OptionalInt.empty());
+    if (known.isPresent()) {
+      return known;
+    }
+    NodeId candidate = new NodeId(ofCandidate.event().getNode());
+    return story
+        .newestBefore(ofCandidate, by(candidate, e -> voterCount(e) > 0))
+        .filter(e -> !story.hasDroppedAfter(e.order(), KindCase.CONFIGURATION_CHANGED))
+        .map(e -> OptionalInt.of(voterCount(e.event()) / 2 + 1))
+        .orElse(OptionalInt.empty());
+  }
+
+  private static int voterCount(Event e) {
+    return e.hasNodeState()
+        ? e.getNodeState().getVotersCount()
+        : e.getConfigurationChanged().getVotersCount();
+  }
+
+  private static Optional<Election> election(EventStory story, long term) {
+    return story.view().elections().stream().filter(e -> e.term() == term).findFirst();
   }
 
   /** Cites the last vote of each voter for the candidate, and returns the number of voters. */
@@ -38,7 +84,11 @@ final class RaftLeaderAnswer {
       votes.put(vote.event().getNode(), vote);
     }
     votes.values().forEach(story::cite);
-    return votes.size();
+    int tallied =
+        election(story, term)
+            .map(e -> e.tally().getOrDefault(candidate, List.of()).size())
+            .orElse(0);
+    return Math.max(votes.size(), tallied);
   }
 
   private static boolean isVoteIn(Event e, long term) {
@@ -71,6 +121,10 @@ final class RaftLeaderAnswer {
 
   static Explanation never(EventStory story, NodeId node) {
     Optional<LabEvent> tried = story.citeNewest(by(node, Event::hasElectionStarted));
+    if (story.hasDroppedAfter(
+        tried.map(LabEvent::order).orElse(0L), KindCase.ROLE_CHANGED, KindCase.ELECTION_STARTED)) {
+      return LeadershipPeriod.dropped(story, node);
+    }
     String now = LeadershipPeriod.now(story);
     if (tried.isEmpty()) {
       return story.answer("the lab did not see " + node + " start an election; " + now);
@@ -84,8 +138,14 @@ final class RaftLeaderAnswer {
         .held("RequestVote")
         .filter(h -> h.message().getFrom().equals(node.name()))
         .forEach(story::citeHeld);
+    OptionalInt quorum = quorum(story, term, tried.get());
     return story.answer(
         "%s started an election for term %s and has not won: it got %s and needed %s; %s"
-            .formatted(node, term, votes, story.view().majority(), now));
+            .formatted(
+                node,
+                term,
+                votes,
+                quorum.isPresent() ? String.valueOf(quorum.getAsInt()) : "a majority",
+                now));
   }
 }

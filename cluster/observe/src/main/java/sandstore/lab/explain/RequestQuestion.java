@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.RetainedEvents;
@@ -16,6 +15,7 @@ import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Event;
+import sandstore.proto.Event.KindCase;
 import sandstore.proto.FaultCleared;
 import sandstore.proto.FaultSet;
 import sandstore.proto.HoldRule;
@@ -44,8 +44,7 @@ public final class RequestQuestion implements Question {
   @Override
   public Explanation answer(List<String> words, EventTimeline timeline) {
     EventStory story = new EventStory(timeline);
-    List<LabEvent> recent = story.all(e -> e.hasRequestServed() || RetainedEvents.isCause(e));
-    List<LabEvent> events = Stream.concat(timeline.retained().stream(), recent.stream()).toList();
+    List<LabEvent> events = story.all(e -> e.hasRequestServed() || RetainedEvents.isCause(e));
     String id = String.join(" ", words).replaceFirst("^[0-9]+$", "r$0");
     Optional<LabEvent> waiting = findWaiting(id, story);
     if (waiting.isPresent()) {
@@ -60,7 +59,7 @@ public final class RequestQuestion implements Question {
           EventSentence.of(event)
               + (event.getRequestWaiting().getCause().isEmpty() ? "; " + store : ""));
     }
-    LabEvent end = find(id, events);
+    LabEvent end = find(id, events, story.hasDropped(KindCase.REQUEST_SERVED));
     RequestServed request = end.event().getRequestServed();
     long ended = end.event().getNanos();
     long began = ended - TimeUnit.MILLISECONDS.toNanos(request.getTookMillis() + 1);
@@ -105,10 +104,12 @@ public final class RequestQuestion implements Question {
         open.remove(e.event().getRequestServed().getId());
       }
     }
+    // The end of a request may be among the dropped events.
+    open.values().removeIf(e -> story.hasDroppedAfter(e.order(), KindCase.REQUEST_SERVED));
     return id.isEmpty() ? open.values().stream().findFirst() : Optional.ofNullable(open.get(id));
   }
 
-  private static LabEvent find(String id, List<LabEvent> events) {
+  private static LabEvent find(String id, List<LabEvent> events, boolean dropped) {
     return events.stream()
         .filter(
             e ->
@@ -119,7 +120,8 @@ public final class RequestQuestion implements Question {
             () ->
                 new UsageException(
                     "the lab has no event of "
-                        + (id.isEmpty() ? "a request" : "request " + Style.sanitize(id)),
+                        + (id.isEmpty() ? "a request" : "request " + Style.sanitize(id))
+                        + (dropped ? "; it has dropped those of older requests" : ""),
                     "events --all --node s3 lists the requests; under load, quick ones are only counted"));
   }
 

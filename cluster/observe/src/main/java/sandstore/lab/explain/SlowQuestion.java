@@ -8,13 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.event.RetainedEvents;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Event;
+import sandstore.proto.Event.KindCase;
 import sandstore.proto.OperationOk;
 import sandstore.proto.OperationStep;
 
@@ -47,6 +47,11 @@ public final class SlowQuestion implements Question {
     EventStory story = new EventStory(timeline);
     Questions.requireWords(this, words);
     List<Timed> operations = operations(story);
+    if (operations.isEmpty()
+        && story.hasDropped(KindCase.OPERATION_INVOKED, KindCase.OPERATION_OK)) {
+      return story.answer(
+          "the lab has dropped its older events, and no operation has succeeded since");
+    }
     if (operations.isEmpty()) {
       return story.answer(
           "the lab has no event of a successful operation; why failed explains the others");
@@ -63,10 +68,8 @@ public final class SlowQuestion implements Question {
     List<String> problems = new ArrayList<>(ClusterProblems.earlier(then));
     then.cite(last.start());
     then.cite(last.end());
-    LongStream.range(last.start().order(), last.end().order())
-        .mapToObj(timeline::event)
-        .flatMap(Optional::stream)
-        .filter(e -> RetainedEvents.isCause(e.event()))
+    story.all(RetainedEvents::isCause).stream()
+        .filter(e -> last.start().order() < e.order() && e.order() < last.end().order())
         .limit(MAX_CITED)
         .forEach(then::cite);
     OperationOk ok = last.end().event().getOperationOk();

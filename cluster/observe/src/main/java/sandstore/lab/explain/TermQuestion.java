@@ -10,6 +10,7 @@ import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Event;
+import sandstore.proto.Event.KindCase;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.TopologyKind;
 
@@ -45,8 +46,14 @@ public final class TermQuestion implements Question {
     if (!isInMinority(node, view) || node.leads()) {
       story.citeNewest(
           e -> e.hasElectionStarted() && e.getElectionStarted().getTerm() == node.term());
-      return story.answer(
-          state + ", the highest that it has " + (node.alive() ? "seen" : "seen while it ran"));
+      boolean dropped = began.isEmpty() && story.hasDropped(KindCase.TERM_ADVANCED);
+      return story
+          .answer(
+              state + ", the highest that it has " + (node.alive() ? "seen" : "seen while it ran"))
+          .withDetails(
+              dropped
+                  ? List.of("the lab has dropped the events of the start of this term")
+                  : List.of());
     }
     view.voters()
         .forEach(
@@ -55,7 +62,7 @@ public final class TermQuestion implements Question {
             });
     story
         .newestIn(
-            began.map(LabEvent::order).orElse(timeline.first()),
+            began.map(LabEvent::order).orElse(1L),
             timeline.last(),
             EventStory.by(id, Event::hasPreVoteStarted))
         .ifPresent(story::cite);

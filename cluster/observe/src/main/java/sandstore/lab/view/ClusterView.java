@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -97,13 +98,23 @@ public record ClusterView(
    * @param leader the winner
    * @param outcome {@code open}, {@code won}, or {@code none} when no candidate is left or a later
    *     term has a leader
+   * @param voters the nodes that had a vote at that time; empty if the lab does not know them
    */
   public record Election(
       long term,
       SortedMap<NodeId, List<NodeId>> tally,
       List<NodeId> candidates,
       Optional<NodeId> leader,
-      String outcome) {}
+      String outcome,
+      List<NodeId> voters) {
+    /** How many elections a view keeps. */
+    public static final int MAX_KEPT = 50;
+
+    /** The votes that a candidate needed; empty if the voters are not known. */
+    public OptionalInt quorum() {
+      return voters.isEmpty() ? OptionalInt.empty() : OptionalInt.of(voters.size() / 2 + 1);
+    }
+  }
 
   /** Counts of the lab's own operations. */
   public record Operations(long invoked, long ok, long failed, long unknown) {}

@@ -16,7 +16,6 @@ import sandstore.wire.NodeId;
  * may still decide it. A late report of a winner changes the outcome to won.
  */
 final class Elections {
-  private static final int MAX_ELECTIONS = 50;
 
   private List<Election> all;
 
@@ -43,7 +42,9 @@ final class Elections {
 
   /** Records the winner, and closes the open elections of earlier terms. */
   void won(NodeId leader, long term) {
-    change(term, e -> new Election(e.term(), e.tally(), List.of(), Optional.of(leader), "won"));
+    change(
+        term,
+        e -> new Election(e.term(), e.tally(), List.of(), Optional.of(leader), "won", e.voters()));
     all = all.stream().map(e -> e.term() < term ? closed(e) : e).toList();
   }
 
@@ -52,6 +53,47 @@ final class Elections {
     if (all.stream().anyMatch(e -> e.term() == term)) {
       won(leader, term);
     }
+  }
+
+  /**
+   * Records the voters of an election, as a candidate's configuration has them. Once the election
+   * has a winner, only that node's configuration counts.
+   */
+  void setVoters(NodeId candidate, long term, List<NodeId> voters) {
+    if (!voters.isEmpty()) {
+      all =
+          all.stream()
+              .map(
+                  e ->
+                      e.term() == term
+                              && (e.voters().isEmpty()
+                                  || e.leader().orElse(candidate).equals(candidate))
+                          ? withVoters(e, voters)
+                          : e)
+              .toList();
+    }
+  }
+
+  /** Like {@link #setVoters}, but only for a known candidate of an election without voters. */
+  void setMissingVoters(NodeId candidate, long term, List<NodeId> voters) {
+    all =
+        all.stream()
+            .map(
+                e ->
+                    e.term() == term && e.voters().isEmpty() && hasCandidate(e, candidate)
+                        ? withVoters(e, voters)
+                        : e)
+            .toList();
+  }
+
+  private static boolean hasCandidate(Election e, NodeId node) {
+    return e.tally().containsKey(node)
+        || e.candidates().contains(node)
+        || e.leader().equals(Optional.of(node));
+  }
+
+  private static Election withVoters(Election e, List<NodeId> voters) {
+    return new Election(e.term(), e.tally(), e.candidates(), e.leader(), e.outcome(), voters);
   }
 
   /** Withdraws the node from all elections except that of {@code term}. Use -1 for all. */
@@ -70,13 +112,13 @@ final class Elections {
 
   private static Election closed(Election e) {
     return e.outcome().equals("open")
-        ? new Election(e.term(), e.tally(), List.of(), Optional.empty(), "none")
+        ? new Election(e.term(), e.tally(), List.of(), Optional.empty(), "none", e.voters())
         : e;
   }
 
   private static Election with(
       Election e, SortedMap<NodeId, List<NodeId>> tally, List<NodeId> campaigning) {
-    return new Election(e.term(), tally, campaigning, e.leader(), e.outcome());
+    return new Election(e.term(), tally, campaigning, e.leader(), e.outcome(), e.voters());
   }
 
   private static SortedMap<NodeId, List<NodeId>> tallied(
@@ -95,9 +137,10 @@ final class Elections {
     TreeMap<Long, Election> byTerm = new TreeMap<>();
     byTerm.put(
         term,
-        new Election(term, Collections.emptySortedMap(), List.of(), Optional.empty(), "open"));
+        new Election(
+            term, Collections.emptySortedMap(), List.of(), Optional.empty(), "open", List.of()));
     all.forEach(e -> byTerm.put(e.term(), e));
     byTerm.computeIfPresent(term, (t, e) -> change.apply(e));
-    all = byTerm.values().stream().skip(Math.max(0, byTerm.size() - MAX_ELECTIONS)).toList();
+    all = byTerm.values().stream().skip(Math.max(0, byTerm.size() - Election.MAX_KEPT)).toList();
   }
 }

@@ -26,8 +26,13 @@ public final class EventFold {
     } else if (view.node(source).isNew(event)) {
       NodeDraft node = view.node(source);
       boolean exited = node.process == NodeView.Process.EXITED;
+      boolean knewVoters = !node.voters.isEmpty();
       node.observe(event);
       foldNode(view, node, event);
+      if (!knewVoters
+          && !node.voters.isEmpty()) { // a node can start an election before its first report
+        view.elections.setMissingVoters(node.id, node.term, node.voters);
+      }
       if (exited && node.process == NodeView.Process.EXITED) {
         node.clearVolatileState(); // a late event of a dead process, read from its disk
       }

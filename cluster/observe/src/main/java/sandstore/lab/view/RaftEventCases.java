@@ -27,6 +27,10 @@ final class RaftEventCases {
       node.votedFor = Optional.of(candidate);
     }
     view.elections.voted(node.id, candidate, vote.getTerm());
+    view.before()
+        .node(candidate)
+        .ifPresent(
+            known -> view.elections.setMissingVoters(candidate, vote.getTerm(), known.voters()));
   }
 
   static void electionStarted(ViewDraft view, NodeDraft node, Event event) {
@@ -38,6 +42,7 @@ final class RaftEventCases {
     }
     view.elections.withdrawExcept(node.id, term);
     view.elections.addCandidate(node.id, term);
+    view.elections.setVoters(node.id, term, node.voters);
   }
 
   static void roleChanged(ViewDraft view, NodeDraft node, Event event) {
@@ -51,9 +56,11 @@ final class RaftEventCases {
     }
     if (role == Role.LEADER) {
       view.elections.won(node.id, change.getTerm());
+      view.elections.setVoters(node.id, change.getTerm(), node.voters);
     } else if (role == Role.CANDIDATE) {
       view.elections.withdrawExcept(node.id, change.getTerm());
       view.elections.addCandidate(node.id, change.getTerm());
+      view.elections.setVoters(node.id, change.getTerm(), node.voters);
     } else {
       view.elections.withdrawExcept(node.id, late ? node.term : -1);
     }

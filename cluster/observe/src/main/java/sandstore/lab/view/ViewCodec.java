@@ -173,7 +173,8 @@ public final class ViewCodec {
             .setTerm(election.term())
             .addAllCampaigning(names(election.candidates()))
             .setLeader(name(election.leader()))
-            .setOutcome(election.outcome());
+            .setOutcome(election.outcome())
+            .addAllVoters(names(election.voters()));
     for (var e : election.tally().entrySet()) {
       picture.addTallyBuilder().setCandidate(e.getKey().name()).addAllVoters(names(e.getValue()));
     }
@@ -190,7 +191,8 @@ public final class ViewCodec {
         Collections.unmodifiableSortedMap(tally),
         ids(picture.getCampaigningList()),
         NodeDraft.name(picture.getLeader()),
-        picture.getOutcome());
+        picture.getOutcome(),
+        ids(picture.getVotersList()));
   }
 
   private static String name(Optional<NodeId> id) {

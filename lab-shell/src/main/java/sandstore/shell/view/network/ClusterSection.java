@@ -153,7 +153,17 @@ public final class ClusterSection implements PageSection {
             .leader()
             .map(leader -> "won by " + leader)
             .orElse(election.outcome().equals("none") ? "no winner" : "open");
-    return Map.of("term", election.term(), "outcome", outcome, "votes", votes);
+    return Map.of(
+        "term",
+        election.term(),
+        "outcome",
+        outcome,
+        "votes",
+        votes,
+        "voters",
+        names(election.voters()),
+        "majority",
+        election.quorum().orElse(0));
   }
 
   private static List<String> names(List<NodeId> nodes) {

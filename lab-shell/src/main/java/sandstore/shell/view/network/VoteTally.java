@@ -11,7 +11,6 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.Event;
 import sandstore.shell.view.Moment;
-import sandstore.shell.view.PartitionSides;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.NodeId;
@@ -29,7 +28,7 @@ record VoteTally(
       return List.of();
     }
     Election election = elections.get(elections.size() - 1);
-    List<NodeId> voters = moment.view().voters();
+    List<NodeId> voters = election.voters();
     List<LabEvent> asked = new ArrayList<>();
     if (election.term() >= moment.view().term() - 1) {
       moment.recent(REACH_MILLIS, REACH).stream().filter(e -> vote(e.event())).forEach(asked::add);
@@ -71,11 +70,14 @@ record VoteTally(
       return;
     }
     Election election = view.elections().get(view.elections().size() - 1);
-    int needed = PartitionSides.majority(view.voters());
+    String needs =
+        election.voters().isEmpty()
+            ? ""
+            : ", needs " + election.quorum().orElseThrow() + " of " + election.voters().size();
     boolean open = !election.outcome().equals("none");
     String how = election.leader().map(l -> "won by " + l).orElse(open ? "open" : "no winner");
     int x = canvas.text(0, 0, "term " + election.term(), Ink.term(election.term()));
-    x = canvas.text(x, 0, ", needs " + needed + " of " + view.voters().size() + ": ", Ink.DIM);
+    x = canvas.text(x, 0, needs + ": ", Ink.DIM);
     canvas.text(x, 0, how, election.leader().isPresent() ? Ink.GOOD : open ? Ink.WARN : Ink.BAD);
     int y = 1;
     for (VoteTally tally : tallies) {

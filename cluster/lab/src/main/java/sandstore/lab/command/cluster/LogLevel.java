@@ -63,6 +63,7 @@ public final class LogLevel implements LabCommand {
     List<String> text = new ArrayList<>();
     for (NodeId node : nodes) {
       String before = context.cluster().calls().admin(node).setLogLevel(request).getBefore();
+      context.changed("set the level of", node);
       text.add(
           "%s logs %s at %s (before: %s)"
               .formatted(node, logger, name, before.toLowerCase(Locale.ROOT)));

@@ -83,6 +83,7 @@ public final class Corrupt implements LabCommand {
     for (NodeId node : nodes) {
       try {
         corrupt(context, node);
+        context.changed("corrupt", node);
       } catch (UsageException e) {
         untouched.add(e); // not each node of a site has the file
       }
@@ -90,6 +91,7 @@ public final class Corrupt implements LabCommand {
     if (untouched.size() == nodes.size()) {
       throw untouched.get(0);
     }
+    untouched.forEach(refusal -> context.note("skipped: " + refusal.getMessage()));
   }
 
   private void corrupt(CommandContext context, NodeId node) throws InterruptedException {

@@ -35,7 +35,8 @@ public final class PowerLoss implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    Map<NodeId, PowerFailure> losses = context.cluster().disks().losePower(targets.nodes(context));
+    Map<NodeId, PowerFailure> losses =
+        context.cluster().disks().losePower(targets.nodes(context), context::changed);
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
     losses.forEach(

@@ -138,10 +138,12 @@ final class Conversion {
       Task task = tasks.get(i);
       context.progress("dedup", i + 1L, tasks.size(), "files", Style.sanitize(task.path()));
       try {
-        shared +=
-            client.policies().deduplicate(task.file(), options.call(context, task.length(), false))
-                ? 1
-                : 0;
+        if (client
+            .policies()
+            .deduplicate(task.file(), options.call(context, task.length(), false))) {
+          context.changed("deduplicate", task.path());
+          shared++;
+        }
         left--;
       } catch (StoreException e) {
         switch (e.code()) {
@@ -179,6 +181,7 @@ final class Conversion {
               task.policy(),
               options.call(context, 2 * task.length(), false),
               progress);
+      context.changed("convert", task.path());
       files++;
       bytes += task.length();
       return true;

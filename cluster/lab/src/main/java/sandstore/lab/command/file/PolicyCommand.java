@@ -139,6 +139,7 @@ public final class PolicyCommand implements LabCommand {
     StoragePolicy after = before.with(changes);
     if (inherit && folder.getInfo().hasPolicy()) {
       client.policies().inherit(path, options.call(context));
+      context.changed("remove the policy of", path);
     } else if (!changes.equals(Policy.getDefaultInstance())
         && !(before.isDefault() && after.isDefault())) {
       requirePossible(after, cluster.spec());
@@ -146,6 +147,7 @@ public final class PolicyCommand implements LabCommand {
           .format()
           .require(after.dedup() ? StoragePolicy.SITES_AND_DEDUP_FORMAT : StoragePolicy.FORMAT);
       client.policies().set(path, changes, options.call(context));
+      context.changed("set the policy of", path);
     }
     if (convert) {
       new Conversion(context, options).run(path);

@@ -66,6 +66,7 @@ record SafeRestore(CommandContext context, CallOptions options) {
       for (ExposedFile file : found.getFilesList()) {
         if (file.getUnavailable() && file.getSafeVersion() != 0) {
           restore(file.getPath());
+          context.changed("restore", file.getPath());
           restored++;
         }
       }

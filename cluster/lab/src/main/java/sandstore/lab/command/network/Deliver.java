@@ -81,7 +81,7 @@ public final class Deliver implements LinkCommand {
       }
       if (!context.await(met, EFFECT_TIMEOUT) && isHeld(context)) {
         List<Held> next = HeldMessageNames.select(context, words).subList(0, 1);
-        delivered.addAll(context.cluster().heldMessages().deliver(next));
+        delivered.addAll(HeldMessageNames.deliverStep(context, next));
       }
     }
     return delivered;

@@ -90,6 +90,14 @@ public final class HeldMessageNames {
     return selected;
   }
 
+  /** Delivers messages as one of several steps of a command. Returns those that were still held. */
+  static List<Held> deliverStep(CommandContext context, List<Held> held)
+      throws InterruptedException {
+    List<Held> delivered = context.cluster().heldMessages().deliver(held);
+    delivered.forEach(message -> context.changed("deliver", message.id()));
+    return delivered;
+  }
+
   public static String line(Held held) {
     return Style.NODE.of(held.id()) + "  " + HeldMessageSentences.message(held.message());
   }

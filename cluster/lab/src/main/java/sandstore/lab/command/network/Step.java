@@ -44,7 +44,7 @@ public final class Step implements LabCommand {
     List<Held> delivered = new ArrayList<>();
     do {
       List<Held> oldest = HeldMessageNames.select(context, List.of("first"));
-      delivered.addAll(cluster.heldMessages().deliver(oldest));
+      delivered.addAll(HeldMessageNames.deliverStep(context, oldest));
     } while (delivered.size() < steps
         && cluster.await(v -> !v.heldMessages().held().isEmpty(), NEXT_MESSAGE_TIMEOUT));
     HeldMessageNames.reply(context, "step", "delivered", delivered);

@@ -63,12 +63,17 @@ public final class Events implements LabCommand {
     EventLog log = context.cluster().events();
     byNode = NodeFilter.of(context, node);
     LatestOption.Found found = latest.in(log, this::isWanted);
+    found.dropped().ifPresent(context::note);
     found.events().forEach(e -> show(context, e));
     if (follow) {
       follow(context, log, found.upTo());
     } else if (found.events().isEmpty()) {
       boolean routine = !latest.in(log, this::matches).events().isEmpty();
-      context.note(routine ? "only routine events match; --all shows them" : "no event matches");
+      String none =
+          found.dropped().isPresent()
+              ? "no event that the lab still has matches"
+              : "no event matches";
+      context.note(routine ? "only routine events match; --all shows them" : none);
     }
   }
 
@@ -78,6 +83,11 @@ public final class Events implements LabCommand {
     try {
       while (true) {
         List<LabEvent> events = log.awaitAfter(upTo, PAGE);
+        if (events.get(0).order() > upTo + 1) {
+          context.note(
+              "e%s to e%s were dropped before they could be shown"
+                  .formatted(upTo + 1, events.get(0).order() - 1));
+        }
         events.stream().filter(this::isWanted).forEach(e -> show(context, e));
         upTo = events.get(events.size() - 1).order();
       }

@@ -1,16 +1,19 @@
 package sandstore.lab.command.observe;
 
-import java.util.ArrayDeque;
+import com.google.common.collect.EvictingQueue;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.event.EventLog;
+import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.proto.Event;
 
 /** How many of the latest events a command shows. */
 final class LatestOption {
-  private static final int PAGE = 1000;
 
   @Option(
       names = "--limit",
@@ -24,24 +27,28 @@ final class LatestOption {
    *
    * @param events oldest first
    * @param upTo the number of the newest event in the log, whether it matches or not
+   * @param dropped says that the list may lack events; empty if it is complete
    */
-  record Found(List<LabEvent> events, long upTo) {}
+  record Found(List<LabEvent> events, long upTo, Optional<String> dropped) {}
 
   /**
    * @param filter called once for every event that is still in the log, oldest first
    */
   Found in(EventLog log, Predicate<LabEvent> filter) {
-    ArrayDeque<LabEvent> latest = new ArrayDeque<>();
-    long upTo = log.first() - 1;
-    for (List<LabEvent> page = log.after(upTo, PAGE);
-        !page.isEmpty();
-        page = log.after(upTo, PAGE)) {
-      page.stream().filter(filter).forEach(latest::addLast);
-      while (latest.size() > limit) {
-        latest.removeFirst();
-      }
-      upTo = page.get(page.size() - 1).order();
-    }
-    return new Found(List.copyOf(latest), upTo);
+    EventTimeline timeline = log.snapshot();
+    EvictingQueue<LabEvent> latest = EvictingQueue.create(limit);
+    timeline.available().filter(filter).forEachOrdered(latest::add);
+    long dropped =
+        Arrays.stream(Event.KindCase.values()).mapToLong(timeline::droppedUpTo).max().orElse(0);
+    long listedFrom = latest.isEmpty() || latest.size() < limit ? 0 : latest.element().order();
+    return new Found(
+        List.copyOf(latest),
+        timeline.last(),
+        dropped > listedFrom
+            ? Optional.of(
+                "up to e"
+                    + dropped
+                    + ", the lab has dropped events of frequent kinds; record FILE --follow keeps all")
+            : Optional.empty());
   }
 }

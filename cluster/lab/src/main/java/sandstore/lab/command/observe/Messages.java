@@ -66,14 +66,19 @@ public final class Messages implements LabCommand {
           wanted.ifPresent(m -> counts.merge(m.kind(), 1, Integer::sum));
           return wanted.isPresent();
         };
-    List<LabEvent> events = latest.in(context.cluster().events(), counted).events();
+    LatestOption.Found found = latest.in(context.cluster().events(), counted);
+    List<LabEvent> events = found.events();
     List<String> text = new ArrayList<>();
     events.forEach(
         e -> text.add(Style.DIM.of("e" + e.order()) + "  " + EventSentence.of(e.event())));
     if (text.isEmpty()) {
       requireKnownKind();
-      text.add("the lab has seen no such message");
+      text.add(
+          found.dropped().isPresent()
+              ? "no message that the lab still has matches"
+              : "the lab has seen no such message");
     }
+    found.dropped().ifPresent(context::note);
     var messages = events.stream().map(Messages::fields).toList();
     context.result("messages", Map.of("counts", counts, "messages", messages), text);
   }

@@ -4,10 +4,8 @@ package sandstore.lab.command.observe;
 import com.google.common.base.Splitter;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.NodeSelector;
 import sandstore.lab.event.EventLog;
@@ -40,9 +38,6 @@ final class NodeFilter {
   }
 
   private static boolean hasReported(EventLog log, String name) {
-    return LongStream.rangeClosed(log.first(), log.last())
-        .mapToObj(log::event)
-        .flatMap(Optional::stream)
-        .anyMatch(e -> e.event().getNode().equals(name));
+    return log.available().anyMatch(e -> e.event().getNode().equals(name));
   }
 }

@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.eventtext.VotesPicture;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
@@ -30,9 +31,15 @@ public final class Votes implements LabCommand {
     Map<String, Integer> tally = new TreeMap<>();
     e.tally().forEach((candidate, voters) -> tally.put(candidate.name(), voters.size()));
     return Map.of(
-        "term", e.term(),
-        "tally", tally,
-        "leader", e.leader().map(NodeId::name).orElse(""),
-        "outcome", e.outcome());
+        "term",
+        e.term(),
+        "tally",
+        tally,
+        "leader",
+        e.leader().map(NodeId::name).orElse(""),
+        "outcome",
+        e.outcome(),
+        "voters",
+        NodeText.names(e.voters()));
   }
 }

@@ -41,12 +41,14 @@ public final class Elect implements LabCommand {
   public void run(CommandContext context) throws InterruptedException {
     Cluster cluster = context.cluster();
     List<NodeId> nodes = context.nodes(targets);
-    if (cluster.spec().isRaft()) { // before the notes on the election
+    if (cluster.spec().isRaft()) {
+      nodes.forEach(cluster.processes()::requireRunning);
+      // This note comes before those on the election.
       context.note("the lab asks " + NodeText.joined(nodes) + " to start an election");
     }
     List<Callable<String>> elections = new ArrayList<>();
     for (NodeId node : nodes) {
-      elections.add(() -> describe(node, cluster.elections().campaign(node)));
+      elections.add(() -> elect(context, node));
     }
     List<String> text = new ArrayList<>();
     ExecutorService threads = Executors.newFixedThreadPool(nodes.size());
@@ -69,7 +71,12 @@ public final class Elect implements LabCommand {
     context.result("elect", Map.of("nodes", NodeText.names(nodes)), text);
   }
 
-  private static String describe(NodeId node, String refusal) {
+  /** Returns why the node started no election, or an empty text. */
+  private static String elect(CommandContext context, NodeId node) throws InterruptedException {
+    String refusal = context.cluster().elections().campaign(node);
+    if (refusal.isEmpty()) {
+      context.changed("elect", node);
+    }
     return refusal.isEmpty() ? "" : node + " started no election: " + refusal;
   }
 }

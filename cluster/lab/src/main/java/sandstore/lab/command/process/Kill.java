@@ -1,11 +1,14 @@
 package sandstore.lab.command.process;
 
 import com.google.auto.service.AutoService;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.ProcessControl;
+import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
@@ -25,6 +28,8 @@ public final class Kill implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    targets.each(context, "kill", context.cluster().processes()::kill, "killed");
+    ProcessControl processes = context.cluster().processes();
+    List<NodeId> running = targets.passing(context, processes::requireRunning);
+    NodeTargets.each(context, "kill", running, processes::kill, "killed");
   }
 }

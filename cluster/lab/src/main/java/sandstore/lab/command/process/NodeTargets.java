@@ -1,8 +1,10 @@
 package sandstore.lab.command.process;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.NodeText;
@@ -31,13 +33,26 @@ public final class NodeTargets {
   }
 
   /**
-   * Changes the nodes one after the other, and replies when all are changed.
+   * Returns the nodes that pass the check, and prints a note for each other one.
    *
-   * @param state of the nodes afterwards: {@code killed}
+   * @throws UsageException if no node passes
    */
-  void each(CommandContext context, String verb, Change change, String state)
-      throws InterruptedException {
-    each(context, verb, nodes(context), change, state);
+  List<NodeId> passing(CommandContext context, Consumer<NodeId> check) {
+    List<NodeId> passed = new ArrayList<>();
+    List<UsageException> refusals = new ArrayList<>();
+    for (NodeId node : nodes(context)) {
+      try {
+        check.accept(node);
+        passed.add(node);
+      } catch (UsageException e) {
+        refusals.add(e);
+      }
+    }
+    if (passed.isEmpty()) {
+      throw refusals.get(0);
+    }
+    refusals.forEach(refusal -> context.note("skipped: " + refusal.getMessage()));
+    return passed;
   }
 
   /** Makes those of the nodes run that have exited (or are paused), and leaves the others alone. */
@@ -66,11 +81,17 @@ public final class NodeTargets {
     }
   }
 
-  private static void each(
+  /**
+   * Changes the nodes one after the other, and replies when all are changed.
+   *
+   * @param state of the nodes afterwards: {@code killed}
+   */
+  static void each(
       CommandContext context, String verb, List<NodeId> nodes, Change change, String state)
       throws InterruptedException {
     for (NodeId node : nodes) {
       change.apply(node);
+      context.changed(verb, node);
     }
     context.result(
         verb,

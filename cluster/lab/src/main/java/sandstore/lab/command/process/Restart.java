@@ -22,13 +22,15 @@ public final class Restart implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    Cluster cluster = context.cluster();
-    targets.each(context, "restart", id -> restart(cluster, id), "running again");
+    NodeTargets.each(
+        context, "restart", targets.nodes(context), id -> restart(context, id), "running again");
   }
 
-  private static void restart(Cluster cluster, NodeId id) throws InterruptedException {
+  private static void restart(CommandContext context, NodeId id) throws InterruptedException {
+    Cluster cluster = context.cluster();
     if (cluster.view().hasNode(id, n -> n.process() != NodeView.Process.EXITED)) {
       cluster.processes().kill(id);
+      context.changed("kill", id);
     }
     cluster.start(id);
   }

@@ -59,6 +59,7 @@ public final class Snapshot implements LabCommand {
       snapshots.put(node.name(), index);
       String line = Style.NODE.of(node) + " has a snapshot of entries 1.." + index;
       if (snapshot.fresh()) {
+        context.changed("snapshot", node);
         text.add(line);
       } else if (index == 0) {
         unchanged.add(node.name());

@@ -1,11 +1,14 @@
 package sandstore.lab.command.process;
 
 import com.google.auto.service.AutoService;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.ProcessControl;
+import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
@@ -19,6 +22,9 @@ public final class Stop implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    targets.each(context, "stop", context.cluster().processes()::stop, "stopped");
+    ProcessControl processes = context.cluster().processes();
+    List<NodeId> running = targets.passing(context, processes::requireRunning);
+    running.forEach(processes::requireStoppable);
+    NodeTargets.each(context, "stop", running, processes::stop, "stopped");
   }
 }

@@ -1,11 +1,14 @@
 package sandstore.lab.command.process;
 
 import com.google.auto.service.AutoService;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
+import sandstore.lab.cluster.DiskCommands;
+import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY, effect = Rights.Effect.FAULT)
@@ -25,6 +28,9 @@ public final class Wipe implements LabCommand {
 
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    targets.each(context, "wipe", context.cluster().disks()::wipe, "wiped");
+    DiskCommands disks = context.cluster().disks();
+    List<NodeId> nodes = targets.nodes(context);
+    nodes.forEach(disks::requireWipeable);
+    NodeTargets.each(context, "wipe", nodes, disks::wipe, "wiped");
   }
 }

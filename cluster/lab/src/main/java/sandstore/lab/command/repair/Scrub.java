@@ -71,6 +71,7 @@ public final class Scrub implements LabCommand {
     for (NodeId node : nodes) {
       endedBefore.put(node, context.view().repairState().ended(work(node)));
       BeginResponse begun = context.cluster().calls().startRepair(node, request);
+      context.changed("start the scrub of", node);
       chunks += begun.getChunks();
       bytes += begun.getBytes();
     }

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import sandstore.lab.CommandCatalog;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
@@ -51,6 +52,7 @@ public final class Repeat implements LabCommand {
     int command = typed.get(0).equals("--quiet") ? 2 : 1;
     String line = String.join(" ", typed.subList(command, typed.size()));
     Consumer<Reply> replies = quiet ? reply -> {} : context::reply;
+    boolean changes = mayChange(context, words.get(0));
     for (int i = 1; i <= times; i++) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -59,9 +61,24 @@ public final class Repeat implements LabCommand {
       String time = " (run " + i + " of " + times + ")";
       context.propagateFailure(
           new CommandResult(result.status(), result.message() + time, result.hint()));
+      if (changes) {
+        context.changed("run", i);
+      }
       context.progress("repeat", i, times, "times", "");
     }
     context.result(
         "repeat", Map.of("times", times), times == 1 ? "done once" : "done " + times + " times");
+  }
+
+  private static boolean mayChange(CommandContext context, String command) {
+    return context
+        .lab()
+        .spec(command)
+        .map(CommandCatalog::rights)
+        .filter(
+            rights ->
+                rights.remote() == Rights.Remote.ANY_KEY
+                    || rights.effect() == Rights.Effect.OBSERVES)
+        .isEmpty();
   }
 }
