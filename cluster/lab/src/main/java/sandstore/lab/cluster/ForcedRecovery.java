@@ -78,7 +78,7 @@ public record ForcedRecovery(
       }
     }
     List<NodeId> lost = cluster.nodes().stream().filter(node -> !survivors.contains(node)).toList();
-    return RecoveryPlan.of(logs, lost, view, cluster.events().after(0, Integer.MAX_VALUE));
+    return RecoveryPlan.of(logs, lost, view, cluster.events().snapshot().available().toList());
   }
 
   private void requireLostMajority(ClusterView view) {

@@ -2,6 +2,7 @@ package sandstore.lab.explain;
 
 import static sandstore.lab.explain.EventStory.by;
 
+import com.google.common.collect.Lists;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import sandstore.lab.event.LabEvent;
@@ -119,11 +120,21 @@ final class LeadershipPeriod {
 
   /** Answers for a node whose time as leader, if it had one, began among the dropped events. */
   static Explanation dropped(EventStory story, NodeId node) {
-    return story.answer(
-        "the lab has dropped its older events, and "
-            + node
-            + " has not become leader since; "
-            + now(story));
+    String won =
+        Lists.reverse(story.view().elections()).stream()
+            .filter(e -> e.leader().equals(Optional.of(node)))
+            .findFirst()
+            .map(
+                e ->
+                    node
+                        + " won the election for term "
+                        + e.term()
+                        + ", but the lab has dropped its events")
+            .orElse(
+                "the lab has dropped its older events, and the later ones do not show "
+                    + node
+                    + " become leader");
+    return story.answer(won + "; " + now(story));
   }
 
   /** Names the current leader in a clause, and cites the latest change of leader. */

@@ -86,6 +86,8 @@ final class PastEventsTest {
     EventLog late = new EventLog(RING, ClusterView.EMPTY);
     late.add(new LabEvent(log.last(), 0, trace.last()), trace.view());
 
+    assertThat(Questions.ask(List.of("leader"), late).says())
+        .startsWith("node2 won the election for term 2");
     for (String words : List.of("leader", "failed", "slow", "garbage")) {
       assertThat(Questions.ask(List.of(words), late).says()).contains("has dropped");
     }

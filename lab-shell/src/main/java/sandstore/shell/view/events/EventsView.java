@@ -64,6 +64,14 @@ public final class EventsView implements View {
         : EventGrouping.newest(moment, limit, REACH, wanted);
   }
 
+  private static String emptyText(Moment moment, ViewOptions options) {
+    long oldest = Math.max(moment.timeline().first(), moment.order() - REACH + 1);
+    if (oldest > 1) {
+      return "no such event since e" + oldest + "; this view has dropped the older ones";
+    }
+    return options.filter().isEmpty() ? "no events yet" : "no such event";
+  }
+
   /** The opened event is shown even if the filter excludes it. */
   private static boolean isOpen(LabEvent e, Moment moment, ViewOptions options) {
     return options.has(Flag.DETAIL) && e.order() == moment.order();
@@ -93,7 +101,7 @@ public final class EventsView implements View {
     int skip = Math.max(0, options.down() - inside.height() / 2);
     List<EventGroup> events = newest(moment, options, inside.height() + skip);
     if (events.isEmpty()) {
-      inside.text(0, 0, options.filter().isEmpty() ? "no events yet" : "no such event", Ink.DIM);
+      inside.text(0, 0, emptyText(moment, options), Ink.DIM);
     }
     boolean choosing = options.frozen() || options.down() > 0;
     LabEvent cursor =

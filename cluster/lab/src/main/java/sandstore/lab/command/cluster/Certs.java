@@ -131,6 +131,7 @@ public final class Certs implements LabCommand {
       if (!authority.has(owner)) {
         authority.issue(owner, Duration.ofDays(days));
         made.add(owner.name());
+        context.changed("make the certificate of", owner);
       }
     }
     String certificates =

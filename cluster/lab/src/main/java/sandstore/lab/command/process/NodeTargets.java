@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
+import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.reply.Style;
@@ -53,6 +54,20 @@ public final class NodeTargets {
     }
     refusals.forEach(refusal -> context.note("skipped: " + refusal.getMessage()));
     return passed;
+  }
+
+  /** Starts a node. A wiped one is first admitted again, which stays if its process then fails. */
+  static void start(CommandContext context, NodeId node) throws InterruptedException {
+    Cluster cluster = context.cluster();
+    boolean wiped = cluster.isWiped(node);
+    try {
+      cluster.start(node);
+    } catch (UsageException e) {
+      if (wiped && !cluster.isWiped(node)) {
+        context.changed("admit", node);
+      }
+      throw e;
+    }
   }
 
   /** Makes those of the nodes run that have exited (or are paused), and leaves the others alone. */

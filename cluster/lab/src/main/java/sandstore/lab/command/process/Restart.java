@@ -32,6 +32,6 @@ public final class Restart implements LabCommand {
       cluster.processes().kill(id);
       context.changed("kill", id);
     }
-    cluster.start(id);
+    NodeTargets.start(context, id);
   }
 }

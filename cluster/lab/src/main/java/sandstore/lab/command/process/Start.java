@@ -32,7 +32,8 @@ public final class Start implements LabCommand {
           named.get(0) + " is running already, and has no vote",
           "member add " + named.get(0) + " makes it a voter");
     }
-    targets.run(context, "start", NodeView.Process.EXITED, context.cluster()::start);
+    targets.run(
+        context, "start", NodeView.Process.EXITED, node -> NodeTargets.start(context, node));
     ClusterView view = context.view();
     named.stream()
         .filter(node -> isOutsideGroup(view, node))

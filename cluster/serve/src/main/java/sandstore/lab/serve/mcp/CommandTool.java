@@ -76,8 +76,7 @@ final class CommandTool implements McpTool {
     return session -> {
       ClusterData data = new ClusterData(WITH_TEXT.contains(command.name()));
       CommandResult result = session.run(line, readOnly(), data::add);
-      return ToolAnswer.of(
-          result, mayHaveChanged(result, arguments), data.fields(), session.lastEvent());
+      return ToolAnswer.of(result, mayHaveChanged(result), data.fields(), session.lastEvent());
     };
   }
 
@@ -98,13 +97,11 @@ final class CommandTool implements McpTool {
    * A file operation fails as a whole. A command for several nodes can fail after the first of
    * them.
    */
-  private boolean mayHaveChanged(CommandResult result, Map<String, Object> arguments) {
+  private boolean mayHaveChanged(CommandResult result) {
     return !readOnly()
         && switch (result.status()) {
           case 1 -> CommandCatalog.rights(command).effect() != Rights.Effect.WRITES_FILES;
-          case 2 ->
-              arguments.get("target") instanceof String target
-                  && !target.matches("node[0-9]+|leader|follower|any");
+          case 2 -> false;
           default -> true;
         };
   }
