@@ -37,9 +37,9 @@ final class ExcessReplicas {
   private final Executor thread;
   private boolean running;
 
-  ExcessReplicas(RepairPeers peers, Journal journal, LeaderProposals proposals, Executor thread) {
+  ExcessReplicas(RepairPeers peers, LeaderProposals proposals, Executor thread) {
     this.peers = peers;
-    this.journal = journal;
+    this.journal = proposals.journal();
     this.proposals = proposals;
     this.thread = thread;
   }

@@ -184,10 +184,8 @@ final class RepairLeader {
     Namespace namespace = journal.readLocal().namespace();
     for (ChunkId id : report.getFaultyList()) {
       PlacedChunk chunk = namespace.chunk(id);
-      if (chunk != null && chunk.lists(node, ChunkKey.of(id))) {
+      if (id.getFragment() == 0 || (chunk != null && chunk.lists(node, ChunkKey.of(id)))) {
         reported.addFaulty(ChunkKey.of(id).whole(), node);
-      } else if (id.getFragment() == 0) {
-        reported.addFaulty(ChunkKey.of(id), node);
       }
     }
     report.getUnlistedList().forEach(id -> reported.addUnlisted(ChunkKey.of(id), node));

@@ -98,7 +98,7 @@ final class ReplicationRepair {
     this.peers = peers;
     this.nanoTime = nanoTime;
     this.copies = new RunningCopies(peers, proposals, thread, reporter);
-    this.excessReplicas = new ExcessReplicas(peers, proposals.journal(), proposals, thread);
+    this.excessReplicas = new ExcessReplicas(peers, proposals, thread);
   }
 
   ReportedReplicas reported() {

@@ -95,7 +95,14 @@ public final class Member implements LabCommand {
           throw new UsageException("a zone has a name like zone1, not " + Style.sanitize(zone));
         }
         NodeId named = node == null ? null : new NodeId(node);
-        changed = changes.add(named, zone, learner, report::accept);
+        List<NodeId> before = context.cluster().nodes();
+        try {
+          changed = changes.add(named, zone, learner, report::accept);
+        } finally { // the start of an admitted node can still be refused
+          context.cluster().nodes().stream()
+              .filter(id -> !before.contains(id))
+              .forEach(id -> context.changed("admit", id));
+        }
       }
       case "remove" -> {
         if (node == null) {
@@ -103,19 +110,26 @@ public final class Member implements LabCommand {
         }
         changed = context.nodes(List.of(node)).get(0);
         long chunks = context.view().node(changed).map(NodeView::chunks).orElse(0L);
-        changes
-            .remove(
-                changed,
-                force,
-                report,
-                checked ->
-                    context.progress(
-                        "member remove",
-                        checked,
-                        Math.max(checked, chunks),
-                        "chunks",
-                        "checking the other copies"))
-            .ifPresent(warnings::add);
+        boolean voted = context.view().voters().contains(changed);
+        try {
+          changes
+              .remove(
+                  changed,
+                  force,
+                  report,
+                  checked ->
+                      context.progress(
+                          "member remove",
+                          checked,
+                          Math.max(checked, chunks),
+                          "chunks",
+                          "checking the other copies"))
+              .ifPresent(warnings::add);
+        } finally {
+          if (voted && !context.view().voters().contains(changed)) {
+            context.changed("take the vote of", changed);
+          }
+        }
         if (CopiesText.storingNodes(context.cluster()) < context.cluster().copies()) {
           warnings.add(Style.strip(CopiesText.of(context.cluster())) + "; member add adds one");
         }
