@@ -143,9 +143,7 @@ class ReleasedHomesTest {
   void homesOfFormats2And3AreWholeAndTheirEntriesReplayAsTheyDid() throws Exception {
     Path properties = folder.resolve("home/cluster.properties");
     unpack("56c78128/format2");
-    List<String> objects = new ArrayList<>(lines("56c78128/format2.lab"));
-    objects.replaceAll(line -> line.equals("serve s3") ? "serve s3 --port 0" : line);
-    assertThat(run(objects).status()).isZero();
+    assertThat(run(onFreePort("56c78128/format2.lab")).status()).isZero();
     assertThat(properties).content().contains("format=2");
 
     Files.move(folder.resolve("home"), folder.resolve("format2"));
@@ -163,9 +161,37 @@ class ReleasedHomesTest {
                 .filter(line -> line.startsWith("  version "))
                 .map(line -> line.substring(10, 11)))
         .containsExactly("3", "1", "2", "4", "3", "1");
-    assertThat(properties).content().contains("format=6");
+    assertThat(properties).content().contains("format=7");
 
-    for (String line : lines("56c78128/files.sha256")) {
+    assertSums(lines("56c78128/files.sha256"));
+  }
+
+  /** Each script fetches files whose names begin with the name of its home. */
+  @ParameterizedTest
+  @ValueSource(strings = {"s3", "sites", "recovered"})
+  void aHomeOfFormat6IsWhole(String name) throws Exception {
+    unpack("393613fe/" + name);
+
+    LabProcess.Answer answer = run(onFreePort("393613fe/" + name + ".lab"));
+
+    assertThat(answer.status()).as(answer.err()).isZero();
+    assertThat(folder.resolve("home/cluster.properties")).content().contains("format=7");
+    assertSums(
+        lines("393613fe/files.sha256").stream()
+            .filter(line -> line.contains(" " + name + "-"))
+            .toList());
+  }
+
+  private static List<String> onFreePort(String script) throws IOException {
+    return lines(script).stream()
+        .map(line -> line.equals("serve s3") ? "serve s3 --port 0" : line)
+        .toList();
+  }
+
+  /** The lines are those of {@code sha256sum}. */
+  private void assertSums(List<String> sums) throws IOException {
+    assertThat(sums).isNotEmpty();
+    for (String line : sums) {
       String[] sumAndName = line.split(" +", 2);
       assertThat(Hashing.sha256().hashBytes(Files.readAllBytes(folder.resolve(sumAndName[1]))))
           .as(line)

@@ -12,18 +12,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import sandstore.lab.CommandCatalog;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 
-/**
- * Every command and option of the released version 1930f01 can still be typed. {@code
- * released/commands.txt} lists them and is never edited.
+/* * Every command and option of the releases can still be typed. {@code released/commands.txt} lists
+ * those of 1930f01, and {@code released/393613fe/commands.md.txt} is the manual of that release.
+ * Neither is ever edited.
  */
 class ReleasedCommandsTest {
   /** Names of an option, what its value is called or of which type it is, and the rest. */
@@ -31,6 +35,13 @@ class ReleasedCommandsTest {
       Pattern.compile("  (-[^ =,]+)(?:, ?(-[^ =]+))?(=| arity=1)?(?:.*type=(\\w+))?.*");
 
   private static final Pattern POSITION = Pattern.compile("  \\[.*] .*arity=([0-9]+).*");
+
+  /** In a manual: the name of a command, and its help. */
+  private static final Pattern HELP = Pattern.compile("(?s)### (\\S+)\n\n```text\n(.*?)```");
+
+  /** In a help: the names of an option, and its value. The lab adds --json to each command. */
+  private static final Pattern HELP_OPTION =
+      Pattern.compile("(?m)^  (?!--json )(-[-\\w]+(?:, -[-\\w]+)*)( [A-Z']\\S*)?(?: |$)");
 
   /** Values of options that do not take any word. */
   private static final Map<String, String> VALUES =
@@ -73,18 +84,18 @@ class ReleasedCommandsTest {
     }
   }
 
-  private static List<String> resource() throws IOException {
+  private static String resource(String name) throws IOException {
     try (InputStream in =
         Objects.requireNonNull(
-            ReleasedCommandsTest.class.getResourceAsStream("/released/commands.txt"))) {
-      return new String(in.readAllBytes(), UTF_8).lines().toList();
+            ReleasedCommandsTest.class.getResourceAsStream("/released/" + name))) {
+      return new String(in.readAllBytes(), UTF_8);
     }
   }
 
   private static Map<String, Released> released() throws IOException {
     Map<String, Released> all = new LinkedHashMap<>();
     String name = "";
-    for (String line : resource()) {
+    for (String line : resource("commands.txt").lines().toList()) {
       if (!line.startsWith("  ")) {
         name = line;
         all.put(name, new Released(name, new ArrayList<>(), "", 0));
@@ -131,6 +142,28 @@ class ReleasedCommandsTest {
     }
     assertThat(refused).isEmpty();
     assertThat(tried).isGreaterThan(250);
+  }
+
+  @Test
+  void everyCommandAndOptionInTheManualOf393613feExists() throws IOException {
+    CommandCatalog catalog = CommandCatalog.load();
+    int options = 0;
+    for (MatchResult help : HELP.matcher(resource("393613fe/commands.md.txt")).results().toList()) {
+      String command = help.group(1);
+      assertThat(catalog.spec(command)).as(command).isPresent();
+      CommandSpec spec = catalog.spec(command).orElseThrow();
+      for (MatchResult released : HELP_OPTION.matcher(help.group(2)).results().toList()) {
+        for (String name : released.group(1).split(", ", -1)) {
+          OptionSpec option = spec.findOption(name);
+          assertThat(option).as("%s %s", command, name).isNotNull();
+          assertThat(option.arity().max() > 0)
+              .as("%s %s takes a value", command, name)
+              .isEqualTo(released.group(2) != null);
+          options++;
+        }
+      }
+    }
+    assertThat(options).isGreaterThan(200);
   }
 
   @Test

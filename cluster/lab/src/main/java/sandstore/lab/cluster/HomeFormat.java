@@ -14,8 +14,8 @@ public record HomeFormat(ClusterStateFile stateFile, FaultPublisher faults) {
   }
 
   /**
-   * Forces the number to disk, and then lets the nodes accept the operations of this format. No
-   * release opens a format above 3, so such a home gets the newest one at once.
+   * Forces the number to disk, and then lets the nodes accept the operations of this format. A home
+   * that needs a format above 2 gets the newest one at once, with its corrected rules.
    */
   public void require(int format) throws InterruptedException {
     int wanted = format > ObjectKeys.FORMAT ? StoredCluster.NEWEST_FORMAT : format;

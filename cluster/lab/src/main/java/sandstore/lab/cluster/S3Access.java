@@ -80,7 +80,7 @@ public final class S3Access {
     }
   }
 
-  /** Gives the home format 6. Then the nodes accept all operations of S3. */
+  /** Gives the home at least format 6. Then the nodes accept all operations of S3. */
   public synchronized void allowAll() throws InterruptedException {
     if (!closed) {
       format.require(ObjectKeys.BUCKET_FORMAT);
