@@ -162,6 +162,7 @@ final class AuthenticationTest {
       Stream.of(
               "RequestVote",
               "AppendEntries",
+              "StageEntries",
               "InstallSnapshot",
               "GetFile",
               "TimeoutNow",

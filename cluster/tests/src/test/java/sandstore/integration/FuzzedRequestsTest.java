@@ -43,7 +43,13 @@ final class FuzzedRequestsTest {
   /** Raft's services get no valid message, because one could start an election. */
   private static final List<String> RAFT =
       List.of(
-          "RequestVote", "AppendEntries", "InstallSnapshot", "GetFile", "TimeoutNow", "ReadIndex");
+          "RequestVote",
+          "AppendEntries",
+          "StageEntries",
+          "InstallSnapshot",
+          "GetFile",
+          "TimeoutNow",
+          "ReadIndex");
 
   @TempDir Path folder;
 

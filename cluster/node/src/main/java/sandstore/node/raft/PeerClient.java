@@ -16,14 +16,18 @@ import io.grpc.CallOptions;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
@@ -36,6 +40,7 @@ final class PeerClient implements RpcClient {
   private static final long QUICK_REPLY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final PendingProbes probes = new PendingProbes();
+  private final Map<NodeId, EntrySender> senders = new ConcurrentHashMap<>();
   private @Nullable RaftConnections connections;
 
   void use(RaftConnections newConnections) {
@@ -75,7 +80,16 @@ final class PeerClient implements RpcClient {
       Endpoint endpoint, Object request, @Nullable InvokeContext context, long timeoutMillis)
       throws InterruptedException, RemotingException {
     CompletableFuture<Object> reply = new CompletableFuture<>();
-    invokeAsync(endpoint, request, context, new FutureCallback(reply), timeoutMillis);
+    InvokeCallback callback =
+        new DirectCallback(
+            (result, error) -> {
+              if (error == null) {
+                reply.complete(result);
+              } else {
+                reply.completeExceptionally(error);
+              }
+            });
+    invokeAsync(endpoint, request, context, callback, timeoutMillis);
     try {
       return reply.get(timeoutMillis + GRACE_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
@@ -85,14 +99,12 @@ final class PeerClient implements RpcClient {
     }
   }
 
-  private record FutureCallback(CompletableFuture<Object> reply) implements InvokeCallback {
+  /** Runs on the thread that has the outcome, so it must not block. */
+  private record DirectCallback(BiConsumer<@Nullable Message, @Nullable Throwable> done)
+      implements InvokeCallback {
     @Override
     public void complete(@Nullable Object result, @Nullable Throwable error) {
-      if (error == null) {
-        reply.complete(result);
-      } else {
-        reply.completeExceptionally(error);
-      }
+      done.accept((Message) result, error);
     }
 
     @Override
@@ -111,6 +123,16 @@ final class PeerClient implements RpcClient {
     RaftConnections own = Objects.requireNonNull(connections, "not configured");
     NodeId peer = Peers.node(endpoint);
     Message message = (Message) request;
+    if (message instanceof AppendEntriesRequest append) {
+      EntrySender sender = senders.computeIfAbsent(peer, p -> newSender(own, p));
+      if (sender.accepts(append)) {
+        var unused =
+            sender
+                .send(append)
+                .whenComplete((reply, error) -> deliver(own, callback, reply, error));
+        return;
+      }
+    }
     RaftMethod method = RaftMethod.of(message);
     Supplier<List<InvokeCallback>> waiting = () -> List.of(callback);
     if (PendingProbes.isProbe(message)) {
@@ -123,6 +145,30 @@ final class PeerClient implements RpcClient {
     long limit =
         method.isSnapshotTransfer() ? timeoutMillis : Math.min(timeoutMillis, own.timeoutMillis());
     new Call(own, peer, message, limit, waiting, System.nanoTime()).send();
+  }
+
+  private static EntrySender newSender(RaftConnections own, NodeId peer) {
+    EntrySender.Transport transport =
+        (request, timeout, done) -> {
+          List<InvokeCallback> waiting = List.of(new DirectCallback(done));
+          new Call(own, peer, request, timeout.toMillis(), () -> waiting, System.nanoTime()).send();
+        };
+    return new EntrySender(transport, Duration.ofMillis(own.timeoutMillis()), System::nanoTime);
+  }
+
+  /** Runs the callback outside the network thread. It must run, because JRaft waits for it. */
+  private static void deliver(
+      RaftConnections connections,
+      InvokeCallback callback,
+      @Nullable Message reply,
+      @Nullable Throwable error) {
+    Runnable run = () -> callback.complete(reply, error);
+    Executor preferred = callback.executor();
+    try {
+      (preferred == null ? connections.executor() : preferred).execute(run);
+    } catch (RejectedExecutionException e) {
+      connections.executor().execute(run);
+    }
   }
 
   /**
@@ -190,19 +236,7 @@ final class PeerClient implements RpcClient {
     public void onCompleted() {}
 
     private void complete(@Nullable Message reply, @Nullable Throwable error) {
-      waiting.get().forEach(callback -> complete(callback, reply, error));
-    }
-
-    /** Runs the callback outside the network thread. It must run, because JRaft waits for it. */
-    private void complete(
-        InvokeCallback callback, @Nullable Message reply, @Nullable Throwable error) {
-      Runnable run = () -> callback.complete(reply, error);
-      Executor preferred = callback.executor();
-      try {
-        (preferred == null ? connections.executor() : preferred).execute(run);
-      } catch (RejectedExecutionException e) {
-        connections.executor().execute(run);
-      }
+      waiting.get().forEach(callback -> deliver(connections, callback, reply, error));
     }
   }
 }

@@ -8,7 +8,8 @@ import sandstore.wire.Channels;
  *
  * @param channels to each peer by name, with token, link rules and tap
  * @param executor runs work that must not run on a network thread; grows as needed
- * @param timeoutMillis limits every call except snapshot transfers, even if JRaft asks for more
+ * @param timeoutMillis limits every call except transfers of snapshots and of large entries, even
+ *     if JRaft asks for more
  */
 record RaftConnections(
     Channels channels, Executor executor, RaftMessageListener listener, int timeoutMillis) {}

@@ -15,6 +15,8 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
+import sandstore.proto.StageEntriesRequest;
+import sandstore.proto.StageEntriesResponse;
 
 /** The calls that Raft peers make to each other, as methods of one gRPC service. */
 enum RaftMethod {
@@ -26,6 +28,10 @@ enum RaftMethod {
       "AppendEntries",
       AppendEntriesRequest.getDefaultInstance(),
       AppendEntriesResponse.getDefaultInstance()),
+  STAGE_ENTRIES(
+      "StageEntries",
+      StageEntriesRequest.getDefaultInstance(),
+      StageEntriesResponse.getDefaultInstance()),
   INSTALL_SNAPSHOT(
       "InstallSnapshot",
       InstallSnapshotRequest.getDefaultInstance(),

@@ -39,6 +39,7 @@ import sandstore.wire.error.ErrorText;
 final class SnapshotCopy extends SnapshotCopier {
   private static final Duration MAX_SILENCE = Duration.ofSeconds(60);
   private static final long PAUSE_MILLIS = 200;
+  private static final int MAX_PIECE_BYTES = 512 << 10;
   private static final Executor KEEP_ALIVE = CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS);
 
   private final Snapshots snapshots;
@@ -133,7 +134,7 @@ final class SnapshotCopy extends SnapshotCopier {
   /** Completes the file, and returns its length. */
   private long copy(Source source, DiskFile file)
       throws IOException, CopyFailedException, InterruptedException {
-    TransferLimits limits = new TransferLimits();
+    TransferLimits limits = new TransferLimits(MAX_PIECE_BYTES);
     GetFileResponse piece = get(source, 0, limits);
     long at = beginsWith(file, piece.getData()) ? file.size() : 0;
     if (at == 0) {
@@ -177,7 +178,8 @@ final class SnapshotCopy extends SnapshotCopier {
       }
       Status status = answer.status.join();
       if (status.isOk()) {
-        limits.arrived(Duration.ofNanos(System.nanoTime() - asked));
+        Duration took = Duration.ofNanos(System.nanoTime() - asked);
+        limits.arrived(answer.getResponse().getData().size(), took);
         return answer.getResponse();
       }
       boolean timedOut = status.getRaftError() == RaftError.ETIMEDOUT;
@@ -186,7 +188,7 @@ final class SnapshotCopy extends SnapshotCopier {
         throw new CopyFailedException(String.valueOf(status.getErrorMsg()));
       }
       if (timedOut) {
-        limits.timedOut();
+        limits.timedOut(limits.bytes());
       } else {
         await(cancelled, PAUSE_MILLIS);
       }

@@ -4,26 +4,35 @@ import com.google.common.collect.Comparators;
 import java.time.Duration;
 
 /**
- * Adapts the size and the timeout of the requests that fetch a snapshot. On a slow link, pieces get
- * smaller and timeouts longer. On a lossy link, pieces stay large: one timeout does not rule out a
- * size that has arrived before. Not thread-safe.
+ * Adapts the size and the timeout of the pieces of entries and snapshots to one link. Not
+ * thread-safe.
+ *
+ * <p>A heartbeat waits behind the piece that is on the link. So pieces start small, and grow only
+ * while their bytes add less than {@link #TARGET_DELAY} to the round trip. Distance alone does not
+ * keep them small, and they grow again after a lost message.
  */
 final class TransferLimits {
-  static final int MAX_BYTES = 512 << 10;
   static final int MIN_BYTES = 16 << 10;
 
-  /** The leader gives up the transfer after twice this time without a request. */
+  /** Well below the shortest election timeout. */
+  static final Duration TARGET_DELAY = Duration.ofMillis(200);
+
+  /** The leader gives up a snapshot transfer after twice this time without a request. */
   static final Duration MAX_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
-  /** More timeouts in a row mean that the link has changed. */
-  private static final int TOLERATED_TIMEOUTS = 3;
+  /** The size changes by at most this factor in one step. */
+  private static final int STEP = 4;
 
-  private int bytes = MAX_BYTES;
+  private final int maxBytes;
+  private int bytes = MIN_BYTES;
   private Duration timeout = MIN_TIMEOUT;
-  private int workingBytes; // bytes that have arrived at once; 0 for none
-  private int timeouts; // in a row
+  private Duration roundTrip = MAX_TIMEOUT; // of a piece of MIN_BYTES
+
+  TransferLimits(int maxBytes) {
+    this.maxBytes = maxBytes;
+  }
 
   int bytes() {
     return bytes;
@@ -34,24 +43,29 @@ final class TransferLimits {
   }
 
   /** No answer in time: the piece was too large, the link is slow, or a message was lost. */
-  void timedOut() {
-    timeouts++;
-    if (workingBytes > 0 && timeouts <= TOLERATED_TIMEOUTS) {
-      bytes = workingBytes;
-      return;
+  void timedOut(int sentBytes) {
+    resize(Math.min(bytes, sentBytes) / STEP);
+    if (sentBytes <= MIN_BYTES) {
+      timeout = Comparators.min(timeout.multipliedBy(2), MAX_TIMEOUT);
     }
-    timeouts = 0;
-    workingBytes = 0;
-    bytes = Math.max(MIN_BYTES, bytes / 4);
-    timeout = Comparators.min(timeout.multipliedBy(2), MAX_TIMEOUT);
   }
 
-  void arrived(Duration took) {
-    timeouts = 0;
-    workingBytes = bytes;
+  /** So many bytes have arrived in this time, which includes the way of the reply. */
+  void arrived(int sentBytes, Duration took) {
     timeout = Comparators.max(MIN_TIMEOUT, Comparators.min(took.multipliedBy(4), MAX_TIMEOUT));
-    if (took.multipliedBy(2).compareTo(MAX_TIMEOUT) < 0) {
-      bytes = Math.min(MAX_BYTES, 2 * bytes);
+    if (sentBytes <= MIN_BYTES) {
+      roundTrip = took;
+      resize(Math.max(bytes, 2 * MIN_BYTES));
+      return;
     }
+    roundTrip = Comparators.min(roundTrip, took);
+    long delayNanos = Math.max(1, took.minus(roundTrip).toNanos());
+    long fitting = MIN_BYTES + (sentBytes - MIN_BYTES) * TARGET_DELAY.toNanos() / delayNanos;
+    long largest = Math.max(bytes, (long) STEP * sentBytes);
+    resize(Math.max(bytes / STEP, Math.min(fitting, largest)));
+  }
+
+  private void resize(long wanted) {
+    bytes = (int) Math.max(MIN_BYTES, Math.min(wanted, maxBytes));
   }
 }

@@ -24,10 +24,15 @@
  * <p><b>Unknown outcomes.</b> JRaft's error codes do not show whether a failed operation may still
  * happen. {@code Proposal} decides that.
  *
+ * <p><b>Entries over slow links.</b> A leader keeps only as many bytes on a link as pass well
+ * within an election timeout ({@code TransferLimits}), so heartbeats get through. The data of a
+ * larger AppendEntries goes ahead in pieces ({@code EntrySender}), and the follower joins them
+ * ({@code StagedEntries}). JRaft sees one request and one reply.
+ *
  * <p><b>Snapshots over slow links.</b> A transfer has no overall deadline. The leader repeats
  * InstallSnapshot while the follower fetches pieces ({@code PeerClient}). The follower answers the
- * newest request ({@code PeerService}). Pieces get smaller and timeouts longer until the pieces
- * arrive ({@code SnapshotCopy}).
+ * newest request ({@code PeerService}). The pieces follow the same limits as those of entries
+ * ({@code SnapshotCopy}).
  *
  * <p><b>Queries.</b> JRaft halts the node if it reads a missing or damaged entry, so queries use
  * {@code LogReader} instead.

@@ -66,7 +66,8 @@ public final class RpcKinds {
 
   /** Loaded lazily: only the lab needs the list, so a node does not build it at start. */
   private static final class Known {
-    static final List<String> OTHER_RAFT_KINDS = List.of("Heartbeat", "ReadIndex", "GetFile");
+    static final List<String> OTHER_RAFT_KINDS =
+        List.of("Heartbeat", "ReadIndex", "GetFile", "StageEntries");
 
     private static final Map<String, String> RENAMED =
         Map.of(

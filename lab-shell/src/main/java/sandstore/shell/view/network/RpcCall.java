@@ -83,7 +83,7 @@ final class RpcCall {
     return switch (kind) {
       case "PreVote" -> 'P';
       case "RequestVote" -> 'V';
-      case "AppendEntries" -> 'A';
+      case "AppendEntries", "StageEntries" -> 'A';
       case "Heartbeat", "MemberHeartbeat" -> 'H';
       case "InstallSnapshot", "GetFile" -> 'S';
       case "TimeoutNow" -> 'T';
