@@ -71,7 +71,7 @@ final class StagedEntries {
 
   /** Returns the request with all of its data. Empty if pieces are missing, as after a restart. */
   synchronized Optional<AppendEntriesRequest> complete(AppendEntriesRequest request) {
-    long missing = -request.getData().size();
+    long missing = -(long) request.getData().size();
     for (EntryMeta entry : request.getEntriesList()) {
       missing += entry.getDataLen();
     }
