@@ -232,6 +232,7 @@ public final class Node implements AutoCloseable {
     metadata.journal().useLease(rule.getUnsafeReadindex() ? lease : null);
     metadata.journal().disablePreVote(rule.getUnsafePrevote());
     metadata.membership().acceptLostState(rule.getUnsafeIdentity());
+    NodeMetadata.obey(metadata.journal(), rule);
     metadata.journal().disableChecks(rule.getUnsafeReads(), rule.getUnsafeDedup());
     metadata.journal().disableFencing(rule.getUnsafeFencing());
     fencing.disable(rule.getUnsafeFencing());

@@ -3,6 +3,7 @@ package sandstore.node;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.node.fault.ActiveFaultConfig;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
 import sandstore.node.journal.JournalEvents;
@@ -10,8 +11,11 @@ import sandstore.node.journal.QuarantinedException;
 import sandstore.node.journal.QuarantinedJournal;
 import sandstore.node.journal.UnsafeJournal;
 import sandstore.node.membership.Membership;
+import sandstore.node.metadata.MemberTable;
 import sandstore.node.observe.EventReporter;
 import sandstore.node.topology.Topology;
+import sandstore.proto.NodeRule;
+import sandstore.wire.DefiniteFailure;
 import sandstore.wire.settings.NodeSettings;
 
 /**
@@ -42,16 +46,33 @@ record NodeMetadata(UnsafeJournal journal, Membership membership, HeartbeatConte
     parts.add(effects);
     var context =
         new JournalContext(settings, disk.disk(), reporter, effects, fatal, disk.incarnation());
-    var journal =
-        new UnsafeJournal(start(topology.journal(context, channels, membership), reporter));
+    Journal created = topology.journal(context, channels, membership);
+    obey(created, ActiveFaultConfig.ruleFor(disk.faultConfig(), settings.node()));
+    var journal = new UnsafeJournal(start(created, reporter));
     heartbeat.setJournal(journal);
     effects.setJournal(journal);
     var group = journal.group();
     if (group.isPresent()) {
-      membership.follow(() -> journal.readLocal().namespace().members());
-      membership.whenRefused(group.get()::halt);
+      membership.follow(() -> members(journal));
+      membership.whenHeard(group.get()::heard);
+      membership.whenRefused(group.get()::refusedBy);
     }
     return new NodeMetadata(journal, membership, heartbeat);
+  }
+
+  /** Two switches let nodes lose what they have promised. Histories may then differ on purpose. */
+  static void obey(Journal journal, NodeRule rule) {
+    boolean mayForget = rule.getUnsafeIdentity() || rule.getUnsafeFsync();
+    journal.group().ifPresent(group -> group.disableHistoryCheck(mayForget));
+  }
+
+  /** A node can go into quarantine while it runs. Its table then rejects no peer. */
+  private static MemberTable members(Journal journal) {
+    try {
+      return journal.readLocal().namespace().members();
+    } catch (DefiniteFailure quarantined) {
+      return MemberTable.EMPTY;
+    }
   }
 
   /** A node with damaged metadata does not take part, but it runs and reports the damage. */

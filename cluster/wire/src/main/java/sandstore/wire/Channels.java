@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.MoreExecutors;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.Context;
@@ -13,6 +14,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -62,6 +64,7 @@ public final class Channels implements AutoCloseable {
   private final ActivityPoll backoffResets;
   private volatile AddressBook book = AddressBook.EMPTY;
   private volatile boolean closed;
+  private volatile List<ClientInterceptor> interceptors = List.of();
   private volatile Consumer<NodeId> connectListener = peer -> {};
 
   /** Creates channels without TLS, for loopback. */
@@ -110,6 +113,11 @@ public final class Channels implements AutoCloseable {
     connectListener = listener;
   }
 
+  /** Sets the interceptor that sees each later call of {@link #to} before the rules do. */
+  public void intercept(ClientInterceptor interceptor) {
+    interceptors = List.of(interceptor);
+  }
+
   /** The name of this process in link rules. */
   public NodeId self() {
     return self;
@@ -151,7 +159,7 @@ public final class Channels implements AutoCloseable {
    * node has no address, a call fails at once with a definite failure.
    */
   public Channel to(NodeId peer) {
-    return new PeerChannel(peer, true);
+    return ClientInterceptors.intercept(new PeerChannel(peer, true), interceptors);
   }
 
   /** Returns a channel that no rule affects. The lab sends its own commands on it. */

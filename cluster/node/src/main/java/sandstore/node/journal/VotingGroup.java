@@ -2,10 +2,11 @@ package sandstore.node.journal;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import sandstore.node.metadata.Namespace;
-import sandstore.proto.Claim;
 import sandstore.proto.ConfigureRequest;
+import sandstore.proto.HeartbeatRequest;
+import sandstore.proto.VouchRequest;
+import sandstore.proto.VouchResponse;
 import sandstore.wire.NodeId;
 
 /**
@@ -39,14 +40,22 @@ public interface VotingGroup {
   CompletableFuture<Long> snapshot();
 
   /**
-   * Checks a starting node's state against this node's log, including uncommitted entries.
-   *
-   * @return why that node must not rejoin; null if it may
+   * Checks a peer's state against this node's log, including uncommitted entries, and against its
+   * earlier starts. It also compares the two histories. Blocks.
    */
-  @Nullable String rejectionReason(NodeId node, Claim claim);
+  VouchResponse vouch(VouchRequest request);
 
-  /** Reports that the peers have found this node's state out of date, and halts the node. */
-  void halt(String reason);
+  /** Records the start of the peer that sent this heartbeat. It does not block. */
+  void heard(HeartbeatRequest heartbeat);
+
+  /**
+   * Reports that a peer has found this node's state out of date. The node halts soon after, unless
+   * that peer has another history.
+   */
+  void refusedBy(NodeId peer, String objection);
+
+  /** Switches the comparison of histories and starts off or on. Call it before the start, too. */
+  void disableHistoryCheck(boolean disabled);
 
   /** A node's term, the end of its log, and the namespace after all entries, committed or not. */
   record WholeLog(long term, long lastIndex, long lastTerm, Namespace namespace) {}

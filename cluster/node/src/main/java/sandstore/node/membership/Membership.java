@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -67,7 +68,8 @@ public final class Membership implements AutoCloseable {
   private volatile KnownNodes knownNodes;
   private volatile boolean acceptsLostState;
   private volatile Supplier<MemberTable> table = () -> MemberTable.EMPTY;
-  private volatile Consumer<String> refused = reason -> {};
+  private volatile BiConsumer<NodeId, String> refused = (peer, objection) -> {};
+  private volatile Consumer<HeartbeatRequest> heard = state -> {};
   private final ScheduledExecutorService beat =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("membership"));
 
@@ -100,8 +102,13 @@ public final class Membership implements AutoCloseable {
     table = members;
   }
 
-  /** Sets the callback that gets the reason when a peer rejects this process. */
-  public void whenRefused(Consumer<String> then) {
+  /** Sets the callback that gets each state that a peer sends. It must not block. */
+  public void whenHeard(Consumer<HeartbeatRequest> then) {
+    heard = then;
+  }
+
+  /** Sets the callback that gets the peer and its reason when a peer rejects this process. */
+  public void whenRefused(BiConsumer<NodeId, String> then) {
     refused = then;
   }
 
@@ -185,6 +192,7 @@ public final class Membership implements AutoCloseable {
   private void recordState(NodeId peer, HeartbeatRequest state) {
     long now = now();
     last.put(peer, state);
+    heard.accept(state);
     stateMillis.put(peer, now);
     if (state.getMembersCount() > 0) {
       long lifetime = MAX_STATE_AGE_MILLIS + 2 * settings.suspicionTimeout().toMillis();
@@ -229,7 +237,7 @@ public final class Membership implements AutoCloseable {
           public void onSuccess(@Nullable HeartbeatResponse response) {
             if (response != null) {
               if (!response.getObjection().isEmpty()) {
-                refused.accept(peer + " says that " + response.getObjection());
+                refused.accept(peer, response.getObjection());
               }
               answers.put(peer, response.getSaid());
               turns.answered(peer);

@@ -95,7 +95,13 @@ public record MemberTable(TreePMap<NodeId, MemberEntry> entries, long hash) {
     return claim.getProcess() == known.getProcess() ? null : lostState(claim, known);
   }
 
-  private static @Nullable String lostState(Claim claim, MemberEntry known) {
+  /** Whether this generation of the node was removed or replaced. */
+  public boolean hasEnded(NodeId node, long generation) {
+    return generation < generation(node) || (generation == generation(node) && removed(node));
+  }
+
+  /** Says why a new process has less state than is known of its generation; null if it has not. */
+  public static @Nullable String lostState(Claim claim, MemberEntry known) {
     if (claim.getIncarnation() <= known.getIncarnation()) {
       return "an older folder was put back: this is its start %s, and start %s was seen already"
           .formatted(claim.getIncarnation(), known.getIncarnation());

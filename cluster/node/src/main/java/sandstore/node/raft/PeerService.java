@@ -13,6 +13,7 @@ import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
 import com.google.protobuf.Message;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
@@ -34,6 +35,7 @@ final class PeerService {
   private final Executor executor;
   private final RaftMessageListener listener;
   private final Predicate<AppendEntriesRequest> nonBlocking;
+  private final HistoryCheck history;
 
   /** The newest request to install a snapshot, answered or not. */
   private final AtomicReference<@Nullable Call> installing = new AtomicReference<>();
@@ -45,7 +47,9 @@ final class PeerService {
   PeerService(
       Executor executor,
       RaftMessageListener listener,
-      Predicate<AppendEntriesRequest> nonBlocking) {
+      Predicate<AppendEntriesRequest> nonBlocking,
+      HistoryCheck history) {
+    this.history = history;
     this.nonBlocking = nonBlocking;
     this.executor = executor;
     this.listener = listener;
@@ -76,6 +80,12 @@ final class PeerService {
     NodeId caller = CallerId.current();
     // Without a handler, a reply to a cancelled call throws.
     ((ServerCallStreamObserver<Message>) reply).setOnCancelHandler(() -> {});
+    String refusal = history.refusal(caller, request);
+    if (refusal != null) {
+      String problem = "the request was refused, and changed nothing: " + refusal;
+      reply.onError(Status.FAILED_PRECONDITION.withDescription(problem).asRuntimeException());
+      return;
+    }
     listener.onRequest(caller, request);
     Call call = new Call(caller, request, reply);
     if (request instanceof InstallSnapshotRequest) {
@@ -108,7 +118,9 @@ final class PeerService {
     /** If the other call repeats this unanswered request, the reply goes to that call instead. */
     synchronized boolean redirectReplyTo(Call repeated) {
       boolean same =
-          reply != null && caller.equals(repeated.caller) && request.equals(repeated.request);
+          reply != null
+              && caller.equals(repeated.caller)
+              && HistoryField.remove(request).equals(HistoryField.remove(repeated.request));
       if (same) {
         reply = repeated.takeReply();
       }

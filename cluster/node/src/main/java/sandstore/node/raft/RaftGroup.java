@@ -15,6 +15,9 @@ import sandstore.node.journal.VotingGroup;
 import sandstore.proto.Claim;
 import sandstore.proto.ConfigureRequest.Step;
 import sandstore.proto.Failure;
+import sandstore.proto.HeartbeatRequest;
+import sandstore.proto.VouchRequest;
+import sandstore.proto.VouchResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
@@ -30,12 +33,13 @@ record RaftGroup(
     PeerId self,
     Supplier<RaftMember> member,
     Supplier<DefiniteFailure> notLeader,
-    FailStop failStop)
+    FailStop failStop,
+    HistoryCheck history)
     implements VotingGroup {
   @Override
-  public Votes votes() {
+  public VotingGroup.Votes votes() {
     Configuration now = member.get().configuration();
-    return new Votes(Peers.texts(now.getPeers()), Peers.texts(now.getLearners()));
+    return new VotingGroup.Votes(Peers.texts(now.getPeers()), Peers.texts(now.getLearners()));
   }
 
   @Override
@@ -126,7 +130,12 @@ record RaftGroup(
   }
 
   @Override
-  public @Nullable String rejectionReason(NodeId node, Claim claim) {
+  public VouchResponse vouch(VouchRequest request) {
+    return history.vouch(
+        request, rejectionReason(new NodeId(request.getNode()), request.getClaim()));
+  }
+
+  private @Nullable String rejectionReason(NodeId node, Claim claim) {
     RaftMember m = member.get();
     String inLog = m.membersInLog().rejectionReason(node, claim);
     if (inLog != null) {
@@ -140,8 +149,19 @@ record RaftGroup(
   }
 
   @Override
-  public void halt(String reason) {
-    failStop.damaged(new QuarantinedException("peer", reason));
+  public void heard(HeartbeatRequest heartbeat) {
+    history.onHeartbeat(heartbeat);
+  }
+
+  @Override
+  public void refusedBy(NodeId peer, String objection) {
+    var reason = new QuarantinedException("peer", peer + " says that " + objection);
+    history.onObjection(peer, () -> failStop.damaged(reason));
+  }
+
+  @Override
+  public void disableHistoryCheck(boolean disabled) {
+    history.disable(disabled);
   }
 
   @Override

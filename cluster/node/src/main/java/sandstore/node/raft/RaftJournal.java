@@ -18,10 +18,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import sandstore.node.journal.Journal;
 import sandstore.node.journal.JournalContext;
+import sandstore.node.journal.JournalEvents;
 import sandstore.node.journal.QuarantinedException;
+import sandstore.node.journal.QuarantinedJournal;
 import sandstore.node.journal.VotingGroup;
+import sandstore.node.metadata.MemberTable;
 import sandstore.node.observe.EventReporter;
 import sandstore.proto.Claim;
 import sandstore.proto.Event;
@@ -46,6 +51,7 @@ public final class RaftJournal implements Journal {
   /** An operation and its envelope must fit into one message between peers. */
   static final int MAX_OPERATION_BYTES = 3 << 20;
 
+  private static final Logger LOG = LoggerFactory.getLogger(RaftJournal.class);
   private static final byte[] NO_CONTEXT = {};
   private static final int MAX_RPC_MILLIS = 3_000;
   private static final int TICK_MILLIS = 50;
@@ -67,6 +73,7 @@ public final class RaftJournal implements Journal {
   private final ProposalBatcher<Proposal> batcher;
   private final RaftConnections connections;
   private final ServerServiceDefinition service;
+  private final HistoryCheck history;
   private final long process = ThreadLocalRandom.current().nextLong();
   private volatile Claim claim = Claim.getDefaultInstance();
   private volatile @Nullable RaftFiles opened;
@@ -76,6 +83,9 @@ public final class RaftJournal implements Journal {
   private volatile @Nullable RaftMember lastMember;
 
   private volatile @Nullable ReadIndex readIndex;
+
+  /** Answers in place of this journal, after its peers have made the node leave Raft. */
+  private volatile @Nullable QuarantinedJournal quarantined;
 
   /**
    * @param channels to the peers; close them after this journal
@@ -107,7 +117,37 @@ public final class RaftJournal implements Journal {
     var listener = new RaftMessageListener(roles, replication, onPreVote, ticks::wake);
     long timeout = Math.min(settings.electionTimeout().toMillis(), MAX_RPC_MILLIS);
     this.connections = new RaftConnections(channels, executor, listener, (int) timeout);
-    this.service = new PeerService(executor, listener, this::canAppendAtOnce).definition();
+    Path folder = settings.folder().resolve(FOLDER);
+    this.history = new HistoryCheck(context, folder, channels, executor, new CheckedPeer());
+    this.service = new PeerService(executor, listener, this::canAppendAtOnce, history).definition();
+  }
+
+  private final class CheckedPeer implements HistoryCheck.Peer {
+    @Override
+    public long term() {
+      RaftFiles files = opened;
+      return files == null ? 0 : files.meta().getTerm();
+    }
+
+    @Override
+    public MemberTable members() {
+      return running().membersInLog();
+    }
+
+    @Override
+    public CompletableFuture<?> confirmLeadership() {
+      return leads() ? readLinearizable() : CompletableFuture.failedFuture(notLeader());
+    }
+
+    @Override
+    public void quarantine(QuarantinedException reason) {
+      LOG.error("quarantined: {}", reason.getMessage());
+      quarantined = new QuarantinedJournal(reason);
+      close();
+      context
+          .reporter()
+          .report(JournalEvents.quarantined(reason.what(), String.valueOf(reason.getMessage())));
+    }
   }
 
   private boolean canAppendAtOnce(AppendEntriesRequest request) {
@@ -168,7 +208,8 @@ public final class RaftJournal implements Journal {
     }
     var electionTimeout = settings.electionTimeout();
     RaftMember started =
-        new RaftMember(node, files, machine, roles, replication, progress, policy, electionTimeout);
+        new RaftMember(
+            node, files, machine, roles, replication, progress, policy, history, electionTimeout);
     readIndex =
         new ReadIndex(
             answer -> node.readIndex(NO_CONTEXT, answer),
@@ -184,8 +225,7 @@ public final class RaftJournal implements Journal {
     connections.channels().onConnect(peer -> executor.execute(() -> started.onConnect(peer)));
   }
 
-  /** Asks the peers whether this node has lost state. A new node has none to lose. */
-  private void checkRejoin(RaftFiles files) {
+  private void checkRejoin(RaftFiles files) throws IOException {
     claim =
         Claim.newBuilder()
             .setGeneration(settings.generation())
@@ -194,26 +234,25 @@ public final class RaftJournal implements Journal {
             .setLastIndex(Math.max(files.log().lastIndex(), files.snapshots().index()))
             .setMetaVersion(files.meta().version())
             .build();
-    if (settings.fresh()) {
-      return;
-    }
-    String objection = RejoinCheck.ask(connections.channels(), settings, claim);
-    if (objection != null) {
+    try {
+      history.start(files, claim);
+    } catch (IOException | RuntimeException e) {
       files.meta().shutdown();
       files.logStorage().shutdown();
-      throw new QuarantinedException("peer", objection);
+      throw e;
     }
   }
 
   /**
-   * Adds the state at which this process started, the version of term and vote, and a leader's
+   * Adds the state at which this process started, what it has stored since, and a leader's
    * learners.
    */
   @Override
   public void addToHeartbeat(HeartbeatRequest.Builder heartbeat) {
     RaftFiles files = opened;
-    if (files != null) {
+    if (files != null && quarantined == null) {
       heartbeat.setClaim(claim).setMetaVersion(files.meta().version());
+      heartbeat.setDurableIndex(history.tracker().history().committed());
     }
     RaftMember m = member;
     if (m != null && leads()) {
@@ -245,6 +284,10 @@ public final class RaftJournal implements Journal {
 
   @Override
   public CompletableFuture<Outcome> propose(Operation operation) {
+    Journal stopped = quarantined;
+    if (stopped != null) {
+      return stopped.propose(operation);
+    }
     byte[] bytes = operation.toByteArray();
     if (bytes.length > MAX_OPERATION_BYTES) {
       String problem =
@@ -293,6 +336,10 @@ public final class RaftJournal implements Journal {
 
   @Override
   public CompletableFuture<Reading> readLinearizable() {
+    Journal stopped = quarantined;
+    if (stopped != null) {
+      return stopped.readLinearizable();
+    }
     ReadIndex r = readIndex;
     return r == null ? CompletableFuture.failedFuture(notLeader()) : r.begin();
   }
@@ -304,6 +351,10 @@ public final class RaftJournal implements Journal {
 
   @Override
   public Reading readLocal() {
+    Journal stopped = quarantined;
+    if (stopped != null) {
+      return stopped.readLocal();
+    }
     RaftMember m = member;
     long applied = m == null ? 0 : m.node().getLastAppliedLogIndex();
     NamespaceStateMachine.State state = machine.state();
@@ -332,8 +383,11 @@ public final class RaftJournal implements Journal {
   @Override
   public void describe(NodeState.Builder to) {
     to.setElectionTimeoutMillis(settings.manual() ? 0 : settings.electionTimeout().toMillis());
+    Journal stopped = quarantined;
     RaftMember m = lastMember;
-    if (m != null) {
+    if (stopped != null) {
+      stopped.describe(to);
+    } else if (m != null) {
       m.describe(to);
     }
   }
@@ -356,7 +410,9 @@ public final class RaftJournal implements Journal {
 
   @Override
   public Optional<VotingGroup> group() {
-    return Optional.of(new RaftGroup(self, this::running, this::notLeader, failStop));
+    return quarantined != null
+        ? Optional.empty()
+        : Optional.of(new RaftGroup(self, this::running, this::notLeader, failStop, history));
   }
 
   /**
@@ -370,7 +426,7 @@ public final class RaftJournal implements Journal {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     RaftMember m = member;
     member = null;
     readIndex = null;
@@ -381,6 +437,7 @@ public final class RaftJournal implements Journal {
       m.shutDown();
       NodeManager.getInstance().removeAddress(self.getEndpoint());
     }
+    history.close();
     // The executor stays open for late replies. Its threads end when they are idle.
   }
 }

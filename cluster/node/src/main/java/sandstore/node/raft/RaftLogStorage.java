@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.IoAction;
 import sandstore.node.journal.JournalEvents;
@@ -47,6 +48,8 @@ final class RaftLogStorage implements LogStorage {
   private final AtomicLong bytesAppended;
   private final RecentEntries recent = new RecentEntries();
   private @Nullable Configuration reported;
+  private volatile HistoryTracker history = new HistoryTracker();
+  private volatile Supplier<@Nullable SnapshotFile> newestSnapshot = () -> null;
 
   RaftLogStorage(RecordLog log, Path folder, EventReporter reporter, FailStop failStop) {
     this.log = log;
@@ -54,6 +57,12 @@ final class RaftLogStorage implements LogStorage {
     this.events = new JournalEvents(reporter);
     this.failStop = failStop;
     this.bytesAppended = new AtomicLong(log.bytes());
+  }
+
+  /** Reports each later change to this tracker. */
+  void track(HistoryTracker tracker, Supplier<@Nullable SnapshotFile> snapshot) {
+    history = tracker;
+    newestSnapshot = snapshot;
   }
 
   /** Since the log was new or {@link #snapshotTaken}. */
@@ -153,6 +162,7 @@ final class RaftLogStorage implements LogStorage {
       return 0;
     }
     recent.add(records);
+    history.onAppend(entries);
     bytesAppended.addAndGet(bytes);
     long first = records.get(0).index();
     events.appended(log, first, first + records.size() - 1, summaries(entries, bytes));
@@ -211,6 +221,7 @@ final class RaftLogStorage implements LogStorage {
       }
     }
     recent.clear();
+    history.onTruncate(from - 1);
     boolean done = change(truncation);
     if (done && first <= last) {
       events.truncated(first, last, terms, operations);
@@ -220,6 +231,7 @@ final class RaftLogStorage implements LogStorage {
 
   @Override
   public boolean truncatePrefix(long firstKept) {
+    history.onSnapshot(newestSnapshot.get());
     long before = log.firstIndex();
     boolean done = change(() -> log.truncatePrefix(firstKept));
     if (done && log.firstIndex() > before) {
@@ -231,6 +243,7 @@ final class RaftLogStorage implements LogStorage {
   /** Discards the whole log, because it conflicts with a snapshot. */
   @Override
   public boolean reset(long nextIndex) {
+    history.onSnapshot(newestSnapshot.get());
     boolean done = truncate(nextIndex, () -> log.reset(nextIndex));
     if (done) {
       events.compacted(log.firstIndex());

@@ -60,6 +60,7 @@ final class RaftMember {
   private final ReplicationProgress replication;
   private final LogProgressReporter progress;
   private final SnapshotPolicy policy;
+  private final HistoryCheck check;
   private final AtomicBoolean savingSnapshot = new AtomicBoolean();
   private volatile boolean stopped;
   private volatile boolean skipsPreVote;
@@ -80,7 +81,9 @@ final class RaftMember {
       ReplicationProgress replication,
       LogProgressReporter progress,
       SnapshotPolicy policy,
+      HistoryCheck check,
       Duration electionTimeout) {
+    this.check = check;
     this.self = node.getNodeId().getPeerId();
     this.id = Peers.node(self.getEndpoint());
     this.node = node;
@@ -130,6 +133,7 @@ final class RaftMember {
       NamespaceStateMachine.State state = machine.state();
       progress.advance(
           node.getLastCommittedIndex(), Math.max(applied, state.index()), state.namespace());
+      reportCommit();
       oddTick = !oddTick;
       if (oddTick) {
         NodeInternals.View view = internals.view();
@@ -145,6 +149,17 @@ final class RaftMember {
         LOG.warn("failed to poll the raft node", e);
       }
     }
+  }
+
+  /**
+   * Passes the newest committed entry to the check. JRaft changes its log in memory first, so the
+   * history may still have another entry at that index. The term tells them apart.
+   */
+  private void reportCommit() {
+    long index = Math.min(node.getLastCommittedIndex(), check.tracker().history().lastIndex());
+    LogEntry inMemory = internals.entryInMemory(index);
+    long onDisk = index > files.snapshots().index() ? files.log().term(index) : 0;
+    check.onCommit(index, inMemory == null ? onDisk : inMemory.getId().getTerm());
   }
 
   /**
@@ -379,6 +394,7 @@ final class RaftMember {
   /** Waits until JRaft has closed all files. */
   void shutDown() {
     stopped = true;
+    reportCommit();
     node.shutdown();
     try {
       node.join();

@@ -1,13 +1,14 @@
 package sandstore.node.raft;
 
-import com.google.common.util.concurrent.Futures;
-import com.google.common.util.concurrent.ListenableFuture;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import sandstore.proto.Claim;
 import sandstore.proto.MemberServiceGrpc;
 import sandstore.proto.VouchRequest;
 import sandstore.proto.VouchResponse;
@@ -17,33 +18,61 @@ import sandstore.wire.settings.NodeSettings;
 
 /**
  * Detects a node that has lost state, before it rejoins. The node sends the peers its log position.
- * A peer objects if its log shows that the node once had more. The leader always has that record.
+ * A peer objects if its log or its {@link PeerStarts} show that the node once had more.
  *
  * <p>A silent peer does not count as an objection. A cluster must be able to start after all nodes
- * were down, and two of three nodes must be able to continue.
+ * were down, and two of three nodes must be able to continue. {@link HistoryCheck} handles what can
+ * follow from that.
  */
 final class RejoinCheck {
   private static final long MAX_TIMEOUT_MILLIS = 1_000;
 
   private RejoinCheck() {}
 
-  /** Returns the first objection, or null if no peer objected in time. */
-  static @Nullable String ask(Channels channels, NodeSettings settings, Claim claim) {
-    var request = VouchRequest.newBuilder().setNode(settings.node().name()).setClaim(claim).build();
+  /** Returns the first answer with an objection, or null if no peer objected in time. */
+  static @Nullable VouchResponse ask(
+      Channels channels, NodeSettings settings, VouchRequest request) {
     long millis = Math.min(settings.suspicionTimeout().toMillis(), MAX_TIMEOUT_MILLIS);
-    List<ListenableFuture<VouchResponse>> asked = new ArrayList<>();
-    for (NodeId other : settings.others()) {
-      if (channels.book().of(other) != null) {
-        var peer = MemberServiceGrpc.newFutureStub(channels.to(other));
-        asked.add(peer.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).vouch(request));
+    return askEach(channels, settings.others(), request, Duration.ofMillis(millis))
+        .values()
+        .stream()
+        .map(answer -> answer.exceptionally(silence -> VouchResponse.getDefaultInstance()).join())
+        .filter(answer -> !answer.getObjection().isEmpty())
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Asks all peers at once. The future of a silent peer fails. */
+  static Map<NodeId, CompletableFuture<VouchResponse>> askEach(
+      Channels channels, Collection<NodeId> peers, VouchRequest request, Duration timeout) {
+    Map<NodeId, CompletableFuture<VouchResponse>> answers = new LinkedHashMap<>();
+    for (NodeId peer : peers) {
+      CompletableFuture<VouchResponse> answer = new CompletableFuture<>();
+      answers.put(peer, answer);
+      try {
+        MemberServiceGrpc.newStub(channels.to(peer))
+            .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+            .vouch(request, new Reply(answer));
+      } catch (StatusRuntimeException noAddress) {
+        answer.completeExceptionally(noAddress);
       }
     }
-    var answers = Futures.getUnchecked(Futures.successfulAsList(asked)); // a silent peer adds null
-    for (VouchResponse answer : Objects.requireNonNull(answers)) {
-      if (answer != null && !answer.getObjection().isEmpty()) {
-        return answer.getObjection();
-      }
+    return answers;
+  }
+
+  private record Reply(CompletableFuture<VouchResponse> answer)
+      implements StreamObserver<VouchResponse> {
+    @Override
+    public void onNext(VouchResponse response) {
+      answer.complete(response);
     }
-    return null;
+
+    @Override
+    public void onError(Throwable failure) {
+      answer.completeExceptionally(failure);
+    }
+
+    @Override
+    public void onCompleted() {}
   }
 }

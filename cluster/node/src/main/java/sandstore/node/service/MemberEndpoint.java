@@ -1,6 +1,5 @@
 package sandstore.node.service;
 
-import com.google.common.base.Strings;
 import io.grpc.stub.StreamObserver;
 import java.util.Collection;
 import java.util.List;
@@ -165,11 +164,10 @@ public final class MemberEndpoint extends MemberServiceGrpc.MemberServiceImplBas
     UnaryReply.with(
         to,
         () -> {
-          String objection =
-              membership.acceptsLostState()
-                  ? null
-                  : group().rejectionReason(node(request.getNode()), request.getClaim());
-          return VouchResponse.newBuilder().setObjection(Strings.nullToEmpty(objection)).build();
+          node(request.getNode());
+          return membership.acceptsLostState()
+              ? VouchResponse.getDefaultInstance()
+              : group().vouch(request);
         });
   }
 

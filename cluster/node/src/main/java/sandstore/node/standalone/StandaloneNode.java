@@ -145,6 +145,11 @@ public final class StandaloneNode implements AutoCloseable {
         seat = save(seat.asJoined());
       }
       setReady(caughtUp && !seat.joining());
+      if (running.journal().group().isEmpty()) {
+        NodeState.Builder state = NodeState.newBuilder();
+        running.journal().describe(state);
+        tell("is in quarantine (" + String.join("; ", state.getQuarantinedList()) + ")");
+      }
       committed = target;
       Thread.sleep((ready ? ROUND : QUICK_ROUND).toMillis());
     }
@@ -229,7 +234,16 @@ public final class StandaloneNode implements AutoCloseable {
     }
     return Hellos.leader(answers).isEmpty()
         ? ready
-        : journal.readLocal().appliedIndex() >= committed;
+        : local(journal).filter(now -> now.appliedIndex() >= committed).isPresent();
+  }
+
+  /** Empty in quarantine, which can begin at any time. */
+  private static Optional<Journal.Reading> local(Journal journal) {
+    try {
+      return Optional.of(journal.readLocal());
+    } catch (DefiniteFailure quarantined) {
+      return Optional.empty();
+    }
   }
 
   private boolean join(NodeId leader, Seat seat, boolean caughtUp) {
@@ -282,9 +296,7 @@ public final class StandaloneNode implements AutoCloseable {
     hello.setIncarnation(running.incarnation()).setReady(ready).setTerm(state.getTerm());
     hello.setLeads(running.journal().isCaughtUpLeader()).setCommitIndex(state.getCommitIndex());
     MemberTable table =
-        running.journal().group().isEmpty()
-            ? MemberTable.EMPTY
-            : running.journal().readLocal().namespace().members();
+        local(running.journal()).map(now -> now.namespace().members()).orElse(MemberTable.EMPTY);
     for (NodeId member : running.membership().nodes()) {
       hello
           .addMembersBuilder()

@@ -80,6 +80,7 @@ public final class Status implements LabCommand {
       RepairState repair = view.repairState();
       text.add(headline(view));
       view.nodes().values().forEach(n -> text.add(line(view, n)));
+      view.nodes().values().forEach(n -> text.addAll(QuarantineText.of(n.id(), n.quarantined())));
       text.add(faults(view));
       context
           .cluster()
