@@ -64,7 +64,9 @@ final class TwoHistoriesTest {
     lab.ok("stop all");
     restore(backup, lab.lab().home().resolve("node2"));
     lab.run("start node2; start node3");
-    lab.ok("wait node('node2').process == 'quarantined' within 60s; stop node2 node3");
+    // It halts if a heartbeat of node3 comes before the election.
+    lab.ok("wait node('node2').process in ['quarantined', 'exited'] within 60s; stop node3");
+    lab.run("stop node2");
     lab.run("start node2");
     lab.ok("wait node('node2').process == 'quarantined' within 60s");
   }

@@ -319,8 +319,11 @@ final class HistoryCheck {
     return self.confirmLeadership().handle((confirmed, failure) -> failure == null).join();
   }
 
-  /** Runs {@code halt} after a peer's objection, unless that peer has another history. */
-  void onObjection(NodeId peer, Runnable halt) {
+  /**
+   * Runs {@code halt} after a peer's objection, unless that peer has another history. An older
+   * folder then stays out at later starts, too.
+   */
+  void onObjection(NodeId peer, QuarantinedException reason, Runnable halt) {
     if (!objectors.add(peer)) {
       return;
     }
@@ -330,6 +333,9 @@ final class HistoryCheck {
             .whenCompleteAsync(
                 (said, silence) -> {
                   if (said == null || said.getDifference().isEmpty()) {
+                    if (said != null && said.getLostState() && !disabled) {
+                      remember(reason);
+                    }
                     halt.run();
                   } else {
                     suspect(peer, new Suspect(said.getDifference(), null));

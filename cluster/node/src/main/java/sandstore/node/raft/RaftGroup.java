@@ -156,7 +156,7 @@ record RaftGroup(
   @Override
   public void refusedBy(NodeId peer, String objection) {
     var reason = new QuarantinedException("peer", peer + " says that " + objection);
-    history.onObjection(peer, () -> failStop.damaged(reason));
+    history.onObjection(peer, reason, () -> failStop.damaged(reason));
   }
 
   @Override
