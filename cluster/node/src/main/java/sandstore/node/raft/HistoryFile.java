@@ -1,7 +1,8 @@
 package sandstore.node.raft;
 
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Ints;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +49,7 @@ final class HistoryFile {
         byte[] bytes = disk.readAll(path);
         byte[] body =
             Arrays.copyOfRange(bytes, Math.min(Integer.BYTES, bytes.length), bytes.length);
-        if (bytes.length < Integer.BYTES || ByteBuffer.wrap(bytes).getInt() != Crc32c.of(body)) {
+        if (bytes.length < Integer.BYTES || Ints.fromByteArray(bytes) != Crc32c.of(body)) {
           throw new IOException("its checksum is wrong");
         }
         return SavedHistory.parseFrom(body);
@@ -90,8 +91,7 @@ final class HistoryFile {
     }
     byte[] body = now.toByteArray();
     try {
-      var bytes = ByteBuffer.allocate(Integer.BYTES + body.length).putInt(Crc32c.of(body));
-      disk.writeAtomically(path, bytes.put(body).array());
+      disk.writeAtomically(path, Bytes.concat(Ints.toByteArray(Crc32c.of(body)), body));
       written = now;
       return true;
     } catch (IOException e) {
