@@ -91,7 +91,7 @@ final class WorkloadTest {
   private static List<String> broken(TestLab lab) {
     var unused = lab.run("invariants");
     List<?> all = (List<?>) lab.result("invariants").fields().get("invariants");
-    assertThat(all).hasSize(11);
+    assertThat(all).hasSize(13);
     return all.stream()
         .map(Map.class::cast)
         .filter(i -> i.get("state").equals("broken") && !i.get("id").equals("I8"))

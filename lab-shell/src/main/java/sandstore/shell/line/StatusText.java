@@ -77,7 +77,8 @@ final class StatusText {
     }
     InvariantSummary invariants = InvariantSummary.of(view);
     if (!invariants.text().isEmpty()) {
-      line.styled(DEFAULT.foreground(invariants.broken() ? RED : GREEN), "  " + invariants.text());
+      int color = invariants.broken() ? RED : invariants.unknown() ? YELLOW : GREEN;
+      line.styled(DEFAULT.foreground(color), "  " + invariants.text());
     }
     String wrong = wrong(view);
     if (!wrong.isEmpty()) {

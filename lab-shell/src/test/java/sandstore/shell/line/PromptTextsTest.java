@@ -66,7 +66,7 @@ class PromptTextsTest {
   void theStatusLineNamesTheEventThatBrokeAnInvariant() {
     Views watched =
         Views.raft().node(1, Role.LEADER, 3).invariant("I1", false).invariant("I9", false);
-    assertThat(StatusText.of(watched.view(), 80).toString()).contains("  I1-I9 \u2714");
+    assertThat(StatusText.of(watched.view(), 80).toString()).contains("  I1,I9 \u2714");
     assertThat(prompt(watched.view())).isEqualTo("raft node1 t3 > ");
     ClusterView broken = watched.invariant("I9", true).invariant("I9", true).view();
     assertThat(StatusText.of(broken, 80).toString())

@@ -27,8 +27,9 @@ import sandstore.lab.syntax.UsageException;
     description = "Lists the invariants, and shows whether each one has held so far.",
     footer = {
       "The lab checks them from the first workload, nemesis or invariants until the cluster goes",
-      "down. The line below the prompt shows them: green, or red with the events of the violation.",
-      "judge runs the final checks. Before that, stop workloads and nemesis, and heal all faults.",
+      "down. The line below the prompt shows them: green, yellow if one could not be judged, or red",
+      "with the event of the violation. judge runs the final checks; I10 and I11 are pending until",
+      "then. Before that, stop workloads and nemesis, and heal all faults.",
       "Exit status: 1 if an invariant is broken, 3 if one could not be judged.",
       "",
       "  invariants",
@@ -50,6 +51,8 @@ public final class InvariantsCommand implements LabCommand {
     InvariantMonitor monitor = session.monitor();
     if (verb != null) {
       judge(context, session, verb);
+    } else {
+      monitor.catchUp();
     }
     List<String> text = new ArrayList<>();
     List<Map<String, Object>> fields = new ArrayList<>();
@@ -96,6 +99,7 @@ public final class InvariantsCommand implements LabCommand {
     String state =
         switch (report.state()) {
           case HOLDS -> Style.GOOD.of("holds ");
+          case PENDING -> Style.DIM.of("pending");
           case BROKEN -> Style.BAD.of("broken");
           case UNKNOWN -> Style.WARN.of("not judged");
         };

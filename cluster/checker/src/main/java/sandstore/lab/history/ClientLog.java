@@ -11,12 +11,27 @@ import sandstore.lab.history.Operation.Outcome;
  * System#nanoTime}, taken before the request leaves and after the answer arrives. Thread-safe.
  */
 public final class ClientLog {
-  /** The log only counts later operations. */
+  /** The log only counts later operations. The history then ends, and says so. */
   static final int MAX_OPERATIONS = 1_000_000;
 
   private final List<RecordedCall> calls = new ArrayList<>();
   private final NavigableSet<String> unrecorded = new TreeSet<>();
+  private final int capacity;
   private long leftOut;
+  private long fullSince = Operation.NEVER;
+  private long changes;
+
+  /**
+   * The log at one moment.
+   *
+   * @param leftOut how many later operations did not fit
+   * @param fullSince when the first of those began; {@link Operation#NEVER} if there is none
+   */
+  record Contents(List<Operation> operations, long leftOut, long fullSince) {}
+
+  ClientLog(int capacity) {
+    this.capacity = capacity;
+  }
 
   /** The recorder for one client, which runs one operation at a time. Not thread-safe. */
   public final class ClientRecorder {
@@ -96,6 +111,7 @@ public final class ClientLog {
       synchronized (ClientLog.this) {
         long now = System.nanoTime();
         operation = operation.complete(how, saw, now, now);
+        changes += fullSince == Operation.NEVER ? 1 : 0;
       }
     }
   }
@@ -110,20 +126,23 @@ public final class ClientLog {
     long now = System.nanoTime();
     RecordedCall call =
         new RecordedCall(lane, Operation.invoke(lane.client(), type, key, arguments, now, now));
-    if (calls.size() < MAX_OPERATIONS) {
+    changes += fullSince == Operation.NEVER ? 1 : 0;
+    if (calls.size() < capacity) {
       calls.add(call);
     } else {
       leftOut++;
+      fullSince = Math.min(fullSince, now);
     }
     return call;
   }
 
-  synchronized long leftOut() {
-    return leftOut;
+  /** A number that grows with each change that can alter a verdict. */
+  public synchronized long changes() {
+    return changes;
   }
 
-  synchronized List<Operation> operations() {
-    return calls.stream().map(call -> call.operation).toList();
+  synchronized Contents contents() {
+    return new Contents(calls.stream().map(call -> call.operation).toList(), leftOut, fullSince);
   }
 
   /** Whether a client changes this path without recording it. */

@@ -11,9 +11,18 @@ import java.util.stream.Stream;
  * @param operations sorted by invocation
  * @param faults the periods in which faults were active
  * @param remarks one sentence for each omission or assumption
+ * @param gaps one sentence for each part that is missing although it should be checked. A history
+ *     with a gap can show a violation, but not that there was none
  */
-public record History(List<Operation> operations, List<FaultPeriod> faults, List<String> remarks) {
+public record History(
+    List<Operation> operations, List<FaultPeriod> faults, List<String> remarks, List<String> gaps) {
+  /** A history without gaps. */
+  public History(List<Operation> operations, List<FaultPeriod> faults, List<String> remarks) {
+    this(operations, faults, remarks, List.of());
+  }
+
   public History {
+    gaps = List.copyOf(gaps);
     operations = List.copyOf(operations);
     faults = List.copyOf(faults);
     remarks = List.copyOf(remarks);
@@ -25,7 +34,8 @@ public record History(List<Operation> operations, List<FaultPeriod> faults, List
 
   /** A copy with more remarks. */
   History with(List<String> more) {
-    return new History(operations, faults, Stream.concat(remarks.stream(), more.stream()).toList());
+    return new History(
+        operations, faults, Stream.concat(remarks.stream(), more.stream()).toList(), gaps);
   }
 
   /** All keys, in the order of their first use. */
@@ -43,7 +53,7 @@ public record History(List<Operation> operations, List<FaultPeriod> faults, List
   /** The operations on one key. */
   public History of(String key) {
     return new History(
-        operations.stream().filter(o -> o.key().equals(key)).toList(), faults, remarks);
+        operations.stream().filter(o -> o.key().equals(key)).toList(), faults, remarks, gaps);
   }
 
   /** How many clients took part. */

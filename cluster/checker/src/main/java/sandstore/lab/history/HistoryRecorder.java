@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import sandstore.proto.Event;
 import sandstore.proto.OperationInvoked;
 
@@ -17,18 +18,30 @@ import sandstore.proto.OperationInvoked;
  * of this process, in nanoseconds. Thread-safe.
  */
 public final class HistoryRecorder {
-  /** The recorder drops later operations, and adds a remark to the history. */
+  /** The recorder drops later operations. The history then ends, and has a gap. */
   static final int MAX_OPERATIONS = 200_000;
 
   private final List<EventPair> pairs = new ArrayList<>();
   private final Map<Long, Integer> pendingIndexById = new HashMap<>();
   private final FaultPeriods faultPeriods = new FaultPeriods();
-  private final ClientLog clientLog = new ClientLog();
+  private final ClientLog clientLog;
+  private final int capacity;
   private final Set<String> unrecorded = new HashSet<>();
   private long leftOut;
+  private long fullSince = Operation.NEVER;
 
   /** The events of one operation. The answer is empty while the operation is pending. */
   record EventPair(Event call, Event answer) {}
+
+  /** A recorder with room for 200,000 operations of the lab, and 1,000,000 of workloads. */
+  public HistoryRecorder() {
+    this(MAX_OPERATIONS, ClientLog.MAX_OPERATIONS);
+  }
+
+  HistoryRecorder(int labOperations, int workloadOperations) {
+    this.capacity = labOperations;
+    this.clientLog = new ClientLog(workloadOperations);
+  }
 
   /** The log for workloads, whose operations are too many to be events. */
   public ClientLog clientLog() {
@@ -39,11 +52,12 @@ public final class HistoryRecorder {
   public synchronized void accept(Event e) {
     switch (e.getKindCase()) {
       case OPERATION_INVOKED -> {
-        if (pairs.size() < MAX_OPERATIONS) {
+        if (pairs.size() < capacity) {
           pendingIndexById.put(e.getOperationInvoked().getId(), pairs.size());
           pairs.add(new EventPair(e, Event.getDefaultInstance()));
         } else {
           leftOut++;
+          fullSince = Math.min(fullSince, e.getNanos());
         }
       }
       case OPERATION_OK -> complete(e.getOperationOk().getId(), e);
@@ -67,7 +81,7 @@ public final class HistoryRecorder {
   }
 
   /** The top-level names of copies and restores that did not report which content they wrote. */
-  private Set<String> unknownContents() {
+  private static Set<String> unknownContents(List<EventPair> pairs) {
     Set<String> names = new HashSet<>();
     for (EventPair pair : pairs) {
       OperationInvoked call = pair.call().getOperationInvoked();
@@ -104,27 +118,95 @@ public final class HistoryRecorder {
   }
 
   /** The history so far, with one register for each path. */
-  public synchronized History history() {
-    FileOperations operations = new FileOperations(pairs);
+  public History history() {
+    List<EventPair> recorded;
+    List<FaultPeriod> faults;
+    Set<String> overHttp;
+    ClientLog.Contents workloads;
+    long dropped;
+    long end;
+    synchronized (this) { // only to copy, because the event feed waits for this lock
+      recorded = List.copyOf(pairs);
+      faults = List.copyOf(faultPeriods.periods());
+      overHttp = new HashSet<>(unrecorded);
+      workloads = clientLog.contents();
+      dropped = leftOut + workloads.leftOut();
+      end = Math.min(fullSince, workloads.fullSince());
+    }
+    FileOperations operations = new FileOperations(recorded);
     List<String> remarks = new ArrayList<>(operations.remarks());
+    List<String> gaps = new ArrayList<>();
     List<Operation> all = new ArrayList<>(operations.all());
-    all.addAll(clientLog.operations());
+    all.addAll(workloads.operations());
     if (all.removeIf(o -> clientLog.isUnrecorded(o.key()))) {
       remarks.add("left out: operations on files that a workload changes outside the history");
     }
-    remove(unrecorded, all, remarks, "HTTP requests");
+    Set<String> unknownContents = unknownContents(recorded);
+    remove(overHttp, all, remarks, "HTTP requests");
     remove(
-        unknownContents(), all, remarks, "restored folders, copies and restores without an answer");
+        unknownContents, all, remarks, "restored folders, copies and restores without an answer");
+    if (overHttp.contains("/") || unknownContents.contains("/")) {
+      gaps.add("no path could be judged, because a change of / is not in the history");
+    }
+    if (removeReadsOfRunningChanges(recorded, all)) {
+      remarks.add("left out: reads that may have seen a change which is still running");
+    }
+    if (dropped > 0) {
+      endAt(end, all);
+      gaps.add(
+          "the history is full: it ends after "
+              + all.size()
+              + " operations, and later ones could not be judged");
+    }
     all.sort(Comparator.comparingLong(Operation::invoked));
     for (int i = 0; i < all.size(); i++) {
       all.set(i, all.get(i).numbered(i + 1));
     }
-    if (leftOut > 0) {
-      remarks.add("the first " + MAX_OPERATIONS + " operations only; " + leftOut + " came later");
+    return new History(all, faults, remarks, gaps);
+  }
+
+  /**
+   * Keeps what was known at this moment. A later answer may depend on a dropped operation, and
+   * would look like a violation.
+   */
+  private static void endAt(long moment, List<Operation> all) {
+    all.removeIf(o -> o.invoked() >= moment || (o.returned() >= moment && o.readOnly()));
+    all.replaceAll(
+        o ->
+            o.returned() < moment
+                ? o
+                : o.complete(Operation.Outcome.UNKNOWN, List.of(), Operation.NEVER, -1));
+  }
+
+  /**
+   * Only its answer says what a put or append of the lab has written, or where a rename went. Until
+   * then, a read of its effect would look like a violation.
+   *
+   * @return whether a read was removed
+   */
+  private static boolean removeReadsOfRunningChanges(List<EventPair> pairs, List<Operation> all) {
+    Set<String> written = new HashSet<>();
+    long firstRename = Operation.NEVER;
+    for (EventPair pair : pairs) {
+      if (pair.answer().getKindCase() == Event.KindCase.KIND_NOT_SET) {
+        OperationInvoked call = pair.call().getOperationInvoked();
+        switch (call.getKind()) {
+          case "put", "append" -> written.add(call.getPath());
+          case "rename" -> firstRename = Math.min(firstRename, pair.call().getNanos());
+          default -> {}
+        }
+      }
     }
-    if (clientLog.leftOut() > 0) {
-      remarks.add("workloads did " + clientLog.leftOut() + " more operations, which were not kept");
-    }
-    return new History(all, faultPeriods.periods(), remarks);
+    Set<@Nullable HistoryValue> known = new HashSet<>(Set.of(HistoryValue.NIL));
+    all.stream().filter(o -> written.contains(o.key())).forEach(o -> known.add(o.written()));
+    long renaming = firstRename;
+    return all.removeIf(
+        o ->
+            o.is(OperationType.READ)
+                && !o.open()
+                && (o.returned() > renaming
+                    || (written.contains(o.key())
+                        && o.seen() != null
+                        && !known.contains(o.seen()))));
   }
 }

@@ -6,11 +6,12 @@ import java.util.Optional;
 /**
  * The result of checking a history.
  *
- * @param verdict not linearizable if any key is not; otherwise unknown if any key is unknown
+ * @param verdict not linearizable if any key is not; otherwise unknown if any key is unknown, or
+ *     the history has a gap
  * @param operations the number of operations on all keys
  * @param keys the number of keys; keys that renames connect count as one
  * @param models the names of the models that were used
- * @param unknown one sentence for each key without a verdict, with the reason
+ * @param unknown one sentence for each gap, and for each key without a verdict
  * @param counterexample for the first key that is not linearizable
  * @param wrongKeys all keys that are not linearizable
  */

@@ -39,7 +39,7 @@ public final class Checker {
       History history, HistoryValue start, boolean startKnown, Progress progress)
       throws InterruptedException {
     List<SubHistory> keys = new HistoryPartition(start, startKnown).split(history);
-    List<String> unknown = new ArrayList<>();
+    List<String> unknown = new ArrayList<>(history.gaps());
     List<String> wrong = new ArrayList<>();
     Optional<Counterexample> example = Optional.empty();
     int checked = 0;

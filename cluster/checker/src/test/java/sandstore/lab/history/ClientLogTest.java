@@ -7,6 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.history.Operation.Outcome;
+import sandstore.lab.linearizability.CheckResult;
+import sandstore.lab.linearizability.Checker;
+import sandstore.lab.linearizability.Verdict;
+import sandstore.proto.Event;
 
 /** The operations that clients record become a history, which survives saving and reading. */
 final class ClientLogTest {
@@ -44,6 +48,35 @@ final class ClientLogTest {
     assertThat(all.get(0).precedes(all.get(2))).isTrue();
     assertThat(all.get(2).open()).isTrue();
     assertThat(all).extracting(Operation::number).containsExactly(1, 2, 3, 4, 5, 6);
+  }
+
+  @Test
+  void aFullLogHasNoVerdictAndNoFalseViolation() throws InterruptedException {
+    var small = new HistoryRecorder(10, 2);
+    var writer = small.clientLog().recorder("writer");
+    writer.invoke(OperationType.WRITE, "/a", HistoryValue.text("1")).ok();
+    var read = small.clientLog().recorder("reader").invoke(OperationType.READ, "/a");
+    writer.invoke(OperationType.WRITE, "/a", HistoryValue.text("2")).ok();
+    read.ok(HistoryValue.text("2"));
+
+    CheckResult result =
+        Checker.withDefaultMemory().check(small.history(), HistoryValue.NIL, true, (k, n) -> {});
+    assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(result.unknown()).singleElement().asString().contains("the history is full");
+  }
+
+  @Test
+  void aReadOfAPutThatStillRunsIsLeftOut() {
+    Event.Builder put = Event.newBuilder().setNanos(System.nanoTime());
+    put.getOperationInvokedBuilder().setId(1).setKind("put").setPath("/a");
+    historyRecorder.accept(put.build());
+    var reader = historyRecorder.clientLog().recorder("reader");
+    reader.invoke(OperationType.READ, "/a").ok(HistoryValue.NIL);
+    reader.invoke(OperationType.READ, "/a").ok(HistoryValue.content("aa".repeat(32)));
+
+    assertThat(historyRecorder.history().operations())
+        .extracting(Operation::shown)
+        .containsExactly("read nil");
   }
 
   @Test

@@ -73,6 +73,11 @@ public final class HiddenFaults {
     faults.addHidden(List.of(), List.of(rule));
   }
 
+  /** Whether a fault is hidden now. */
+  public boolean isActive() {
+    return active.get();
+  }
+
   /** SIGSTOP. */
   public void pause(NodeId node) throws InterruptedException {
     NodeHandle process =

@@ -7,14 +7,17 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import sandstore.lab.view.ClusterView;
 
 /**
  * Delivers each event, with the view after it, to listeners. Each listener has its own thread and
  * bounded queue, so a slow one delays no other. It misses the events that do not fit its queue, and
- * sees that as a gap in {@link LabEvent#order}.
+ * sees that as a gap in {@link LabEvent#order}. A listener that throws still gets the later events.
  */
 public final class ViewListeners {
+  private static final Logger LOG = LoggerFactory.getLogger(ViewListeners.class);
   private static final int QUEUE = 10_000;
 
   private record Update(LabEvent event, ClusterView after) {}
@@ -52,10 +55,18 @@ public final class ViewListeners {
 
   private static void deliver(
       BlockingQueue<Update> queue, BiConsumer<LabEvent, ClusterView> listener) {
+    boolean failed = false;
     try {
       while (true) {
         Update update = queue.take();
-        listener.accept(update.event(), update.after());
+        try {
+          listener.accept(update.event(), update.after());
+        } catch (RuntimeException e) {
+          if (!failed) { // once, because it may fail at each event
+            LOG.error("a listener failed at event {}", update.event().order(), e);
+          }
+          failed = true;
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // closed: the thread ends here

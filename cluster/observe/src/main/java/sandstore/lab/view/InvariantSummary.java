@@ -1,17 +1,25 @@
 package sandstore.lab.view;
 
+import com.google.common.primitives.Ints;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The invariants in a status bar: all hold, or which are broken and since which event.
+ * The invariants in a status bar: which are broken and since which event, which could not be
+ * judged, or which were checked and hold.
  *
- * @param text {@code I1-I11 \u2714}, or {@code I1 \u2718 e812}; empty when none is watched
+ * @param text {@code I1 \u2718 e812}, {@code I1,I2 ?} or {@code I1-I13 \u2714}; empty when none is
+ *     watched
+ * @param unknown whether an invariant could not be judged
  */
-public record InvariantSummary(String text, boolean broken) {
+public record InvariantSummary(String text, boolean broken, boolean unknown) {
+  /** Begins the sentence of an {@code InvariantJudged} event that has no verdict. */
+  public static final String NOT_JUDGED = "not judged: ";
+
   /** Sorts the names of invariants by their numbers: I9 before I10. */
   public static final Comparator<String> NAME_ORDER =
       Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
@@ -20,18 +28,44 @@ public record InvariantSummary(String text, boolean broken) {
     Map<String, ClusterView.InvariantState> all = new TreeMap<>(NAME_ORDER);
     all.putAll(view.invariants());
     if (all.isEmpty()) {
-      return new InvariantSummary("", false);
+      return new InvariantSummary("", false, false);
     }
     String broken =
         all.entrySet().stream()
             .filter(e -> e.getValue().broken())
             .map(e -> e.getKey() + " \u2718 e" + e.getValue().brokenAt())
             .collect(Collectors.joining(" "));
-    List<String> names = List.copyOf(all.keySet());
-    String range =
-        names.size() == 1 ? names.get(0) : names.get(0) + "-" + names.get(names.size() - 1);
-    return broken.isEmpty()
-        ? new InvariantSummary(range + " \u2714", false)
-        : new InvariantSummary(broken, true);
+    List<String> unknown =
+        all.entrySet().stream()
+            .filter(e -> e.getValue().sentence().startsWith(NOT_JUDGED))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!broken.isEmpty()) {
+      return new InvariantSummary(broken, true, !unknown.isEmpty());
+    }
+    return unknown.isEmpty()
+        ? new InvariantSummary(ranges(List.copyOf(all.keySet())) + " \u2714", false, false)
+        : new InvariantSummary(ranges(unknown) + " ?", false, true);
+  }
+
+  /** Joins sorted names: {@code I1-I9,I12,I13}. */
+  private static String ranges(List<String> names) {
+    StringJoiner text = new StringJoiner(",");
+    int first = 0;
+    for (int i = 0; i < names.size(); i++) {
+      if (i + 1 == names.size() || number(names.get(i + 1)) != number(names.get(i)) + 1) {
+        text.add(
+            i == first
+                ? names.get(i)
+                : names.get(first) + (i == first + 1 ? "," : "-") + names.get(i));
+        first = i + 1;
+      }
+    }
+    return text.toString();
+  }
+
+  private static int number(String name) {
+    Integer number = Ints.tryParse(name.replaceFirst("^I", ""));
+    return number == null ? -1 : number;
   }
 }

@@ -3,6 +3,7 @@ package sandstore.shell.view.events;
 import java.util.Locale;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
+import sandstore.lab.view.InvariantSummary;
 import sandstore.proto.Event;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.draw.Ink;
@@ -57,7 +58,11 @@ public final class EventList {
 
   public static Ink ink(Event e) {
     return switch (e.getKindCase()) {
-      case INVARIANT_JUDGED -> e.getInvariantJudged().getBroken() ? Ink.BAD : Ink.GOOD;
+      case INVARIANT_JUDGED -> {
+        boolean unknown =
+            e.getInvariantJudged().getSentence().startsWith(InvariantSummary.NOT_JUDGED);
+        yield e.getInvariantJudged().getBroken() ? Ink.BAD : unknown ? Ink.WARN : Ink.GOOD;
+      }
       case NODE_EXITED,
           DISK_FAILED,
           SNAPSHOT_DAMAGED,

@@ -108,7 +108,8 @@ public final class Frame {
       x = quorum(left, x, view);
       InvariantSummary invariants = InvariantSummary.of(view);
       if (!invariants.text().isEmpty()) {
-        x = left.text(x + 2, 0, invariants.text(), invariants.broken() ? Ink.BAR_WARN : Ink.BAR);
+        boolean hold = !invariants.broken() && !invariants.unknown();
+        x = left.text(x + 2, 0, invariants.text(), hold ? Ink.BAR : Ink.BAR_WARN);
       }
       String unsafe = SafetySetting.words(view);
       if (!unsafe.isEmpty()) {

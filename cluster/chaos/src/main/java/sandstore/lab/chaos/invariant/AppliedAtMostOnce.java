@@ -7,7 +7,7 @@ import sandstore.lab.chaos.workload.ClientObservation;
 @AutoService(Invariant.class)
 public final class AppliedAtMostOnce extends Invariant {
   public AppliedAtMostOnce() {
-    super("I4", "a request takes effect at most once", Scope.ALL);
+    super("I4", "a request takes effect at most once", Scope.ALL, Evidence.CLIENTS);
   }
 
   @Override

@@ -11,7 +11,8 @@ import sandstore.wire.NodeId;
 
 /**
  * I8: the store accepts writes within 10 s after the last fault is healed, and within 5 s after the
- * leader of a healthy cluster is killed. Checked only while clients write.
+ * leader of a healthy cluster is killed. Checked only while clients write. A pause counts only if
+ * an operation has failed in it. Both limits grow with an election timeout above 1 s.
  */
 @AutoService(Invariant.class)
 public final class AvailableWithMajority extends Invariant {
@@ -19,6 +20,8 @@ public final class AvailableWithMajority extends Invariant {
   private static final double AFTER_KILL_SECONDS = 5;
 
   private long acknowledged;
+  private long failed;
+  private ClientObservation.Refused refused = new ClientObservation.Refused(0, "");
   private long killed;
   private Optional<NodeId> dead = Optional.empty();
   private long killedOrder;
@@ -27,13 +30,19 @@ public final class AvailableWithMajority extends Invariant {
     super(
         "I8",
         "it can be written 10 s after all was healed, 5 s after a leader was killed",
-        Scope.RAFT);
+        Scope.RAFT,
+        Evidence.CLIENTS,
+        Evidence.EVENTS);
   }
 
   @Override
   synchronized void onObservation(ClientObservation observation, InvariantFindings findings) {
     if (observation instanceof ClientObservation.Acknowledged ack) {
       acknowledged = Math.max(acknowledged, ack.nanos());
+    } else if (observation instanceof ClientObservation.Failed failure) {
+      failed = Math.max(failed, failure.nanos());
+    } else if (observation instanceof ClientObservation.Refused refusal) {
+      refused = refusal;
     }
   }
 
@@ -43,7 +52,7 @@ public final class AvailableWithMajority extends Invariant {
     if (event.event().hasNodeExited()) {
       NodeId gone = new NodeId(event.event().getNodeExited().getNode());
       boolean wasLeader = before.leader().filter(l -> l.id().equals(gone)).isPresent();
-      if (wasLeader && InvariantContext.healthy(before) && before.nodes().size() >= 3) {
+      if (wasLeader && InvariantContext.healthy(before) && before.voters().size() >= 3) {
         killed = event.receivedNanos();
         killedOrder = event.order();
         dead = Optional.of(gone);
@@ -57,32 +66,69 @@ public final class AvailableWithMajority extends Invariant {
   private boolean onlyDead(ClusterView view) {
     return view.faults().isEmpty()
         && view.nodeFaults().isEmpty()
+        && view.heldMessages().rules().isEmpty()
         && view.nodes().values().stream()
             .allMatch(
                 n -> (n.process() == NodeView.Process.RUNNING) != dead.equals(Optional.of(n.id())));
   }
 
   @Override
-  synchronized void tick(InvariantContext context, InvariantFindings findings) {
-    long now = System.nanoTime();
-    long writing = context.writingSince();
-    if (writing == 0) {
-      return;
+  void tick(InvariantContext context, InvariantFindings findings) {
+    // In a manual cluster, only the user starts an election.
+    if (context.writingSince() != 0
+        && !context.cluster().spec().manual()
+        && !context.cluster().hiddenFaults().isActive()) {
+      long timeoutMillis =
+          context.cluster().view().running().stream()
+              .mapToLong(NodeView::electionTimeoutMillis)
+              .max()
+              .orElse(0);
+      double factor = context.slack() * Math.max(1, timeoutMillis / 1000.0);
+      judge(System.nanoTime(), context.healthySince(), context.writingSince(), factor, findings);
     }
-    long healthy = context.healthySince();
-    long gap = now - Math.max(acknowledged, Math.max(healthy, writing));
-    if (healthy != 0 && gap > context.within(AFTER_HEAL_SECONDS).toNanos()) {
-      findings.broken(
-          "no write was acknowledged for " + Math.round(gap / 1e9) + " s, though nothing is wrong");
+  }
+
+  /**
+   * Judges the time since the last acknowledged write.
+   *
+   * @param healthy since when the cluster is healthy; 0 if it is not
+   * @param writing since when clients write
+   * @param factor for both time limits
+   */
+  synchronized void judge(
+      long now, long healthy, long writing, double factor, InvariantFindings findings) {
+    long quiet = Math.max(acknowledged, Math.max(healthy, writing));
+    if (healthy != 0 && stalled(quiet, now, AFTER_HEAL_SECONDS * factor)) {
+      report(quiet, Math.round((now - quiet) / 1e9) + " s, though nothing is wrong", findings);
     }
     long since = Math.max(killed, writing);
     if (dead.isPresent()
         && acknowledged < since
-        && now - since > context.within(AFTER_KILL_SECONDS).toNanos()) {
+        && stalled(since, now, AFTER_KILL_SECONDS * factor)) {
       String seconds = String.format(Locale.ROOT, "%.1f s", (now - since) / 1e9);
-      String cause = " after the leader " + dead.get() + " was killed";
-      findings.broken("no write was acknowledged for " + seconds + cause, killedOrder);
+      report(
+          since,
+          seconds + " after the leader " + dead.get() + " was killed",
+          findings,
+          killedOrder);
       dead = Optional.empty();
+    }
+  }
+
+  /**
+   * Whether the limit is over, and operations still fail. A slow workload may have tried nothing.
+   */
+  private boolean stalled(long since, long now, double limitSeconds) {
+    return now - since > limitSeconds * 1e9
+        && failed > since
+        && now - failed < AFTER_KILL_SECONDS * 1e9;
+  }
+
+  private void report(long since, String duration, InvariantFindings findings, long... events) {
+    if (refused.nanos() > since) {
+      findings.unknown("the store answers, but refuses the writes: " + refused.detail());
+    } else {
+      findings.broken("no write was acknowledged for " + duration, events);
     }
   }
 }

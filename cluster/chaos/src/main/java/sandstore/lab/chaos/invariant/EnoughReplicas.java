@@ -1,32 +1,65 @@
 package sandstore.lab.chaos.invariant;
 
 import com.google.auto.service.AutoService;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.ToIntFunction;
+import java.util.concurrent.TimeUnit;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.view.ClusterView;
 import sandstore.wire.chunk.Redundancy;
 
-/** I6: a minute after the last fault is healed, each chunk has all its replicas intact. */
+/**
+ * I6: a minute after the last fault is healed, each chunk has all its replicas intact, as far as
+ * the cluster has nodes for them.
+ */
 @AutoService(Invariant.class)
 public final class EnoughReplicas extends Invariant {
   private static final double MINUTE = 60;
 
+  private long missing;
+  private long missingSince;
+
   public EnoughReplicas() {
-    super("I6", "a minute after all was healed every chunk has its copies", Scope.RAFT);
+    super(
+        "I6",
+        "a minute after all was healed every chunk has its copies",
+        Scope.RAFT,
+        Evidence.EVENTS,
+        Evidence.DISKS);
   }
 
   @Override
   void tick(InvariantContext context, InvariantFindings findings) {
-    long healthy = context.healthySince();
-    boolean over = healthy != 0 && System.nanoTime() - healthy > context.within(MINUTE).toNanos();
-    long missing = context.cluster().view().underReplicated().orElse(0);
-    if (over && context.writingSince() == 0 && missing > 0) {
+    boolean quiet =
+        context.healthySince() != 0
+            && context.writingSince() == 0
+            && !context.cluster().hiddenFaults().isActive();
+    ClusterView view = context.cluster().view();
+    boolean repairing =
+        view.repairState().underWay().stream()
+            .anyMatch(work -> work.bytesPerSecond() > 0 && work.what().equals("repair"));
+    long count = quiet && !repairing ? repairable(view).orElse(0) : 0;
+    judge(count, System.nanoTime(), context.within(MINUTE), findings);
+  }
+
+  /** A new policy or a drain also leaves chunks short. So the minute begins with each new count. */
+  synchronized void judge(long count, long now, Duration limit, InvariantFindings findings) {
+    if (count != missing) {
+      missing = count;
+      missingSince = now;
+    } else if (count > 0 && now - missingSince > limit.toNanos()) {
       findings.broken(
-          EventSentence.count(missing, "chunk") + " short of copies, a minute after heal");
+          EventSentence.count(count, "chunk") + " short of copies, a minute after heal");
     }
+  }
+
+  /** The leader's count of short chunks, without those for which the cluster has too few nodes. */
+  static OptionalLong repairable(ClusterView view) {
+    long noTarget = view.repairState().health().blocked().getNoTarget();
+    return view.underReplicated().stream().map(count -> Math.max(0, count - noTarget)).findFirst();
   }
 
   @Override
@@ -34,32 +67,53 @@ public final class EnoughReplicas extends Invariant {
       throws InterruptedException {
     CommandResult scrubbed = context.lab().run("scrub now --parity", reply -> {});
     Cluster cluster = context.cluster();
-    if (!cluster.await(v -> v.underReplicated().orElse(-1) == 0, context.within(MINUTE))) {
-      OptionalLong missing = cluster.view().underReplicated();
-      String chunks =
-          missing.isPresent()
-              ? EventSentence.count(missing.getAsLong(), "chunk")
-              : "no node reports how many chunks are";
-      findings.broken("a minute after all was healed " + chunks + " short of copies");
+    long until = System.nanoTime() + context.within(MINUTE).toNanos();
+    if (!cluster.await(view -> repairable(view).orElse(-1) == 0, context.within(MINUTE))) {
+      OptionalLong count = repairable(cluster.view());
+      if (count.isEmpty()) {
+        findings.unknown("no leader reports how many chunks are short of copies");
+      } else {
+        context.brokenIfAllRun(
+            findings,
+            "a minute after all was healed "
+                + EventSentence.count(count.getAsLong(), "chunk")
+                + " short of copies");
+      }
       return;
     }
-    List<ReplicaInspection.Chunk> chunks = ReplicaInspection.of(cluster);
-    ToIntFunction<ReplicaInspection.Chunk> wanted =
-        c ->
-            Math.min(
-                Redundancy.of(c.ref()).nodes(cluster.spec().replicas()),
-                cluster.view().running().size());
-    var few = chunks.stream().filter(c -> c.sound().size() < wanted.applyAsInt(c)).toList();
+    List<ReplicaInspection.Chunk> few = shortChunks(cluster);
+    while (!few.isEmpty() && System.nanoTime() < until) {
+      TimeUnit.SECONDS.sleep(1);
+      few = shortChunks(cluster);
+    }
     if (!few.isEmpty()) {
-      findings.broken(
-          "%s with fewer than %s sound copies on disk, though the leader counts none; the first: %s"
-              .formatted(
-                  EventSentence.count(few.size(), "chunk"),
-                  wanted.applyAsInt(few.get(0)),
-                  few.get(0).describe()));
+      context.brokenIfAllRun(
+          findings,
+          EventSentence.count(few.size(), "chunk")
+              + " with too few sound copies on disk; the first: "
+              + few.get(0).describe());
     }
     if (scrubbed.status() != 0) {
       findings.unknown("not every copy could be read: " + scrubbed.message());
     }
+  }
+
+  private static List<ReplicaInspection.Chunk> shortChunks(Cluster cluster)
+      throws InterruptedException {
+    return shortChunks(
+        ReplicaInspection.of(cluster),
+        cluster.copies(),
+        ReplicaInspection.usableNodes(cluster.view()).size());
+  }
+
+  /** The chunks with fewer sound replicas than their policy asks and the usable nodes can hold. */
+  static List<ReplicaInspection.Chunk> shortChunks(
+      List<ReplicaInspection.Chunk> chunks, int defaultCopies, int usableNodes) {
+    return chunks.stream()
+        .filter(
+            c ->
+                c.sound().size()
+                    < Math.min(Redundancy.of(c.ref()).nodes(defaultCopies), usableNodes))
+        .toList();
   }
 }

@@ -29,14 +29,21 @@ public final class EqualStates extends Invariant {
       };
 
   public EqualStates() {
-    super("I5", "nodes that have applied as much have the same state", Scope.RAFT);
+    super(
+        "I5",
+        "nodes that have applied as much have the same state",
+        Scope.RAFT,
+        Evidence.EVENTS,
+        Evidence.DISKS);
   }
 
   @Override
   synchronized void onEvent(
       LabEvent event, ClusterView before, ClusterView after, InvariantFindings findings) {
     Event e = event.event();
-    if (e.hasApplied()) {
+    if (e.hasRecoveryForced()) {
+      byIndex.clear(); // empty entries replace the lost ones
+    } else if (e.hasApplied()) {
       compare(e.getApplied().getTo(), e.getApplied().getStateHash(), event, findings);
     } else if (e.hasSnapshotSaved()) {
       var snapshot = e.getSnapshotSaved();
@@ -72,8 +79,9 @@ public final class EqualStates extends Invariant {
         findings.broken("two nodes have different states after entry " + state.getAppliedIndex());
       }
     }
-    if (!caughtUp) {
-      findings.unknown("not every node has caught up, so that not all states could be compared");
+    if (!caughtUp || !context.absentNodes().isEmpty()) {
+      findings.unknown(
+          "not every node runs and has caught up, so that not all states could be compared");
     }
   }
 }

@@ -1,9 +1,11 @@
 package sandstore.lab.chaos.invariant;
 
+import java.util.Set;
 import sandstore.lab.catalog.CatalogEntry;
 import sandstore.lab.catalog.ServiceCatalog;
 import sandstore.lab.chaos.workload.ClientObservation;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.history.History;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.settings.TopologyKind;
 
@@ -21,11 +23,29 @@ public abstract class Invariant extends CatalogEntry {
     RAFT
   }
 
-  private final Scope scope;
+  /** What an invariant is judged by. If a part of that is missing, it has no verdict. */
+  enum Evidence {
+    /** The recorded operations. */
+    HISTORY,
+    /** The observations of workload clients. */
+    CLIENTS,
+    /** The events of the nodes. */
+    EVENTS,
+    /** The replicas on the disks, which only the final check reads. */
+    DISKS
+  }
 
-  Invariant(String id, String description, Scope scope) {
+  private final Scope scope;
+  private final Set<Evidence> evidence;
+
+  Invariant(String id, String description, Scope scope, Evidence... evidence) {
     super(id, description);
     this.scope = scope;
+    this.evidence = Set.of(evidence);
+  }
+
+  final boolean uses(Evidence kind) {
+    return evidence.contains(kind);
   }
 
   final boolean appliesTo(TopologyKind topology) {
@@ -38,8 +58,16 @@ public abstract class Invariant extends CatalogEntry {
   /** Checks what a client saw. */
   void onObservation(ClientObservation observation, InvariantFindings findings) {}
 
+  /**
+   * Checks the whole history so far.
+   *
+   * @param fresh whether the cluster started without data
+   */
+  void onHistory(History history, boolean fresh, InvariantFindings findings)
+      throws InterruptedException {}
+
   /** Runs about once per second. */
-  void tick(InvariantContext context, InvariantFindings findings) throws InterruptedException {}
+  void tick(InvariantContext context, InvariantFindings findings) {}
 
   /** Runs when all clients have stopped and all faults are healed. It has no time limit. */
   void finalCheck(InvariantContext context, InvariantFindings findings)

@@ -1,11 +1,14 @@
 package sandstore.lab.chaos.invariant;
 
+import com.google.common.base.Joiner;
 import java.time.Duration;
+import java.util.List;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
+import sandstore.wire.NodeId;
 
 /**
  * The current state of a run, for the checks.
@@ -21,9 +24,26 @@ record InvariantContext(
     return Duration.ofMillis((long) (seconds * slack * 1000));
   }
 
+  /** The nodes that do not run. No check can read their disks. */
+  List<NodeId> absentNodes() {
+    return cluster.view().nodeIds(node -> !node.alive());
+  }
+
+  /** Reports missing replicas. That is no verdict while an absent node may have them. */
+  void brokenIfAllRun(InvariantFindings findings, String sentence) {
+    List<NodeId> absent = absentNodes();
+    if (absent.isEmpty()) {
+      findings.broken(sentence);
+    } else {
+      findings.unknown("without " + Joiner.on(", ").join(absent) + ": " + sentence);
+    }
+  }
+
   /** No fault is in force, and all nodes run. */
   static boolean healthy(ClusterView view) {
     return view.faults().isEmpty()
+        && view.heldMessages().rules().isEmpty()
+        && view.heldMessages().held().isEmpty()
         && view.nodeFaults().stream().noneMatch(NodeFault::doesSomething)
         && view.nodes().values().stream().allMatch(n -> n.process() == NodeView.Process.RUNNING);
   }

@@ -1,39 +1,43 @@
 package sandstore.lab.chaos.invariant;
 
-import com.google.common.primitives.Longs;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.Lab;
 import sandstore.lab.chaos.workload.ClientObservation;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.InvariantSummary;
-import sandstore.proto.InvariantJudged;
+import sandstore.lab.view.NodeView;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
- * Checks all invariants of one cluster until it is closed, and publishes each violation as an
- * event. Thread-safe.
+ * Checks all invariants of one cluster until it is closed, and publishes each change of a verdict
+ * as an event. A check that fails, falls behind or misses evidence gives "unknown". Thread-safe.
  */
 public final class InvariantMonitor implements AutoCloseable {
-  private static final int MAX_SENTENCES = 20;
+  private static final Duration HISTORY_PAUSE = Duration.ofSeconds(5);
+  private static final double HISTORY_LIMIT_SECONDS = 30;
+  private static final Duration NO_LIMIT = Duration.ofDays(365);
+
+  /** The pause after a check of a long history is this many times as long as the check. */
+  private static final int HISTORY_PAUSE_FACTOR = 4;
 
   private final Lab lab;
   private final Cluster cluster;
   private final double slack;
-  private final List<Tracker> trackers;
+  private final List<InvariantTracker> trackers;
+  private final EventChecks events;
+  private final HistoryChecks history;
   private final AutoCloseable subscription;
-  private final Thread ticker;
+  private final List<Thread> threads;
   private final AtomicLong lost = new AtomicLong();
-  private ClusterView before;
-  private long lastOrder;
-  private volatile long healthySince;
   private volatile long writingSince;
 
   /** The state of an invariant. */
@@ -41,7 +45,9 @@ public final class InvariantMonitor implements AutoCloseable {
     HOLDS,
     BROKEN,
     /** It could not be judged. */
-    UNKNOWN
+    UNKNOWN,
+    /** Its first check has not run yet. */
+    PENDING
   }
 
   /**
@@ -51,48 +57,8 @@ public final class InvariantMonitor implements AutoCloseable {
    */
   public record Report(String id, String says, State state, List<String> sentences) {}
 
-  private final class Tracker implements InvariantFindings {
-    final Invariant invariant;
-    State state = State.HOLDS;
-    final List<String> sentences = new ArrayList<>();
-
-    Tracker(Invariant invariant) {
-      this.invariant = invariant;
-    }
-
-    @Override
-    public synchronized void broken(String sentence, long... events) {
-      if (state != State.BROKEN) {
-        sentences.clear(); // drops the reason for UNKNOWN
-      }
-      state = State.BROKEN;
-      if (sentences.size() < MAX_SENTENCES && !sentences.contains(sentence)) {
-        sentences.add(sentence);
-        publish(true, sentence, events);
-      }
-    }
-
-    @Override
-    public synchronized void unknown(String sentence) {
-      if (state == State.HOLDS) {
-        state = State.UNKNOWN;
-        sentences.add(sentence);
-      }
-    }
-
-    void publish(boolean broken, String sentence, long... events) {
-      cluster.reportVerdict(
-          InvariantJudged.newBuilder()
-              .setInvariant(invariant.name())
-              .setBroken(broken)
-              .setSentence(sentence)
-              .addAllEvents(Longs.asList(events))
-              .build());
-    }
-
-    synchronized Report report() {
-      return new Report(invariant.name(), invariant.description(), state, List.copyOf(sentences));
-    }
+  private interface Loop {
+    void run() throws InterruptedException;
   }
 
   /**
@@ -104,31 +70,37 @@ public final class InvariantMonitor implements AutoCloseable {
     this.lab = lab;
     this.cluster = cluster;
     this.slack = slack;
-    this.before = cluster.view();
     this.trackers =
         Invariant.CATALOG.all().stream()
             .filter(i -> i.appliesTo(cluster.spec().topology()))
             .sorted(Comparator.comparing(Invariant::name, InvariantSummary.NAME_ORDER))
-            .map(Tracker::new)
+            .map(i -> new InvariantTracker(i, cluster::reportVerdict))
             .toList();
-    trackers.forEach(t -> t.publish(false, t.invariant.description()));
-    this.subscription = lab.listen(this::onEvent);
-    this.ticker = new DaemonThreads("invariants").newThread(this::tick);
-    ticker.start();
+    this.events = new EventChecks(trackers, cluster.events(), cluster.view());
+    this.history = new HistoryChecks(trackers, cluster::history, cluster.fresh());
+    this.subscription = lab.listen(events::onEvent);
+    this.threads = List.of(thread(this::tickEachSecond), thread(this::followHistory));
+    threads.forEach(Thread::start);
   }
 
-  private void onEvent(LabEvent event, ClusterView after) {
-    // After a gap in the events, the two views are not comparable.
-    if (lastOrder == 0 || event.order() == lastOrder + 1) {
-      trackers.forEach(t -> t.invariant.onEvent(event, before, after, t));
-    }
-    lastOrder = event.order();
-    before = after;
-    if (!InvariantContext.healthy(after)) {
-      healthySince = 0;
-    } else if (healthySince == 0) {
-      healthySince = System.nanoTime();
-    }
+  /** If the loop ends before the monitor is closed, no invariant has a verdict. */
+  private Thread thread(Loop loop) {
+    return new DaemonThreads("invariants")
+        .newThread(
+            () -> {
+              try {
+                loop.run();
+              } catch (InterruptedException
+                  | CancellationException
+                  | RejectedExecutionException e) {
+                Thread.currentThread().interrupt(); // closed
+              } catch (RuntimeException | Error e) {
+                LoggerFactory.getLogger(InvariantMonitor.class)
+                    .error("the invariant monitor failed", e);
+                trackers.forEach(
+                    t -> t.unknown("the invariant monitor failed: " + ErrorText.of(e)));
+              }
+            });
   }
 
   /** Passes a client's observation to all invariants. */
@@ -136,7 +108,13 @@ public final class InvariantMonitor implements AutoCloseable {
     if (observation instanceof ClientObservation.Lost) {
       lost.incrementAndGet();
     }
-    trackers.forEach(t -> t.invariant.onObservation(observation, t));
+    for (InvariantTracker tracker : trackers) {
+      if (observation instanceof ClientObservation.Aborted aborted
+          && tracker.invariant().uses(Invariant.Evidence.CLIENTS)) {
+        tracker.unknown(aborted.detail());
+      }
+      tracker.inspect(() -> tracker.invariant().onObservation(observation, tracker));
+    }
   }
 
   /** Sets whether clients write now. */
@@ -149,36 +127,73 @@ public final class InvariantMonitor implements AutoCloseable {
   }
 
   private InvariantContext context() {
-    return new InvariantContext(lab, cluster, slack, healthySince, writingSince);
+    return new InvariantContext(lab, cluster, slack, events.healthySince(), writingSince);
   }
 
-  private void tick() {
-    try {
-      while (true) {
-        TimeUnit.SECONDS.sleep(1);
-        InvariantContext now = context();
-        for (Tracker tracker : trackers) {
-          tracker.invariant.tick(now, tracker);
-        }
+  private void tickEachSecond() throws InterruptedException {
+    while (true) {
+      checkEvents();
+      InvariantContext now = context();
+      for (InvariantTracker tracker : trackers) {
+        tracker.inspect(() -> tracker.invariant().tick(now, tracker));
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // closed
-    } catch (RuntimeException e) {
-      LoggerFactory.getLogger(InvariantMonitor.class).error("the invariant monitor failed", e);
-      trackers.forEach(t -> t.unknown("the invariant monitor failed: " + ErrorText.of(e)));
+      TimeUnit.SECONDS.sleep(1);
     }
+  }
+
+  /** Checks the history again whenever it has changed. */
+  private void followHistory() throws InterruptedException {
+    List<Object> checked = List.of();
+    while (true) {
+      List<Object> version = List.of(cluster.clientLog().changes(), cluster.view().operations());
+      long begun = System.nanoTime();
+      if (!version.equals(checked)) {
+        history.check(context().within(HISTORY_LIMIT_SECONDS));
+        checked = version;
+      }
+      long took = System.nanoTime() - begun;
+      TimeUnit.NANOSECONDS.sleep(Math.max(HISTORY_PAUSE.toNanos(), HISTORY_PAUSE_FACTOR * took));
+    }
+  }
+
+  /** Checks the events that the listener has not got to, and whether more events can come. */
+  private synchronized void checkEvents() throws InterruptedException {
+    try {
+      var unused = cluster.await(view -> false, Duration.ZERO); // throws if the feed has failed
+    } catch (IllegalStateException e) {
+      trackers.forEach(tracker -> tracker.unknown(ErrorText.of(e)));
+    }
+    ClusterView view = cluster.view();
+    events.catchUp(view);
+    List<String> silent =
+        view.nodeIds(node -> node.process() == NodeView.Process.UNREACHABLE).stream()
+            .map(node -> "no events come from " + node)
+            .toList();
+    for (InvariantTracker tracker : trackers) {
+      tracker.record(
+          InvariantTracker.Check.EVENTS,
+          tracker.invariant().uses(Invariant.Evidence.EVENTS) ? silent : List.of());
+    }
+  }
+
+  /** Checks all events and operations so far, so that the {@link #reports} include them. */
+  public void catchUp() throws InterruptedException {
+    cluster.settle();
+    checkEvents();
+    history.check(context().within(HISTORY_LIMIT_SECONDS));
   }
 
   /** Runs the final checks. All clients must have stopped, and all faults must be healed. */
   public void finalCheck() throws InterruptedException {
+    cluster.settle();
+    history.check(NO_LIMIT);
     InvariantContext now = context();
-    for (Tracker tracker : trackers) {
-      try {
-        tracker.invariant.finalCheck(now, tracker);
-      } catch (RuntimeException e) {
-        tracker.unknown("the check failed: " + ErrorText.of(e));
-      }
+    for (InvariantTracker tracker : trackers) {
+      tracker.run(
+          InvariantTracker.Check.FINAL, findings -> tracker.invariant().finalCheck(now, findings));
     }
+    cluster.settle();
+    checkEvents();
   }
 
   /** A lower bound for the number of acknowledged writes that were lost. */
@@ -188,12 +203,13 @@ public final class InvariantMonitor implements AutoCloseable {
 
   /** One report for each invariant, sorted by id. */
   public List<Report> reports() {
-    return trackers.stream().map(Tracker::report).toList();
+    return trackers.stream().map(InvariantTracker::report).toList();
   }
 
   @Override
   public void close() {
-    ticker.interrupt();
+    threads.forEach(Thread::interrupt);
+    history.close();
     try {
       subscription.close();
     } catch (Exception e) {

@@ -4,6 +4,7 @@ import com.google.auto.service.AutoService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
@@ -17,7 +18,12 @@ public final class OnlyGarbageDeleted extends Invariant {
   private static final double GRACE_SECONDS = 30;
 
   public OnlyGarbageDeleted() {
-    super("I7", "no chunk that is needed is deleted, no other stays", Scope.RAFT);
+    super(
+        "I7",
+        "no chunk that is needed is deleted, no other stays",
+        Scope.RAFT,
+        Evidence.EVENTS,
+        Evidence.DISKS);
   }
 
   @Override
@@ -35,8 +41,13 @@ public final class OnlyGarbageDeleted extends Invariant {
     List<ReplicaInspection.Chunk> none = chunks.stream().filter(c -> !c.isReadable()).toList();
     if (!none.isEmpty()) {
       String count = EventSentence.count(none.size(), "chunk");
-      findings.broken(
+      context.brokenIfAllRun(
+          findings,
           "files refer to " + count + " that no node has; the first: " + none.get(0).describe());
+    }
+    if (context.cluster().recovery().isUnconfirmed()) {
+      findings.unknown("garbage collection is off until recover --confirm");
+      return;
     }
     CommandResult collected = CommandResult.OK;
     List<String> output = new ArrayList<>();
@@ -52,16 +63,24 @@ public final class OnlyGarbageDeleted extends Invariant {
       collected = context.lab().run("gc now --older 1s", keepOutput);
       gone = context.cluster().await(OnlyGarbageDeleted::hasNoOrphans, context.within(3));
     }
-    if (!gone) {
+    if (collected.status() != 0) {
+      findings.unknown("garbage could not be collected: " + collected.message());
+    } else if (!gone && orphanCounts(context.cluster().view()).noneMatch(count -> count > 0)) {
+      findings.unknown("not every node has counted its orphans");
+    } else if (!gone) {
       String left = String.valueOf(context.cluster().view().repairState().orphans());
       String last = output.isEmpty() ? "nothing" : output.get(output.size() - 1);
       findings.broken("orphaned chunks remain, by node: " + left + "; last output of gc: " + last);
-    } else if (collected.status() != 0) {
-      findings.unknown("garbage could not be collected: " + collected.message());
     }
   }
 
   private static boolean hasNoOrphans(ClusterView view) {
-    return view.repairState().orphans().values().stream().allMatch(count -> count == 0);
+    return orphanCounts(view).allMatch(count -> count == 0);
+  }
+
+  /** The count of each running node; -1 if it has reported none. */
+  private static LongStream orphanCounts(ClusterView view) {
+    return view.running().stream()
+        .mapToLong(node -> view.repairState().orphans().getOrDefault(node.id(), -1L));
   }
 }

@@ -32,7 +32,11 @@ public final class PromisesHold extends Invariant {
   private static final double SETTLE_SECONDS = 30;
 
   public PromisesHold() {
-    super("I10", "promises hold: a file survives what it is said to survive", Scope.RAFT);
+    super(
+        "I10",
+        "promises hold: a file survives what it is said to survive",
+        Scope.RAFT,
+        Evidence.DISKS);
   }
 
   @Override

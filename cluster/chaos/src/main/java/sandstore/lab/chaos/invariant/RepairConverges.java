@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.view.ClusterView;
-import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.chunk.Redundancy;
 
@@ -26,7 +24,11 @@ public final class RepairConverges extends Invariant {
   private static final double MINUTE = 60;
 
   public RepairConverges() {
-    super("I11", "repair converges: every readable chunk gets its promise back", Scope.RAFT);
+    super(
+        "I11",
+        "repair converges: every readable chunk gets its promise back",
+        Scope.RAFT,
+        Evidence.DISKS);
   }
 
   @Override
@@ -39,7 +41,8 @@ public final class RepairConverges extends Invariant {
       weak = weakChunks(context.cluster());
     }
     if (!weak.isEmpty()) {
-      findings.broken(
+      context.brokenIfAllRun(
+          findings,
           "repair has left "
               + EventSentence.count(weak.size(), "readable chunk")
               + " weaker than possible; the first: "
@@ -49,18 +52,9 @@ public final class RepairConverges extends Invariant {
 
   private static List<String> weakChunks(Cluster cluster) throws InterruptedException {
     ClusterView view = cluster.view();
-    Set<String> usable =
-        view
-            .nodeIds(
-                n ->
-                    n.alive()
-                        && view.sites().storesChunks(n.id())
-                        && !view.repairState().draining().contains(n.id()))
-            .stream()
-            .map(NodeId::name)
-            .collect(Collectors.toSet());
+    Set<String> usable = ReplicaInspection.usableNodes(view);
     List<ReplicaInspection.Chunk> chunks = ReplicaInspection.of(cluster);
-    int copies = cluster.spec().replicas();
+    int copies = cluster.copies();
     List<String> weak = weakChunks(chunks, LossSearch.ofNodes(view), usable, copies);
     return weak.isEmpty() && PlacementName.usesZones(cluster.spec().placement())
         ? weakChunks(chunks, LossSearch.ofZones(view), usable, copies)

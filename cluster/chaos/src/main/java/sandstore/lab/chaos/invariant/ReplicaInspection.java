@@ -9,11 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.UnrecordedClient;
+import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
@@ -69,6 +72,15 @@ final class ReplicaInspection {
       return "%s, chunk %s, listed on %s, sound on %s"
           .formatted(path, ChunkKey.of(ref.getId()), listed, intact);
     }
+  }
+
+  /** The nodes that should have replicas: they run, and neither drain nor are a witness. */
+  static Set<String> usableNodes(ClusterView view) {
+    return view.running().stream()
+        .map(NodeView::id)
+        .filter(id -> view.sites().storesChunks(id) && !view.repairState().draining().contains(id))
+        .map(NodeId::name)
+        .collect(Collectors.toSet());
   }
 
   /** All chunks of all files. */

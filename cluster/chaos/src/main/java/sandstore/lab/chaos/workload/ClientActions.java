@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.client.Progress;
@@ -18,6 +19,7 @@ import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
+import sandstore.wire.error.ErrorText;
 
 /**
  * The operations of one workload client. Each method records its operation and the outcome in the
@@ -35,6 +37,14 @@ record ClientActions(
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   static final Call CALL = new Call(Optional.empty(), TIMEOUT, false);
+
+  /** Answers that an available store can give to a write. */
+  private static final Set<Failure.Code> REFUSALS =
+      Set.of(
+          Failure.Code.ALREADY_EXISTS,
+          Failure.Code.INSUFFICIENT_REPLICAS,
+          Failure.Code.NO_SPACE,
+          Failure.Code.QUOTA_EXCEEDED);
 
   /**
    * What a path held.
@@ -204,6 +214,9 @@ record ClientActions(
     } catch (DefiniteFailure e) {
       reportDataLoss(path, e);
       outcome = recordRefusal(note, e);
+      if (REFUSALS.contains(e.code())) {
+        folder.observe(new ClientObservation.Refused(System.nanoTime(), ErrorText.of(e)));
+      }
     } catch (StoreException e) {
       note.unknown();
       outcome = Outcome.UNKNOWN;

@@ -75,6 +75,8 @@ public final class DuplicateWorkload extends Workload {
       } catch (StoreException e) {
         if (e.code() == Failure.Code.NOT_FOUND) {
           actions.observe(new ClientObservation.Lost(path, "this acknowledged folder is missing"));
+        } else {
+          actions.observe(new ClientObservation.NotReadBack(path));
         }
       }
     }
@@ -92,6 +94,7 @@ public final class DuplicateWorkload extends Workload {
       client.sequence = 0;
       return true;
     } catch (StoreException e) {
+      actions.observe(new ClientObservation.Failed(System.nanoTime()));
       return false; // if the session was opened, it stays unused and does no harm
     }
   }

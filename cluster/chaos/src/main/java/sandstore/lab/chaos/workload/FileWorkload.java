@@ -48,7 +48,9 @@ public final class FileWorkload extends Workload {
   @Override
   void readBack(ClientActions actions) throws InterruptedException {
     for (String path : used) {
-      actions.stat(path);
+      if (actions.stat(path) == null) {
+        actions.observe(new ClientObservation.NotReadBack(path));
+      }
     }
   }
 }

@@ -33,7 +33,9 @@ public final class OverwriteWorkload extends Workload {
   @Override
   void readBack(ClientActions actions) throws InterruptedException {
     for (String path : used) {
-      actions.get(path);
+      if (actions.get(path) == null) {
+        actions.observe(new ClientObservation.NotReadBack(path));
+      }
     }
   }
 }

@@ -110,7 +110,9 @@ public final class PolicyWorkload extends Workload {
   @Override
   void readBack(ClientActions actions) throws InterruptedException {
     for (String path : used) {
-      actions.get(path);
+      if (actions.get(path) == null) {
+        actions.observe(new ClientObservation.NotReadBack(path));
+      }
     }
   }
 }

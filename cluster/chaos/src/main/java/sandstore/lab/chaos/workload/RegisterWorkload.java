@@ -51,7 +51,9 @@ public final class RegisterWorkload extends Workload {
   @Override
   void readBack(ClientActions actions) throws InterruptedException {
     for (String path : used) {
-      actions.get(path);
+      if (actions.get(path) == null) {
+        actions.observe(new ClientObservation.NotReadBack(path));
+      }
     }
   }
 }

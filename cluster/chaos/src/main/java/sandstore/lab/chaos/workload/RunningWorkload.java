@@ -13,6 +13,7 @@ import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.UnrecordedClient;
 import sandstore.lab.history.Operation.Outcome;
+import sandstore.wire.error.ErrorText;
 import sandstore.wire.transport.DaemonThreads;
 
 /** A workload that runs. Each client has its own thread and connections. */
@@ -127,6 +128,8 @@ public final class RunningWorkload implements AutoCloseable {
       failure = e;
       stopping = true;
       LoggerFactory.getLogger(RunningWorkload.class).error("workload {} failed", name, e);
+      folder.observe(
+          new ClientObservation.Aborted("the workload " + name + " failed: " + ErrorText.of(e)));
     }
   }
 

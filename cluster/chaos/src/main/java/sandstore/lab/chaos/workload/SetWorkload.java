@@ -65,7 +65,8 @@ public final class SetWorkload extends Workload {
       listed = list(actions);
     }
     if (listed == null) {
-      return; // availability has its own invariant
+      actions.observe(new ClientObservation.NotReadBack(actions.folder().path()));
+      return;
     }
     for (String name : acknowledged) {
       if (!listed.remove(name)) {

@@ -35,6 +35,9 @@ final class WorkloadFolder {
   }
 
   void recordOutcome(Outcome outcome) {
+    if (outcome == Outcome.NOT || outcome == Outcome.UNKNOWN) {
+      observe(new ClientObservation.Failed(System.nanoTime()));
+    }
     outcomes.incrementAndGet(outcome);
   }
 

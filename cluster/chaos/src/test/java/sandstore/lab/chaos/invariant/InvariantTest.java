@@ -2,11 +2,14 @@ package sandstore.lab.chaos.invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.chaos.workload.ClientObservation;
 import sandstore.lab.event.LabEvent;
@@ -47,11 +50,17 @@ final class InvariantTest {
   }
 
   @Test
-  void thereAreEleven() {
-    TreeSet<String> ids = new TreeSet<>(InvariantSummary.NAME_ORDER);
-    ServiceLoader.load(Invariant.class).forEach(i -> ids.add(i.name()));
-    assertThat(ids)
-        .containsExactly("I1", "I2", "I3", "I4", "I5", "I6", "I7", "I8", "I9", "I10", "I11");
+  void theManualListsEveryInvariant() throws IOException {
+    List<String> rows =
+        Invariant.CATALOG.all().stream()
+            .sorted(Comparator.comparing(Invariant::name, InvariantSummary.NAME_ORDER))
+            .map(i -> "| " + i.name() + " | " + i.description() + " |")
+            .toList();
+    assertThat(Files.readAllLines(Path.of("../docs/checking.md")))
+        .filteredOn(line -> line.matches("\\| I[0-9]+ .*"))
+        .map(line -> line.replaceFirst(" [^|]*\\|$", ""))
+        .hasSize(13)
+        .containsExactlyElementsOf(rows);
   }
 
   @Test
@@ -82,12 +91,16 @@ final class InvariantTest {
             new ClientObservation.Lost("/a", "gone"),
             new ClientObservation.BadBytes("/b", "c1", "bad"),
             new ClientObservation.TwoAnswers("/c", "c2", "two"),
+            new ClientObservation.NotReadBack("/d"),
             new ClientObservation.Acknowledged(1));
     for (Invariant invariant : ServiceLoader.load(Invariant.class)) {
       seen.forEach(s -> invariant.onObservation(s, findings));
     }
     assertThat(found)
         .containsExactlyInAnyOrder(
-            "/a: gone []", "/b, as c1 sees it: bad []", "/c, asked for by c2: two []");
+            "/a: gone []",
+            "unknown: the final read of /d failed",
+            "/b, as c1 sees it: bad []",
+            "/c, asked for by c2: two []");
   }
 }
