@@ -70,7 +70,9 @@ public final class InvariantsCommand implements LabCommand {
               "state", report.state().name().toLowerCase(Locale.ROOT),
               "sentences", report.sentences()));
     }
-    context.result("invariants", Map.of("invariants", fields), text);
+    List<String> remarks = monitor.historyRemarks();
+    remarks.forEach(remark -> text.add(Style.DIM.of("in the history of I1 and I2, " + remark)));
+    context.result("invariants", Map.of("invariants", fields, "remarks", remarks), text);
     if (broken) {
       throw new ExpectationFailedException("an invariant is broken");
     }

@@ -26,6 +26,7 @@ final class HistoryChecks implements AutoCloseable {
   private final List<InvariantTracker> trackers;
   private final Supplier<History> history;
   private final boolean fresh;
+  private volatile List<String> remarks = List.of();
   private final ExecutorService worker =
       Executors.newSingleThreadExecutor(new DaemonThreads("invariants-history"));
 
@@ -48,7 +49,7 @@ final class HistoryChecks implements AutoCloseable {
     Future<?> running =
         worker.submit(
             () -> {
-              Supplier<History> once = Suppliers.memoize(history::get);
+              Supplier<History> once = Suppliers.memoize(this::read);
               // I2 comes first, because it needs no search.
               for (InvariantTracker tracker : Lists.reverse(trackers)) {
                 if (!tracker.isBroken()) {
@@ -73,6 +74,17 @@ final class HistoryChecks implements AutoCloseable {
     } finally {
       running.cancel(true);
     }
+  }
+
+  private History read() {
+    History now = history.get();
+    remarks = now.remarks();
+    return now;
+  }
+
+  /** What the history of the last check left out. */
+  List<String> remarks() {
+    return remarks;
   }
 
   private static void giveUp(Set<InvariantTracker> open, String reason) {

@@ -201,6 +201,11 @@ public final class InvariantMonitor implements AutoCloseable {
     return lost.get() + LostWriteSearch.in(cluster.history().operations()).size();
   }
 
+  /** One sentence for each kind of operation that the history, and so I1 and I2, leaves out. */
+  public List<String> historyRemarks() {
+    return history.remarks();
+  }
+
   /** One report for each invariant, sorted by id. */
   public List<Report> reports() {
     return trackers.stream().map(InvariantTracker::report).toList();

@@ -61,9 +61,10 @@ final class VerdictTest {
   @Test
   void aHistoryWithAGapHasNoVerdict() throws InterruptedException {
     var all = List.of(tracker(new LinearizableHistory()), tracker(new NoAcknowledgedWriteLost()));
-    var full = new History(List.of(), List.of(), List.of(), List.of("it is full"));
+    var full = new History(List.of(), List.of(), List.of("left out: a"), List.of("it is full"));
     try (var checks = new HistoryChecks(all, () -> full, true)) {
       checks.check(LIMIT);
+      assertThat(checks.remarks()).containsExactly("left out: a");
     }
     assertThat(statusBar()).isEqualTo("I1,I2 ?");
   }
