@@ -9,12 +9,16 @@
 #
 # FOLDER/data is the node's data. FOLDER/run has these files:
 #   java, java.args, options  how to start the JVM; `lab node-task prepare` writes them
+#   folder                    the real path at which these files were written
 #   loop, pid                 the process ids of this loop and of the JVM
 #   exit, errors              the id and status of the last JVM, and its standard error
 #   held, paused, lease       a fault, and the second at which it ends unless a lab renews it
 #   orders                    the faults of links and disk with which the JVM starts
 #   ready                     the JVM keeps it while the node has caught up
 #   managed                   a platform starts the loop
+#
+# A copy of a folder has the same files. So a process id counts only if that process runs in this
+# folder, and the options count only at the path at which they were written.
 #
 # Exit status: 2 if nothing was done, with the reason on stderr; of the loop, that of the JVM.
 
@@ -40,11 +44,34 @@ runs() {
   case $line in *"$2"*) ;; *) return 1 ;; esac
 }
 
-jvm_runs() { runs pid "$main $folder "; }
-loop_runs() { runs loop "/node.sh " && [ "$id" != $$ ]; } # after a reboot, this shell may have that id
+# Succeeds if the files of run/ were copied or moved here. An older version did not record the path.
+from_elsewhere() { [ -s "$run/folder" ] && [ "$(cat "$run/folder")" != "$folder" ]; }
+
+# Succeeds if the loop with this id belongs to this folder. A loop keeps its folder open as file 9.
+# That of an older version does not, and has the folder as its fourth word.
+loop_is_here() {
+  [ -d /proc/self ] || { ! from_elsewhere; return; }
+  [ "$folder" = "$(
+    exec 2>/dev/null
+    cd -P "/proc/$id/fd/9" || {
+      cd "/proc/$id/cwd" || cd / || exit
+      cd -P -- "$(tr '\0' '\n' <"/proc/$id/cmdline" | sed -n 4p)" || exit
+    }
+    pwd
+  )" ]
+}
+
+jvm_runs() { runs pid "$main $folder /"; } # the absolute path of the cluster file follows
+loop_runs() { runs loop "/node.sh " && [ "$id" != $$ ] && loop_is_here; } # after a reboot, this shell may have that id
+
+require_in_place() { ! from_elsewhere || ! loop_runs || refuse "$folder was moved while its node ran; quit it first"; }
 
 # Prints one line about the JVM. With the argument `events`, the event log of an exited one follows.
 status() {
+  if from_elsewhere && ! jvm_runs; then
+    echo 'state=exited pid=0 status=0 held=no '
+    return
+  fi
   if [ -e "$run/held" ]; then held=yes; else held=no; fi
   if jvm_runs; then
     if [ -e "$run/paused" ]; then state=paused; else state=running; fi
@@ -90,6 +117,7 @@ await_exit() {
 # Holds the node, and ends its JVM with a signal.
 end_jvm() {
   [ -d "$run" ] || refuse "no node has run in $folder"
+  require_in_place
   set_lease "${2:-}"
   : >"$run/held" || refuse "cannot write to $run"
   if jvm_runs; then kill "-$1" "$id" && kill -CONT "$id" 2>/dev/null; fi
@@ -97,7 +125,10 @@ end_jvm() {
   status "${3:-}"
 }
 
-require_exited() { ! jvm_runs || refuse "the node is running; kill it first"; }
+require_exited() {
+  require_in_place
+  ! jvm_runs || refuse "the node is running; kill it first"
+}
 
 stop_loop() {
   stopping=yes
@@ -111,6 +142,9 @@ run_loop() {
   ! loop_runs || refuse "a node runs in $folder already, in process $id"
   "$lab" node-task prepare "$folder" "$@" </dev/null || exit
   enter_folder
+  exec 9<"$folder"
+  ! from_elsewhere || rm -f "$run/orders" "$run/errors"
+  printf '%s\n' "$folder" >"$run/folder"
   echo $$ >"$run/loop"
   rm -f "$run/held" "$run/paused" "$run/lease" "$run/pid" "$run/exit" "$run/ready"
   read -r java <"$run/java"
@@ -125,7 +159,7 @@ run_loop() {
       sleep 0.2 2>/dev/null || sleep 1
       continue
     fi
-    "$java" "@$run/java.args" $main "$folder" "$cluster" "$name" </dev/null 2>"$run/errors" &
+    "$java" "@$run/java.args" $main "$folder" "$cluster" "$name" </dev/null 2>"$run/errors" 9<&- &
     child=$!
     echo $child >"$run/pid"
     [ $stopping = no ] || stop_loop
@@ -143,12 +177,17 @@ run_loop() {
   exit "$code"
 }
 
+# Succeeds if run/options is of this folder. If an older version wrote it, only the name can show that.
+has_own_options() {
+  ! from_elsewhere && { read -r cluster && read -r name; } 2>/dev/null <"$run/options" || return
+  [ -s "$run/folder" ] || [ ! -f "${folder%/*}/sandstore.cluster" ] ||
+    case ${folder##*/} in node[1-9] | node1[0-5]) false ;; esac
+}
+
 # Starts the loop in the background, with the options of its last start.
 launch_loop() {
   [ ! -e "$run/managed" ] || refuse "the node's platform has stopped it, and must start it"
-  if { read -r cluster && read -r name; } 2>/dev/null <"$run/options"; then
-    set -- --cluster "$cluster" --name "$name"
-  fi
+  if has_own_options; then set -- --cluster "$cluster" --name "$name"; fi
   output=$(mktemp) || refuse "cannot write a temporary file"
   if command -v setsid >/dev/null; then detach='setsid'; else detach='nohup'; fi
   $detach sh "$0" "$lab" "$folder" "$@" </dev/null >/dev/null 2>"$output" &
@@ -161,6 +200,7 @@ launch_loop() {
 
 start() {
   ! jvm_runs || refuse "the node is running already"
+  require_in_place
   [ "${1:-}" != - ] || [ ! -d "$run" ] || cat >"$run/orders"
   if loop_runs; then
     release

@@ -23,8 +23,9 @@ import sandstore.lab.syntax.CommandLineParser;
     sortOptions = false,
     footer = {
       "",
-      "Run it again to add nodes, change the image, or copy renewed certificates. The",
-      "cluster keeps its id, its keys, and each option that you leave out.",
+      "Run it again to add nodes, raise --replicas, change the image, or copy renewed",
+      "certificates. The cluster keeps its id, its keys, and each option that you leave",
+      "out. Each node keeps its host, in any order of --on; node2=HOST moves one.",
       "",
       "  lab deploy ssh class --on host1,host2,host3",
       "  lab deploy compose demo",
@@ -47,7 +48,7 @@ final class DeployMode implements MachineMode {
       names = "--on",
       paramLabel = "HOST",
       split = ",",
-      description = "ssh, systemd: [USER@]HOST of each node.")
+      description = "ssh, systemd: [NODE=][USER@]HOST of each node.")
   private List<String> hosts = List.of();
 
   @Option(names = "--nodes", paramLabel = "N", description = "compose, kubernetes: 1 to 15 (3).")
@@ -84,7 +85,9 @@ final class DeployMode implements MachineMode {
       description = "Further names in the gateway's certificate.")
   private List<String> gatewayHosts = List.of();
 
-  @Option(names = "--force", description = "Allow fewer nodes; drain and remove them first.")
+  @Option(
+      names = "--force",
+      description = "Allow fewer nodes (drain and remove them first), and nodes that move.")
   private boolean force;
 
   @Option(
@@ -115,6 +118,7 @@ final class DeployMode implements MachineMode {
             .withDefaultImage("sandstore-lab:" + Main.version());
     deployment.write(UnaryOperator.identity());
     String typed = Style.sanitize(CommandLineParser.quoted(folder.toString()));
+    deployment.changes().forEach(call.out()::println);
     int count = deployment.options().nodes();
     call.out()
         .println(

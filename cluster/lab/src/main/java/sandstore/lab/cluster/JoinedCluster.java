@@ -3,13 +3,16 @@ package sandstore.lab.cluster;
 
 import com.google.common.collect.Maps;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.slf4j.LoggerFactory;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -24,6 +27,8 @@ import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.error.Failures;
 import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.FoundingRecord;
+import sandstore.wire.standalone.Hellos;
 
 /**
  * What only a joined cluster has: nodes that ran before the lab came, and go on after it leaves.
@@ -71,6 +76,19 @@ public final class JoinedCluster {
                     && nodes.all().stream().allMatch(node -> isShown(node, view)),
             STATE_TIMEOUT);
     nodes.ownership().tick();
+    recordFounding();
+  }
+
+  /** The nodes keep such a record too, so a folder that the lab cannot write is no error. */
+  private void recordFounding() {
+    try {
+      if (exists()) {
+        FoundingRecord.beside(file()).write();
+      }
+    } catch (IOException e) {
+      LoggerFactory.getLogger(JoinedCluster.class)
+          .info("failed to record that the cluster was founded", e);
+    }
   }
 
   /** Whether the first question to a node, and then to its host, is still open. */
@@ -137,22 +155,27 @@ public final class JoinedCluster {
     return answers;
   }
 
-  /** Whether some node has an empty folder, and none that answers has seen an election. */
+  /** Whether some node has an empty folder, and nothing shows that the cluster was founded. */
   public boolean needsInit() {
-    Collection<HelloResponse> all = answers().values();
-    return all.stream().allMatch(hello -> hello.getTerm() == 0)
-        && all.stream().anyMatch(hello -> hello.getIncarnation() == 0);
+    return !wasFounded()
+        && answers().values().stream().anyMatch(hello -> hello.getIncarnation() == 0);
+  }
+
+  private boolean wasFounded() {
+    return answers().values().stream().anyMatch(Hellos::showsFounding)
+        || FoundingRecord.beside(file()).exists();
   }
 
   /**
    * Founds the cluster, and waits until all nodes are ready. Every node must answer, because a
    * silent one could hold the data of this cluster. After an interrupt, the same call goes on.
    *
-   * @throws UsageException if a node is silent, or the cluster exists
+   * @throws UsageException if a node is silent, or the cluster was founded already
    */
   public void init(StartupListener progress) throws InterruptedException {
 
-    if (!await(() -> exists() || answers().size() == nodes.all().size(), START_TIMEOUT, progress)) {
+    if (!await(
+        () -> wasFounded() || answers().size() == nodes.all().size(), START_TIMEOUT, progress)) {
       throw new UsageException(
           "init needs an answer from every node; " + firstProblem(), "nothing was changed");
     }
@@ -162,6 +185,11 @@ public final class JoinedCluster {
       throw new UsageException(
           "the cluster exists already; nothing was changed",
           "an empty node joins by itself when there is a leader");
+    }
+    if (wasFounded()) {
+      throw new UsageException(
+          "the cluster exists already, but no node that answers has its data; nothing was changed",
+          "start the other nodes, or put their folders back; for an empty store, lab deploy to a new folder");
     }
     InitRequest.Builder request = InitRequest.newBuilder();
     file()
@@ -181,7 +209,9 @@ public final class JoinedCluster {
       throw new UsageException(
           "the cluster exists already, on nodes that the file lacks; nothing was changed");
     }
-    if (!await(() -> ready().size() == nodes.all().size(), START_TIMEOUT, progress)) {
+    boolean allReady = await(() -> ready().size() == nodes.all().size(), START_TIMEOUT, progress);
+    recordFounding();
+    if (!allReady) {
       throw new UnknownOutcome(
           Failure.Code.TIMEOUT,
           "the cluster is founded, but only "
@@ -195,22 +225,43 @@ public final class JoinedCluster {
   /** Like {@link #init}, but a cluster that exists is no error. */
   public void initIfNew(StartupListener progress) throws InterruptedException {
     var unused =
-        await(() -> exists() || answers().size() == nodes.all().size(), START_TIMEOUT, progress);
-    if (exists()) {
-      awaitAllReady(progress);
+        await(
+            () -> wasFounded() || answers().size() == nodes.all().size(), START_TIMEOUT, progress);
+    if (wasFounded()) {
+      awaitStarted(Set.of(), progress);
     } else {
       init(progress);
     }
   }
 
-  /** Waits up to a minute for nodes that were just started, unless they need {@link #init}. */
-  public void awaitAllReady(StartupListener progress) throws InterruptedException {
-    int all = nodes.all().size();
+  /**
+   * Waits up to a minute until nodes that were just started are ready, unless all are empty.
+   *
+   * @param missing the nodes that could not be started
+   */
+  public void awaitStarted(Set<NodeId> missing, StartupListener progress)
+      throws InterruptedException {
     var unused =
         await(
-            () -> ready().size() >= all || (answers().size() >= all && needsInit()),
+            () -> {
+              List<Optional<HelloResponse>> started =
+                  nodes.all().stream()
+                      .filter(node -> !missing.contains(node.entry().id()))
+                      .map(RemoteNode::answer)
+                      .toList();
+              return started.stream()
+                      .allMatch(answer -> answer.filter(HelloResponse::getReady).isPresent())
+                  || started.stream()
+                      .allMatch(answer -> answer.filter(JoinedCluster::waitsEmpty).isPresent());
+            },
             START_TIMEOUT,
             progress);
+    recordFounding();
+  }
+
+  /** A node that opens its data has no incarnation yet either, but it has a format. */
+  private static boolean waitsEmpty(HelloResponse hello) {
+    return hello.getIncarnation() == 0 && hello.getFormat() == 0;
   }
 
   private boolean exists() {

@@ -29,7 +29,8 @@ public final class ComposePlatform implements Platform {
   }
 
   @Override
-  public List<ClusterFile.Entry> entries(String cluster, DeployOptions options) {
+  public List<ClusterFile.Entry> entries(
+      String cluster, DeployOptions options, List<ClusterFile.Entry> earlier) {
     return options.nodeIds().stream()
         .map(
             node ->

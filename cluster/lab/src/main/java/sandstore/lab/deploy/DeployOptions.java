@@ -4,8 +4,12 @@ package sandstore.lab.deploy;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Ints;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
@@ -19,6 +23,7 @@ import sandstore.wire.standalone.ClusterFile;
 public record DeployOptions(Map<String, String> values) {
   private static final String HOST = "[A-Za-z0-9]([A-Za-z0-9.-]{0,251}[A-Za-z0-9])?";
   private static final String LOGIN = "([A-Za-z0-9_][A-Za-z0-9_.-]{0,63}@)?" + HOST;
+  private static final String NODE = "(node([1-9]|1[0-5])=)?";
 
   /**
    * Checks the values.
@@ -33,7 +38,7 @@ public record DeployOptions(Map<String, String> values) {
   private static void check(String name, String value) {
     boolean valid =
         switch (name) {
-          case "on" -> all(value, LOGIN) && list(value).size() <= ClusterFile.MAX_NODES;
+          case "on" -> all(value, NODE + LOGIN) && list(value).size() <= ClusterFile.MAX_NODES;
           case "gateway-host" -> all(value, HOST);
           case "nodes", "replicas" -> within(value, 1, ClusterFile.MAX_NODES);
           case "port" -> within(value, 1024, 65_000);
@@ -45,7 +50,7 @@ public record DeployOptions(Map<String, String> values) {
     if (!valid) {
       String wanted =
           switch (name) {
-            case "on" -> "1 to 15 hosts, such as host1,alice@host2";
+            case "on" -> "1 to 15 hosts, such as host1,alice@host2,node4=host3";
             case "gateway-host" -> "names, such as s3.example";
             case "nodes", "replicas" -> "1 to 15";
             case "port" -> "1024 to 65000";
@@ -70,9 +75,37 @@ public record DeployOptions(Map<String, String> values) {
     return value.isEmpty() ? List.of() : Splitter.on(',').trimResults().splitToList(value);
   }
 
-  /** {@code [USER@]HOST} of each node; empty on a platform without hosts. */
-  public List<String> hosts() {
+  /**
+   * The words of {@code --on}, each {@code [NODE=][USER@]HOST}; empty on a platform without hosts.
+   */
+  List<String> hosts() {
     return list(values.getOrDefault("on", ""));
+  }
+
+  /**
+   * {@code [USER@]HOST} of each node. A word of {@code --on} without a name counts by its position.
+   */
+  public SortedMap<NodeId, String> logins() {
+    SortedMap<NodeId, String> logins = new TreeMap<>();
+    for (String word : hosts()) {
+      logins.put(nodeOf(word).orElse(NodeId.of(logins.size() + 1)), loginOf(word));
+    }
+    return logins;
+  }
+
+  static Optional<NodeId> nodeOf(String word) {
+    int sign = word.indexOf('=');
+    return sign < 0 ? Optional.empty() : Optional.of(new NodeId(word.substring(0, sign)));
+  }
+
+  static String loginOf(String word) {
+    return word.substring(word.indexOf('=') + 1);
+  }
+
+  DeployOptions with(String name, String value) {
+    Map<String, String> changed = new HashMap<>(values);
+    changed.put(name, value);
+    return new DeployOptions(changed);
   }
 
   public int nodes() {
@@ -80,7 +113,9 @@ public record DeployOptions(Map<String, String> values) {
   }
 
   List<NodeId> nodeIds() {
-    return IntStream.rangeClosed(1, nodes()).mapToObj(NodeId::of).toList();
+    return hosts().isEmpty()
+        ? IntStream.rangeClosed(1, nodes()).mapToObj(NodeId::of).toList()
+        : List.copyOf(logins().keySet());
   }
 
   int replicas() {

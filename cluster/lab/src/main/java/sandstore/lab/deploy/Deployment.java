@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,13 +25,15 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.Token;
 import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.FoundingRecord;
 import sandstore.wire.standalone.KeyValueFile;
 
 /**
  * A folder with all that a cluster without a lab needs. A second deployment to the same folder
- * keeps the cluster's id, its keys, its settings and the options that it does not name.
+ * keeps the cluster's id, its keys, its settings, the host of each node, and the options that it
+ * does not name.
  *
- * @param before the cluster file that is there already
+ * @param before the cluster file that is there already, with the changes that were asked for
  */
 public record Deployment(
     Platform platform, Path folder, DeployOptions options, Optional<ClusterFile> before) {
@@ -47,11 +50,11 @@ public record Deployment(
    * Checks a request, and changes nothing.
    *
    * @param given values by the names of their options
-   * @param allowFewer whether the cluster may lose nodes
+   * @param force whether the cluster may lose nodes, and nodes may move
    * @throws UsageException if it makes no sense
    */
   public static Deployment plan(
-      String platformName, Path folder, Map<String, String> given, boolean allowFewer)
+      String platformName, Path folder, Map<String, String> given, boolean force)
       throws IOException {
     Platform platform = named(platformName);
     for (String option : given.keySet()) {
@@ -73,22 +76,84 @@ public record Deployment(
         Files.exists(root.resolve(ClusterFile.NAME))
             ? Optional.of(ClusterFile.read(root))
             : Optional.empty();
-    int replicas = before.map(file -> file.settings().replicas()).orElse(options.replicas());
-    if (given.containsKey("replicas") && replicas != options.replicas()) {
-      throw new UsageException(
-          "this cluster has " + replicas + " replicas, and keeps them",
-          "policy / --copies N changes them for new files");
+    boolean started =
+        before.isPresent()
+            && (Files.exists(root.resolve(SshPlatform.STARTED))
+                || FoundingRecord.beside(before.get()).exists());
+    DeployOptions last = new DeployOptions(before.isPresent() ? earlier : Map.of());
+    if (!options.hosts().isEmpty() && (given.containsKey("on") || before.isEmpty())) {
+      options =
+          options.with(
+              "on",
+              HostAssignment.format(
+                  new HostAssignment(last.logins(), started, force).assign(options.hosts())));
     }
-    if (before.isEmpty() && replicas > options.nodes()) {
+    if (before.isEmpty()) {
+      requireNodesFor(options);
+      return new Deployment(platform, root, options, before);
+    }
+    if (!force) {
+      requireSamePlace(before.get(), last, options, started);
+    }
+    ClusterFile file =
+        given.containsKey("replicas") ? withReplicas(before.get(), options) : before.get();
+    return new Deployment(
+        platform,
+        root,
+        options,
+        Optional.of(options.port() == last.port() ? file : withoutPorts(file)));
+  }
+
+  private static void requireNodesFor(DeployOptions options) {
+    int replicas = options.replicas();
+    if (replicas > options.nodes()) {
       throw new UsageException(
           replicas + " replicas need " + replicas + " nodes, not " + options.nodes());
     }
-    if (!allowFewer && before.filter(file -> file.nodes().size() > options.nodes()).isPresent()) {
+  }
+
+  private static void requireSamePlace(
+      ClusterFile file, DeployOptions last, DeployOptions options, boolean started) {
+    if (file.nodes().size() > options.nodes()) {
       throw new UsageException(
           "fewer nodes would lose their chunks and votes",
-          "drain and member remove them in the lab; then add --force");
+          "drain and member remove them in the lab; then lab deploy with --force");
     }
-    return new Deployment(platform, root, options, before);
+    if (started && !options.hosts().isEmpty() && options.port() != last.port()) {
+      throw new UsageException(
+          "the nodes of this cluster listen from port " + last.port() + " on; nothing was changed",
+          "to change that, stop all nodes, and add --force");
+    }
+    if (started && !options.namespace().equals(last.namespace())) {
+      throw new UsageException(
+          "this cluster has its data in the namespace "
+              + last.namespace()
+              + "; nothing was changed",
+          "another cluster needs a new folder; if you have moved the claims, add --force");
+    }
+  }
+
+  private static ClusterFile withReplicas(ClusterFile file, DeployOptions options) {
+    int replicas = file.settings().replicas();
+    if (options.replicas() < replicas) {
+      throw new UsageException(
+          "this cluster has " + replicas + " replicas, and that number can only rise",
+          "policy / --copies N gives new files fewer");
+    }
+    if (options.replicas() > replicas) {
+      requireNodesFor(options);
+    }
+    return file.withSettings(file.settings().withReplicas(options.replicas()));
+  }
+
+  private static ClusterFile withoutPorts(ClusterFile file) {
+    return file.withNodes(
+        file.nodes().stream()
+            .map(
+                node ->
+                    new ClusterFile.Entry(
+                        node.address().toBuilder().clearPort().build(), node.zone(), "", ""))
+            .toList());
   }
 
   private static Platform named(String name) {
@@ -135,6 +200,34 @@ public record Deployment(
     return new Deployment(platform, folder, new DeployOptions(values), before);
   }
 
+  /**
+   * One sentence for each node that an existing cluster loses or gains, or that gets another host.
+   */
+  public List<String> changes() {
+    if (before.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>();
+    before.get().nodes().stream()
+        .filter(node -> !options.nodeIds().contains(node.id()))
+        .forEach(node -> lines.add(node.id() + " is no longer in the cluster file"));
+    options
+        .logins()
+        .forEach(
+            (node, login) -> {
+              String host = SshPlatform.hostOf(login);
+              Optional<String> old =
+                  before.get().entry(node).map(entry -> entry.address().getHost());
+              if (old.isEmpty()) {
+                lines.add(node + " is new, on " + host);
+              } else if (!old.get().equalsIgnoreCase(host)) {
+                lines.add(
+                    node + " moves from " + old.get() + " to " + host + "; its data is not copied");
+              }
+            });
+    return lines;
+  }
+
   /** Whether the folder had no cluster before. */
   public boolean isNew() {
     return before.isEmpty();
@@ -147,9 +240,9 @@ public record Deployment(
    */
   public void write(UnaryOperator<ClusterFile.Settings> adjust) throws IOException {
     LabHome.makeFolder(folder);
-    String saved = Joiner.on('\n').withKeyValueSeparator(" = ").join(options.values());
-    DeployFiles.write(
-        folder.resolve(OPTIONS_FILE), "platform = " + platform.name() + "\n" + saved + "\n");
+    if (isNew()) {
+      writeOptions(); // marks the folder as a deployment
+    }
     String id =
         before
             .map(ClusterFile::cluster)
@@ -165,10 +258,17 @@ public record Deployment(
             id,
             folder.resolve("keys"),
             settings,
-            platform.entries(id, options));
+            platform.entries(id, options, before.map(ClusterFile::nodes).orElse(List.of())));
     writeKeys(file);
     DeployFiles.write(file.file(), file.text());
     platform.write(file, options);
+    writeOptions(); // last, so that the same call after a failure plans the same change
+  }
+
+  private void writeOptions() throws IOException {
+    String saved = Joiner.on('\n').withKeyValueSeparator(" = ").join(options.values());
+    DeployFiles.write(
+        folder.resolve(OPTIONS_FILE), "platform = " + platform.name() + "\n" + saved + "\n");
   }
 
   private void writeKeys(ClusterFile file) throws IOException {

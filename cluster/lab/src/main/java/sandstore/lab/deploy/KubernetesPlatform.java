@@ -37,7 +37,8 @@ public final class KubernetesPlatform implements Platform {
   }
 
   @Override
-  public List<ClusterFile.Entry> entries(String cluster, DeployOptions options) {
+  public List<ClusterFile.Entry> entries(
+      String cluster, DeployOptions options, List<ClusterFile.Entry> earlier) {
     String kubectl = "kubectl --namespace " + options.namespace();
     return options.nodeIds().stream()
         .map(

@@ -19,6 +19,7 @@ import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.settings.NodeSettings;
 import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.KeyValueFile;
 
 /**
  * The start of {@code lab node}: checks, and the files from which {@code node.sh} starts the JVM.
@@ -62,6 +63,7 @@ public record NodeLaunch(Path folder, ClusterFile file, ClusterFile.Entry node) 
       throw new IOException(
           file.file() + ": placement must be one of " + String.join(", ", PlacementName.all()));
     }
+    requireOwnData();
     if (Files.exists(folder.resolve("data").resolve(NodeSettings.RETIRED_FILE))) {
       throw new IOException(
           node.id()
@@ -75,6 +77,22 @@ public record NodeLaunch(Path folder, ClusterFile file, ClusterFile.Entry node) 
       socket.bind(at);
     } catch (IOException e) {
       throw new IOException("cannot listen on port " + port + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The node checks this too, but only after {@code start} has reported that it runs. */
+  private void requireOwnData() throws IOException {
+    Path data = folder.resolve("data");
+    if (!Files.exists(data.resolve("identity"))) {
+      return;
+    }
+    KeyValueFile identity = new KeyValueFile(data.resolve("identity"));
+    String owner = identity.text("node", node.id().name());
+    String cluster = identity.text("cluster", file.cluster());
+    if (!owner.equals(node.id().name()) || !cluster.equals(file.cluster())) {
+      throw new IOException(
+          "%s belongs to %s of cluster %s; without it, %s joins as a new member"
+              .formatted(data, owner, cluster, node.id()));
     }
   }
 

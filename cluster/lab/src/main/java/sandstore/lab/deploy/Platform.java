@@ -14,8 +14,13 @@ public interface Platform {
   /** The options that it has besides {@code replicas}, {@code port} and {@code gateway-host}. */
   Set<String> options();
 
-  /** The nodes as a lab on this machine reaches them. */
-  List<ClusterFile.Entry> entries(String cluster, DeployOptions options);
+  /**
+   * The nodes as a lab on this machine reaches them.
+   *
+   * @param earlier those of the last deployment; their ports are 0 if {@code --port} has changed
+   */
+  List<ClusterFile.Entry> entries(
+      String cluster, DeployOptions options, List<ClusterFile.Entry> earlier);
 
   /** The names under which programs reach the gateway there. */
   default List<String> gatewayHosts(DeployOptions options) {

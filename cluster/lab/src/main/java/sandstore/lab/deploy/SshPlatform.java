@@ -2,17 +2,17 @@
 package sandstore.lab.deploy;
 
 import com.google.auto.service.AutoService;
+import com.google.common.base.Joiner;
+import com.google.common.collect.Maps;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.SortedMap;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.standalone.ClusterFile;
@@ -49,29 +49,26 @@ public class SshPlatform implements Platform {
   }
 
   @Override
-  public List<ClusterFile.Entry> entries(String cluster, DeployOptions options) {
-    List<String> hosts = options.hosts().stream().map(SshPlatform::hostOf).toList();
-    List<String> distinct = hosts.stream().distinct().toList();
+  public List<ClusterFile.Entry> entries(
+      String cluster, DeployOptions options, List<ClusterFile.Entry> earlier) {
+    SortedMap<NodeId, String> logins = options.logins();
     String remote = remoteFolder(cluster);
-    List<ClusterFile.Entry> entries = new ArrayList<>();
-    for (NodeId node : options.nodeIds()) {
-      int at = node.number() - 1;
-      String host = hosts.get(at);
-      entries.add(
-          new ClusterFile.Entry(
-              DeployFiles.address(
-                  node, host, options.port() + Collections.frequency(hosts.subList(0, at), host)),
-              "zone" + (distinct.indexOf(host) + 1),
-              "ssh -o BatchMode=yes -o ConnectTimeout=5 -o ServerAliveInterval=5 %s %s/lab/lab-shell/lab node %s/%s"
-                  .formatted(options.hosts().get(at), remote, remote, node),
-              ""));
-    }
-    return entries;
+    return HostSlots.of(Maps.transformValues(logins, SshPlatform::hostOf), options.port(), earlier)
+        .stream()
+        .map(
+            slot ->
+                new ClusterFile.Entry(
+                    slot.address(),
+                    slot.zone(),
+                    "ssh -o BatchMode=yes -o ConnectTimeout=5 -o ServerAliveInterval=5 %s %s/lab/lab-shell/lab node %s/%s"
+                        .formatted(logins.get(slot.id()), remote, remote, slot.id()),
+                    ""))
+        .toList();
   }
 
   @Override
   public List<String> gatewayHosts(DeployOptions options) {
-    return options.hosts().stream().map(SshPlatform::hostOf).toList();
+    return options.logins().values().stream().map(SshPlatform::hostOf).toList();
   }
 
   @Override
@@ -92,10 +89,7 @@ public class SshPlatform implements Platform {
         lab.resolve("lab-shell/node.sh"),
         Files.readAllBytes(scripts.resolve("node.sh")),
         "rw-------");
-    String nodes =
-        options.nodeIds().stream()
-            .map(node -> node + "=" + options.hosts().get(node.number() - 1))
-            .collect(Collectors.joining(" "));
+    String nodes = Joiner.on(' ').withKeyValueSeparator('=').join(options.logins());
     String script =
         DeployFiles.fill(
             SCRIPT,

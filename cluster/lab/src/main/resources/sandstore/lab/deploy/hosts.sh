@@ -5,6 +5,11 @@
 #   hosts.sh stop    ends all nodes; their data stays
 #
 # A node that runs gets the new files, and uses them after its next restart.
+#
+# The first start is all or nothing, because init needs every node. A later one leaves out the nodes
+# that cannot start, if the others can be a majority.
+#
+# Exit status: 1 if some nodes were left out; 2 if none was started; 3 if some may still run.
 
 set -u
 cd "$(dirname "$0")" || exit 2
@@ -13,7 +18,8 @@ nodes='@NODES@'       # NODE=HOST for each
 remote='@REMOTE@'     # below the home folder on each host
 platform='@PLATFORM@' # ssh or systemd
 
-refuse() { printf 'lab: %s\n' "$*" >&2; exit 2; }
+report() { printf 'lab: %s\n' "$*" >&2; }
+refuse() { report "$*"; exit 2; }
 
 # Runs a line on the host, in sh whatever the user's shell is. Sets said to its last line of output.
 # The line has no single quote. A link that fails ends the call after 30 seconds.
@@ -63,7 +69,6 @@ check_host() {
   [ "${major:-0}" -ge 17 ] || give_up "$host has no Java 17 or later in the PATH of ssh"
   [ $platform = ssh ] || on_host 'systemctl --user show-environment' ||
     give_up "$host has no systemd for this user: $said"
-  check_names
 }
 
 # The nodes call each other by these names, so each host must know them too.
@@ -131,20 +136,70 @@ stop_node() {
 }
 
 stop_all() {
-  at_once stop_node || refuse "$1nodes may still run on $(sort -u "$scratch/silent" | paste -s -d , -): $problem"
+  at_once stop_node && return
+  report "$1nodes may still run on $(sort -u "$scratch/silent" | paste -s -d , -): $problem"
+  exit 3
+}
+
+count() { echo $#; }
+
+# Takes the nodes whose last step has failed out of nodes, and notes why.
+leave_out_failed() {
+  rest=
+  for entry in $nodes; do
+    choose "$entry"
+    if [ -s "$scratch/$node" ]; then
+      echo "lab: $node was not started: $(head -n 1 "$scratch/$node")" >>"$scratch/missing"
+    else
+      rest="$rest $entry"
+    fi
+  done
+  nodes=$rest
+}
+
+# At most five nodes vote, so three can always be a majority.
+# shellcheck disable=SC2086 # the entries are words
+start_again() {
+  needed=$(($(count $nodes) / 2 + 1))
+  [ $needed -le 3 ] || needed=3
+  for step in $checks; do
+    at_once "$step" || leave_out_failed
+    if [ "$(count $nodes)" -lt $needed ]; then
+      cat "$scratch/missing" >&2
+      refuse "$problem; the other nodes are no majority, so nothing was started"
+    fi
+  done
+  at_once start_node || leave_out_failed
+  [ -e "$scratch/missing" ] || return 0
+  cat "$scratch/missing" >&2
+  exit 1
+}
+
+start_first() {
+  for step in $checks; do
+    at_once "$step" || refuse "$problem; nothing was started"
+  done
+  [ -e started ] || : >"$scratch/first"
+  touch started # from now on, the nodes keep their hosts, and up keeps the settings
+  at_once start_node && return
+  reason=$problem
+  all=$nodes
+  nodes=$(cat "$scratch/started")
+  stop_all "$reason; " >/dev/null
+  # shellcheck disable=SC2086 # the entries are words
+  if [ -e "$scratch/first" ] && [ "$(count $nodes)" = "$(count $all)" ]; then rm -f started; fi
+  refuse "$reason; the nodes that were just started are stopped again"
 }
 
 start_all() {
   checksum=$(cksum 2>/dev/null <lab/lab.jar) || refuse "$PWD/lab/lab.jar is missing; lab deploy writes it again"
-  for step in check_host copy check_node; do
-    at_once $step || refuse "$problem; nothing was started"
-  done
-  touch started # from now on, up keeps the settings and the number of nodes
-  at_once start_node && return
-  reason=$problem
-  nodes=$(cat "$scratch/started")
-  stop_all "$reason; " >/dev/null
-  refuse "$reason; the nodes that were just started are stopped again"
+  checks='check_host check_names copy check_node'
+  # A lab writes the file founded-ID, and up keeps the file unfounded until its init has succeeded.
+  if [ -e "founded-${remote##*/}" ] || { [ -e started ] && [ ! -e unfounded ]; }; then
+    start_again
+  else
+    start_first
+  fi
 }
 
 scratch=$(mktemp -d) || refuse "cannot write a temporary folder"

@@ -19,6 +19,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.Token;
 import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.FoundingRecord;
 
 final class DeploymentTest {
   @TempDir private Path scratch;
@@ -45,6 +46,30 @@ final class DeploymentTest {
         .hasMessageContaining("fewer nodes");
     assertThatThrownBy(() -> deploy("compose", Map.of()))
         .hasMessageContaining("has a cluster for kubernetes");
+  }
+
+  @Test
+  void theReplicasRiseOnlyWhenAskedAndNeverFall() throws IOException {
+    var unused = deploy("compose", Map.of("nodes", "2"));
+    assertThat(deploy("compose", Map.of("nodes", "4")).settings().replicas()).isEqualTo(2);
+
+    assertThatThrownBy(() -> deploy("compose", Map.of("replicas", "5")))
+        .hasMessageContaining("5 replicas need 5 nodes");
+    assertThat(deploy("compose", Map.of("replicas", "3")).settings().replicas()).isEqualTo(3);
+    assertThat(ClusterFile.read(scratch.resolve("d/config/node2")).settings().replicas())
+        .isEqualTo(3);
+
+    assertThatThrownBy(() -> deploy("compose", Map.of("replicas", "2")))
+        .hasMessageContaining("can only rise");
+    assertThat(deploy("compose", Map.of()).settings().replicas()).isEqualTo(3);
+  }
+
+  @Test
+  void aFoundedClusterStaysInItsNamespace() throws IOException {
+    FoundingRecord.beside(deploy("kubernetes", Map.of())).write();
+
+    assertThatThrownBy(() -> deploy("kubernetes", Map.of("namespace", "other")))
+        .hasMessageContaining("has its data in the namespace sandstore");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.slf4j.LoggerFactory;
 import sandstore.proto.Failure;
 import sandstore.proto.HelloResponse;
 import sandstore.proto.InitRequest;
@@ -20,6 +21,7 @@ import sandstore.wire.StoreException;
 import sandstore.wire.error.Failures;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.FoundingRecord;
 import sandstore.wire.standalone.Hellos;
 
 /**
@@ -33,13 +35,17 @@ final class EmptyFolder {
   private final ClusterFile file;
   private final Admission admission;
   private final CompletableFuture<Seat> seat = new CompletableFuture<>();
-  private volatile String waits = WAITS;
-  private boolean sawElection; // guarded by this
+  private volatile String waits;
+  private final FoundingRecord founding;
+  private boolean founded; // guarded by this
 
   EmptyFolder(Path data, ClusterFile file, Admission admission) {
     this.data = data;
     this.file = file;
     this.admission = admission;
+    founding = new FoundingRecord(data.resolveSibling(""), file.cluster());
+    founded = founding.exists();
+    waits = founded ? Hellos.WAITS_FOR_LEADER : WAITS;
   }
 
   /** What the node waits for, as a sentence. */
@@ -50,11 +56,11 @@ final class EmptyFolder {
   /**
    * Makes the node a founder.
    *
-   * @throws DefiniteFailure if a peer has shown that the cluster exists
+   * @throws DefiniteFailure if a peer has shown that the cluster exists, or this node was a member
    */
   synchronized void init(InitRequest request) {
     String self = admission.self().id().name();
-    if (sawElection || seat.isDone()) {
+    if (founded || seat.isDone()) {
       throw new DefiniteFailure(Failure.Code.BAD_REQUEST, "the cluster exists already");
     }
     if (request.getFoundersList().stream()
@@ -76,10 +82,10 @@ final class EmptyFolder {
   }
 
   private synchronized void tryToJoin(Map<NodeId, HelloResponse> peers) {
-    sawElection |= peers.values().stream().anyMatch(peer -> peer.getTerm() > 0);
+    founded |= peers.values().stream().anyMatch(peer -> peer.getTerm() > 0);
     var leader = Hellos.leader(peers).orElse(null);
     if (seat.isDone() || leader == null) {
-      waits = sawElection ? "its folder is empty; it waits for a leader that admits it" : WAITS;
+      waits = founded ? Hellos.WAITS_FOR_LEADER : WAITS;
       return;
     }
     try {
@@ -98,6 +104,12 @@ final class EmptyFolder {
       taken.write(data);
     } catch (IOException e) {
       throw new DefiniteFailure(Failure.Code.INTERNAL, FileErrors.describe(e), e);
+    }
+    try {
+      founding.write();
+    } catch (IOException e) {
+      LoggerFactory.getLogger(EmptyFolder.class)
+          .warn("failed to record that the cluster was founded", e);
     }
     seat.complete(taken);
   }

@@ -243,6 +243,11 @@ public record ClusterFile(
     return new ListenAddress(loopback ? host : "0.0.0.0", Optional.of(credentials(node.id())));
   }
 
+  /** The same cluster with other settings. */
+  public ClusterFile withSettings(Settings others) {
+    return new ClusterFile(file, cluster, keys, others, nodes);
+  }
+
   /** The same cluster with other addresses and commands. */
   public ClusterFile withNodes(List<Entry> others) {
     return new ClusterFile(file, cluster, keys, settings, others);

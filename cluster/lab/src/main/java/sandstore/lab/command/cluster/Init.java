@@ -17,7 +17,8 @@ import sandstore.lab.syntax.UsageException;
     footer = {
       "An empty node cannot know whether it is new or has lost its disk, and with it its vote. So it",
       "waits. init needs an answer from every node, and refuses if one of them has seen an election.",
-      "Later, a leader admits an empty node as a new member.",
+      "Later, a leader admits an empty node as a new member. A cluster is never founded twice, also",
+      "if all its nodes have lost their data.",
       "",
       "  init"
     })

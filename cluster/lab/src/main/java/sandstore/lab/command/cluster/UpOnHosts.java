@@ -9,8 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.ClusterSpec;
 import sandstore.lab.cluster.JoinedCluster;
@@ -20,7 +26,11 @@ import sandstore.lab.process.LabHome;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.CommandLineParser;
 import sandstore.lab.syntax.UsageException;
+import sandstore.proto.Failure;
+import sandstore.wire.NodeId;
+import sandstore.wire.UnknownOutcome;
 import sandstore.wire.standalone.ClusterFile;
+import sandstore.wire.standalone.FoundingRecord;
 import sandstore.wire.transport.DaemonThreads;
 
 /**
@@ -30,6 +40,10 @@ import sandstore.wire.transport.DaemonThreads;
  */
 record UpOnHosts(CommandContext context, List<String> hosts) {
   private static final int STEPS_PER_NODE = 4;
+  private static final Pattern NOT_STARTED =
+      Pattern.compile("lab: ((node[0-9]+) was not started: .*)");
+  private static final int SOME_STARTED = 1;
+  private static final int REFUSED = 2;
 
   /** Starts them. A cluster that exists keeps its settings. */
   void run(ClusterSpec spec) throws IOException, InterruptedException {
@@ -40,32 +54,35 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
     Path folder = context.lab().home().resolve("hosts");
     Path unfounded = folder.resolve("unfounded");
     boolean neverStarted =
-        Files.exists(unfounded) && !Files.exists(folder.resolve(SshPlatform.STARTED));
+        Files.exists(unfounded)
+            && !Files.exists(folder.resolve(SshPlatform.STARTED))
+            && !(Files.exists(folder.resolve(ClusterFile.NAME))
+                && FoundingRecord.beside(ClusterFile.read(folder)).exists());
     Deployment deployment =
-        Deployment.plan("ssh", folder, Map.of("on", String.join(",", hosts)), neverStarted);
-    requireSameHosts(deployment, Files.exists(unfounded));
-    for (String login : deployment.options().hosts()) {
-      if (new InetSocketAddress(SshPlatform.hostOf(login), 0).isUnresolved()) {
-        throw new UsageException(
-            "there is no host " + SshPlatform.hostOf(login) + "; nothing was started",
-            "use a name or an address that all hosts know");
-      }
-    }
+        Deployment.plan(
+            "ssh",
+            folder,
+            Map.of("on", neverStarted ? byPosition() : String.join(",", hosts)),
+            neverStarted);
     if (neverStarted) {
-      deployment = withSettings(deployment, spec);
+      deployment = afresh(deployment, spec);
     }
+    requireKnownHosts(deployment);
+
     deployment.write(usual -> settings(usual, spec));
     if (deployment.isNew()) {
       LabHome.replace(unfounded, new byte[0]);
     }
-    startNodes(folder.resolve(SshPlatform.SCRIPT));
+    SortedMap<NodeId, String> missing = startNodes(folder.resolve(SshPlatform.SCRIPT));
+    missing.values().forEach(context::note);
     Join.open(context, folder);
     JoinedCluster joined = context.cluster().joined().orElseThrow();
     if (Files.exists(unfounded)) {
       joined.initIfNew((done, total, what) -> context.progress("init", done, total, "nodes", what));
       Files.delete(unfounded);
     } else {
-      joined.awaitAllReady(
+      joined.awaitStarted(
+          missing.keySet(),
           (done, total, what) -> context.progress("join", done, total, "nodes", what));
     }
     Join.report(context, "up", "started and joined");
@@ -86,40 +103,47 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
         usual.lease());
   }
 
+  /** Numbers the nodes as a first deployment does, unless the user has named some. */
+  private String byPosition() {
+    boolean named = hosts.stream().anyMatch(host -> host.contains("="));
+    return IntStream.range(0, hosts.size())
+        .mapToObj(at -> (named ? "" : NodeId.of(at + 1) + "=") + hosts.get(at).strip())
+        .collect(Collectors.joining(","));
+  }
+
   /** After a refused first start only the id and the keys stay, so hosts keep their copies. */
-  private static Deployment withSettings(Deployment deployment, ClusterSpec spec) {
+  private static Deployment afresh(Deployment deployment, ClusterSpec spec) {
     return new Deployment(
         deployment.platform(),
         deployment.folder(),
         deployment.options(),
         deployment
             .before()
-            .map(
-                file ->
-                    new ClusterFile(
-                        file.file(),
-                        file.cluster(),
-                        file.keys(),
-                        settings(file.settings(), spec),
-                        file.nodes())));
+            .map(file -> file.withSettings(settings(file.settings(), spec)).withNodes(List.of())));
   }
 
-  /** Another host would get an empty node, and the leader would give up the data of the old one. */
-  private void requireSameHosts(Deployment deployment, boolean unfounded) {
+  /** Checks only new hosts, because the name of a host that is off may have no address. */
+  private static void requireKnownHosts(Deployment deployment) {
     List<String> before =
         deployment.before().stream()
             .flatMap(file -> file.nodes().stream())
             .map(node -> node.address().getHost())
             .toList();
-    List<String> now = deployment.options().hosts().stream().map(SshPlatform::hostOf).toList();
-    if (!unfounded && !now.subList(0, before.size()).equals(before)) {
-      throw new UsageException(
-          "this home has a cluster on " + String.join(",", before),
-          "name these hosts first; another --home DIR has a cluster of its own");
+    for (String login : deployment.options().logins().values()) {
+      String host = SshPlatform.hostOf(login);
+      if (!before.contains(host) && new InetSocketAddress(host, 0).isUnresolved()) {
+        throw new UsageException(
+            "there is no host " + host + "; nothing was started",
+            "use a name or an address that all hosts know");
+      }
     }
   }
 
-  private void startNodes(Path script) throws IOException, InterruptedException {
+  /**
+   * Returns a sentence for each node that the script could not start, although it started others.
+   */
+  private SortedMap<NodeId, String> startNodes(Path script)
+      throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder("sh", script.toString(), "start").redirectErrorStream(true).start();
     BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
@@ -137,17 +161,26 @@ record UpOnHosts(CommandContext context, List<String> hosts) {
             })
         .start();
     try {
+      SortedMap<NodeId, String> missing = new TreeMap<>();
       String last = "";
       int steps = 0;
       for (Optional<String> line = lines.take(); line.isPresent(); line = lines.take()) {
         last = line.get();
-        if (!last.startsWith("lab: ")) {
+        Matcher skipped = NOT_STARTED.matcher(last);
+        if (skipped.matches()) {
+          missing.put(new NodeId(skipped.group(2)), skipped.group(1));
+        } else if (!last.startsWith("lab: ")) {
           context.progress("up", steps++, (long) STEPS_PER_NODE * hosts.size(), "steps", last);
         }
       }
-      if (process.waitFor() != 0) {
-        throw new UsageException(last.replaceFirst("^lab: ", ""));
+      int status = process.waitFor();
+      if (status == 0 || (status == SOME_STARTED && !missing.isEmpty())) {
+        return missing;
       }
+      String problem = last.replaceFirst("^lab: ", "");
+      throw status == REFUSED
+          ? new UsageException(problem)
+          : new UnknownOutcome(Failure.Code.UNREACHABLE, problem);
     } finally {
       process.descendants().forEach(ProcessHandle::destroy);
       process.toHandle().destroy();
