@@ -24,7 +24,7 @@ refuse() { report "$*"; exit 2; }
 # Runs a line on the host, in sh whatever the user's shell is. Sets said to its last line of output.
 # The line has no single quote. A link that fails ends the call after 30 seconds.
 on_host() {
-  said=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=10 "$host" "sh -c '$1'" 2>&1)
+  said=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=10 "$host" "sh -c '$1'" 2>&1 3>&-)
   result=$?
   said=$(printf '%s\n' "$said" | tr -d '\r' | tail -n 1)
   said=${said#lab: }
