@@ -72,7 +72,7 @@ final class PeerService {
           RaftMethod.ofRequestClass(processor.interest()).descriptor(),
           ServerCalls.asyncUnaryCall((request, reply) -> serve(typed, request, reply)));
     }
-    return service.build();
+    return StagedEntries.addTo(service.build());
   }
 
   private void serve(
