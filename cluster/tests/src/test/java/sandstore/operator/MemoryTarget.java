@@ -172,7 +172,7 @@ final class MemoryTarget implements OperatorTarget {
       }
       case WIPE ->
           named.stream()
-              .map(nodes.hosts::get)
+              .map(node -> nodes.hosts.get(node))
               .filter(host -> !host.alive)
               .forEach(
                   host -> {
@@ -266,7 +266,7 @@ final class MemoryTarget implements OperatorTarget {
 
   /** A wiped node needs a majority that admits its next generation. */
   private void start(List<NodeId> named) {
-    named.stream().map(nodes.hosts::get).forEach(host -> host.alive = !host.wiped);
+    named.stream().map(node -> nodes.hosts.get(node)).forEach(host -> host.alive = !host.wiped);
     for (NodeId node : named) {
       if (nodes.hosts.get(node).wiped && hasMajority(home.voters())) {
         home.add(node, home.zones().get(node));

@@ -25,7 +25,8 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 
-/* * Every command and option of the releases can still be typed. {@code released/commands.txt} lists
+/**
+ * Every command and option of the releases can still be typed. {@code released/commands.txt} lists
  * those of 1930f01, and {@code released/393613fe/commands.md.txt} is the manual of that release.
  * Neither is ever edited.
  */

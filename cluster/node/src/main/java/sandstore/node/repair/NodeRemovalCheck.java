@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.node.repair;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Iterators;
 import com.google.common.collect.Sets;
 import java.util.ArrayList;
@@ -91,7 +90,7 @@ record NodeRemovalCheck(Namespace namespace, NodeAvailability now) {
     }
     RemovalResponse.Builder response = RemovalResponse.newBuilder();
     if (rest.hasNext()) {
-      response.setNext(Iterables.getLast(page).name().toProto());
+      response.setNext(page.get(page.size() - 1).name().toProto());
     }
     return new ReplicaAudit(peers, now)
         .findSound(page, request.getReadBytes() && !refused)

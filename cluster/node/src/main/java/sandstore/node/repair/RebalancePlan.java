@@ -88,7 +88,7 @@ final class RebalancePlan {
   static boolean isSafe(Move move, Set<NodeId> faulty, NodeAvailability now) {
     ReplicaList before = move.chunk().list();
     ReplicaList after = before.moved(before.nodes().indexOf(move.from()), move.to());
-    return Stream.<Predicate<NodeId>>of(now::isHere, now::stays, now.nodes()::containsKey)
+    return Stream.<Predicate<NodeId>>of(now::isHere, now::stays, node -> true)
         .map(among -> among.and(node -> !faulty.contains(node)))
         .allMatch(
             sound -> now.rule().survives(after, sound).covers(now.rule().survives(before, sound)));

@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import sandstore.lab.chaos.operator.OperatorStep.Kind;
@@ -110,7 +111,7 @@ public final class SafetyOracle {
   private static int liveNodeLosses(ReplicaCensus census, String path) {
     LossCount count = new LossCount(census.members(), false);
     return census.files().getOrDefault(path, List.of()).stream()
-        .map(census.chunks()::get)
+        .map(key -> Objects.requireNonNull(census.chunks().get(key)))
         .mapToInt(
             chunk ->
                 count.survives(
@@ -131,7 +132,7 @@ public final class SafetyOracle {
       // down.
       Predicate<String> known =
           where(before, ReplicaCensus.Member::alive)
-              .or(after.members()::containsKey)
+              .or(where(after, member -> true))
               .or(old.ref().getReplicasList()::contains);
       for (LossCount count : counts(after)) {
         int had =

@@ -181,7 +181,7 @@ public final class SoakTrial {
       switch (report.state()) {
         case HOLDS -> {}
         case BROKEN -> broken.add(new TrialResult.Broken(report.id(), first));
-        case UNKNOWN -> inconclusive.add(report.id() + ": " + first);
+        case UNKNOWN, PENDING -> inconclusive.add(report.id() + ": " + first);
       }
     }
     List<TrialResult.Fault> faults = new ArrayList<>();

@@ -3,6 +3,7 @@ package sandstore.lab.command.observe;
 import com.google.common.collect.EvictingQueue;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Option;
@@ -40,7 +41,10 @@ final class LatestOption {
     timeline.available().filter(filter).forEachOrdered(latest::add);
     long dropped =
         Arrays.stream(Event.KindCase.values()).mapToLong(timeline::droppedUpTo).max().orElse(0);
-    long listedFrom = latest.isEmpty() || latest.size() < limit ? 0 : latest.element().order();
+    long listedFrom =
+        latest.isEmpty() || latest.size() < limit
+            ? 0
+            : Objects.requireNonNull(latest.peek()).order();
     return new Found(
         List.copyOf(latest),
         timeline.last(),

@@ -77,7 +77,9 @@ public final class CopiesCommand implements LabCommand {
     if (cluster.joined().isPresent()) {
       throw new UsageException(
           "the nodes of a joined cluster read this number from their cluster file",
-          "lab deploy again with --replicas " + copies + ", then restart one node after the other");
+          "lab deploy again with --replicas "
+              + copies
+              + ", start or apply as before, then restart one node after the other");
     }
   }
 }
