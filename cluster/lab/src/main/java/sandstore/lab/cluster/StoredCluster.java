@@ -103,7 +103,7 @@ public record StoredCluster(
       int copies = p.containsKey("copies") ? number(p, "copies") : spec.replicas();
       if (copies < 1 || copies > Redundancy.MAX_COPIES) {
         throw new IllegalArgumentException(
-            "copies must be 1 to " + Redundancy.MAX_COPIES + ", not " + copies);
+            "the number of copies must be 1 to " + Redundancy.MAX_COPIES + ", not " + copies);
       }
       return Optional.of(
           new StoredCluster(
