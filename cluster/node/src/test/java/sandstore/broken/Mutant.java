@@ -1,6 +1,5 @@
 package sandstore.broken;
 
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
