@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -65,7 +66,9 @@ final class IdleClusterTest {
     double wakeUps = ProcessMeter.threadSwitches(leader.pid()) - switches;
     Map<Path, FileTime> filesAfter = durableFiles(leader);
     lab.cluster().settle();
-    if (!idle.getAsBoolean()) {
+    // The peers' heartbeats report the last entry late, and the node then saves that once.
+    Path history = folder.resolve("home").resolve(leader.id().name()).resolve("raft/history");
+    if (!idle.getAsBoolean() || !Objects.equals(files.get(history), filesAfter.get(history))) {
       return false;
     }
     List<Event> seen = events.get();
