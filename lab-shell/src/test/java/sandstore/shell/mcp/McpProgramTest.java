@@ -116,7 +116,7 @@ final class McpProgramTest {
     assistant.ok("kill", "target", "node3");
     assertThat(assistant.call("kill", "target", "node3").toString()).contains("did not happen");
     assertThat(assistant.call("kill", "target", "node2,node3").toString())
-        .contains("may have happened");
+        .contains("\"outcome\":\"ok\"", "skipped: node3 is not running");
   }
 
   @Tag("faces")
