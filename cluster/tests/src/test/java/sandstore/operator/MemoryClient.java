@@ -1,8 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.operator;
 
+import com.google.common.base.Throwables;
+import com.google.common.collect.Iterables;
+import com.google.common.hash.Hashing;
+import com.google.common.math.IntMath;
+import com.google.protobuf.ByteString;
+import java.math.RoundingMode;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import sandstore.client.PolicyClient;
 import sandstore.lab.chaos.operator.OperatorPlan;
 import sandstore.lab.cluster.MemoryHome;
 import sandstore.lab.syntax.UsageException;
@@ -13,6 +22,7 @@ import sandstore.operator.MemoryNodes.Host;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.CommitFile;
 import sandstore.proto.CopyFile;
+import sandstore.proto.FileInfo;
 import sandstore.proto.MakeFolder;
 import sandstore.proto.Operation;
 import sandstore.proto.PlanUploadRequest;
@@ -32,12 +42,17 @@ import sandstore.wire.chunk.StoragePolicy;
 
 /** The file operations of the operator model, as the lab and its client send them. */
 final class MemoryClient {
+  /** About what Zstandard makes of a chunk of zeros. A code then stores whole copies. */
+  private static final int COMPRESSED_BYTES = 100;
+
   private final MemoryEndpoints leader;
   private final MemoryNodes nodes;
   private final MemoryHome home;
+  private final boolean usesZones;
   private long uploads;
 
-  MemoryClient(MemoryEndpoints leader, MemoryNodes nodes, MemoryHome home) {
+  MemoryClient(MemoryEndpoints leader, MemoryNodes nodes, MemoryHome home, boolean usesZones) {
+    this.usesZones = usesZones;
     this.leader = leader;
     this.nodes = nodes;
     this.home = home;
@@ -54,32 +69,109 @@ final class MemoryClient {
             .setSetPolicy(SetPolicy.newBuilder().setPath(path).setChanges(policy)));
   }
 
+  /** With deduplication, it first offers only the hash, as the client does for a local file. */
   void put(String path, int length) {
+    StoragePolicy policy = namespace().policy(path);
+    if (!policy.dedup()
+        || !tryCommit(() -> hashOnly(path, length, policy.withoutVersions().toProto()))) {
+      leader.commit(upload(path, length, Policy.getDefaultInstance()));
+    }
+  }
+
+  /**
+   * Stores each file again that differs from its folder's policy, and then joins equal files.
+   *
+   * @return whether all files were converted
+   */
+  boolean convert(List<String> paths) {
+    boolean all = true;
+    for (String path : Iterables.filter(paths, path -> !chunks(path).isEmpty())) {
+      StoragePolicy policy = namespace().policy(path);
+      FileInfo file = namespace().manifest(path).getInfo();
+      int length = (int) file.getLength();
+      boolean converted =
+          !PolicyClient.differs(file, policy)
+              || (survives(path, rule()).nodes() >= 0
+                  && tryCommit(
+                      () ->
+                          upload(path, length, policy.toProto().toBuilder().setAsync(false).build())
+                              .setConvert(true)
+                              .setIfEtag(file.getEtag())));
+      if (converted && policy.dedup()) {
+        // The leader refuses if no equal file is sound. The file then keeps its own chunks.
+        var unused =
+            tryCommit(
+                () ->
+                    hashOnly(path, length, policy.withoutVersions().toProto())
+                        .setConvert(true)
+                        .setIfEtag(file.getEtag()));
+      }
+      all &= converted;
+    }
+    return all;
+  }
+
+  /** Returns false if the leader refuses the upload or the commit. */
+  private boolean tryCommit(Supplier<CommitFile.Builder> commit) {
+    try {
+      leader.commit(commit.get());
+      return true;
+    } catch (DefiniteFailure | CompletionException e) {
+      if (!(Throwables.getRootCause(e) instanceof DefiniteFailure)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** All bytes are zero, so the length identifies the content. */
+  private static ByteString hashOfZeros(int length) {
+    return ByteString.copyFrom(Hashing.sha256().hashInt(length).asBytes());
+  }
+
+  private static CommitFile.Builder hashOnly(String path, int length, Policy form) {
+    return CommitFile.newBuilder()
+        .setPath(path)
+        .setOnlyShared(true)
+        .setLength(length)
+        .setSha256(hashOfZeros(length))
+        .setPolicy(form);
+  }
+
+  /** Writes the chunks to the disks that the leader names, and returns their commit. */
+  private CommitFile.Builder upload(String path, int length, Policy changes) {
     String upload = HexFormat.of().toHexDigits(++uploads * 0x9E3779B97F4A7C15L);
-    int count = (length + OperatorPlan.CHUNK_BYTES - 1) / OperatorPlan.CHUNK_BYTES;
+    int asked = namespace().policy(path).chunkSize();
+    int count =
+        IntMath.divide(length, asked == 0 ? OperatorPlan.CHUNK_BYTES : asked, RoundingMode.CEILING);
     PlanUploadResponse plan =
         leader.plan(
             PlanUploadRequest.newBuilder()
                 .setPath(path)
                 .setUpload(upload)
                 .setCount(count)
-                .setPolicy(Policy.getDefaultInstance())
+                .setPolicy(changes)
                 .build());
     CommitFile.Builder commit =
         CommitFile.newBuilder()
             .setPath(path)
             .setLength(length)
             .setChunkSize(plan.getChunkSize())
+            .setSha256(hashOfZeros(length))
             .setPolicy(plan.getPolicy());
-    int bytes = length / count;
-    Redundancy redundancy = StoragePolicy.of(plan.getPolicy()).redundancy().forLength(bytes);
+    StoragePolicy policy = StoragePolicy.of(plan.getPolicy());
+    int plain = length / count;
+    int bytes = policy.compress() && plain > COMPRESSED_BYTES ? COMPRESSED_BYTES : plain;
+    Redundancy redundancy = policy.redundancy().forLength(bytes);
     for (int index = 0; index < count; index++) {
       ChunkKey key = new ChunkKey(upload, index, 0);
+      nodes.replicaBytes.put(key, redundancy.bytesOnNode(bytes));
       ChunkRef.Builder chunk =
           commit
               .addChunksBuilder()
               .setId(key.toProto())
               .setLength(bytes)
+              .setPlain(bytes == plain ? 0 : plain)
               .setCrc32C(MemoryNodes.crcOfZeros(bytes))
               .setData(redundancy.data())
               .setParity(redundancy.parity());
@@ -94,7 +186,7 @@ final class MemoryClient {
         }
       }
     }
-    leader.propose(Operation.newBuilder().setCommitFile(leader.verify(commit.build())));
+    return commit;
   }
 
   void delete(String path) {
@@ -123,9 +215,13 @@ final class MemoryClient {
     }
   }
 
+  private SafetyRule rule() {
+    return new SafetyRule(
+        home.zones(), home.sites()::storesChunks, home.copies().getWanted(), usesZones);
+  }
+
   private void checkReplacement(String from, String to) {
-    SafetyRule rule =
-        new SafetyRule(home.zones(), home.sites()::storesChunks, home.copies().getWanted(), true);
+    SafetyRule rule = rule();
     if (!from.equals(to)
         && !rule.allowsReplacement(
             survives(to, rule),

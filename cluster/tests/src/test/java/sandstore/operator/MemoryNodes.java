@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.operator;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -18,12 +16,15 @@ import sandstore.node.metadata.PlacedChunk;
 import sandstore.node.repair.RepairPeers;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
+import sandstore.proto.ChunkState;
 import sandstore.proto.DropRequest;
 import sandstore.proto.DropResponse;
 import sandstore.proto.Failure;
 import sandstore.proto.FetchRequest;
 import sandstore.proto.FetchResponse;
 import sandstore.proto.ReportRequest;
+import sandstore.proto.StatChunksRequest;
+import sandstore.proto.StatChunksResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
@@ -64,6 +65,10 @@ final class MemoryNodes implements RepairPeers {
   }
 
   final SortedMap<NodeId, Host> hosts = new TreeMap<>();
+
+  /** The size of one copy or fragment of each chunk that was ever uploaded. */
+  final Map<ChunkKey, Integer> replicaBytes = new HashMap<>();
+
   private final Executor later;
   private final MemoryJournal journal;
   private final Supplier<SiteMap> sites;
@@ -151,16 +156,28 @@ final class MemoryNodes implements RepairPeers {
   }
 
   @Override
-  public CompletableFuture<Map<ChunkId, Integer>> soundReplicas(
-      NodeId node, long limitMillis, Collection<ChunkRef> chunks, boolean readBytes) {
-    Map<ChunkId, Integer> sound = new HashMap<>();
-    for (ChunkRef chunk : isAlive(node) ? chunks : List.<ChunkRef>of()) {
-      ChunkKey key = ChunkKey.of(ChunkRefs.idOn(chunk, node.name()));
-      if (readBytes ? hosts.get(node).read(key) : hosts.get(node).has(key)) {
-        sound.put(chunk.getId(), crcOfZeros(ChunkRefs.bytesOnNode(chunk)));
+  public CompletableFuture<StatChunksResponse> stat(
+      NodeId node, long limitMillis, StatChunksRequest request) {
+    if (!isAlive(node)) {
+      return CompletableFuture.failedFuture(
+          new DefiniteFailure(Failure.Code.UNREACHABLE, node + " is down"));
+    }
+    Host host = hosts.get(node);
+    StatChunksResponse.Builder answer = StatChunksResponse.newBuilder();
+    for (ChunkId id : request.getIdsList()) {
+      ChunkKey key = ChunkKey.of(id);
+      ChunkState.Builder state = answer.addStatesBuilder().setId(id);
+      if (request.getVerify() ? host.read(key) : host.has(key)) {
+        int length = replicaBytes.get(key.whole());
+        state
+            .setCondition(ChunkState.Condition.STORED)
+            .setLength(length)
+            .setCrc32C(crcOfZeros(length));
+      } else {
+        state.setCondition(ChunkState.Condition.MISSING);
       }
     }
-    return CompletableFuture.completedFuture(sound);
+    return CompletableFuture.completedFuture(answer.build());
   }
 
   @Override

@@ -92,8 +92,16 @@ final class MemoryTarget implements OperatorTarget {
             access,
             this::members,
             Set::of,
-            PlacementPolicy.named(PlacementName.DEFAULT));
-    client = new MemoryClient(new MemoryEndpoints(planner, nodes), nodes, home);
+            PlacementPolicy.named(plan.placement()));
+    client =
+        new MemoryClient(
+            new MemoryEndpoints(
+                planner,
+                nodes,
+                () -> nodes.hosts.keySet().stream().filter(nodes::isAlive).toList()),
+            nodes,
+            home,
+            PlacementName.usesZones(plan.placement()));
     plan.folders().forEach(client::makeFolder);
     elect();
   }
@@ -132,7 +140,12 @@ final class MemoryTarget implements OperatorTarget {
               : null;
       leader =
           new MemoryLeader(
-              journal, nodes, this::members, () -> home.copies().getWanted(), () -> millis);
+              journal,
+              nodes,
+              PlacementPolicy.named(plan.placement()),
+              this::members,
+              () -> home.copies().getWanted(),
+              () -> millis);
       underWay.clear();
     }
   }
@@ -140,8 +153,7 @@ final class MemoryTarget implements OperatorTarget {
   @Override
   public Result apply(OperatorStep step) {
     try {
-      perform(step);
-      return Result.DONE;
+      return perform(step);
     } catch (UsageException | DefiniteFailure refused) {
       return Result.REFUSED;
     } catch (CompletionException e) {
@@ -154,7 +166,7 @@ final class MemoryTarget implements OperatorTarget {
     }
   }
 
-  private void perform(OperatorStep step) {
+  private Result perform(OperatorStep step) {
     List<NodeId> named =
         nodes.hosts.keySet().stream()
             .filter(
@@ -193,11 +205,14 @@ final class MemoryTarget implements OperatorTarget {
       }
       case RECOVER -> recover();
       case WAIT -> {}
-      default -> performWithLeader(step, named);
+      default -> {
+        return performWithLeader(step, named);
+      }
     }
+    return Result.DONE;
   }
 
-  private void performWithLeader(OperatorStep step, List<NodeId> named) {
+  private Result performWithLeader(OperatorStep step, List<NodeId> named) {
     require(leads != null);
     switch (step.kind()) {
       case PUT_SMALL -> client.put(step.target(), 5);
@@ -205,6 +220,9 @@ final class MemoryTarget implements OperatorTarget {
       case DELETE -> client.delete(step.target());
       case MOVE -> client.move(step.target(), step.path());
       case COPY -> client.copy(step.target(), step.path());
+      case CONVERT -> {
+        return client.convert(plan.pathsIn(step.target())) ? Result.DONE : Result.FAILED;
+      }
       case ADD -> {
         home.add(NodeId.of(++lastNode), step.target());
         admit(NodeId.of(lastNode), step.target());
@@ -230,6 +248,7 @@ final class MemoryTarget implements OperatorTarget {
                                       Condition.ROTTEN)));
       default -> throw new AssertionError(step);
     }
+    return Result.DONE;
   }
 
   private static void require(boolean possible) {

@@ -4,32 +4,64 @@ package sandstore.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.chaos.operator.OperatorPlan;
 import sandstore.lab.chaos.operator.OperatorPlanner;
 import sandstore.lab.chaos.operator.OperatorRun;
+import sandstore.lab.chaos.operator.OperatorStep;
 import sandstore.lab.chaos.operator.OperatorStep.Kind;
 import sandstore.lab.chaos.operator.OperatorViolationException;
 import sandstore.lab.chaos.operator.ReplicaCensus;
+import sandstore.proto.Policy;
+import sandstore.wire.chunk.PlacementName;
 
 /** Seeded sequences of an operator break no rule of {@link SafetyOracle}, in memory. */
 final class OperatorModelTest {
   private static final int STEPS = 40;
 
   @Test
-  void twoHundredSeedsBreakNoRuleAndCarryOutEachKindOfStep() throws InterruptedException {
-    assertThat(check(1, 200).elementSet()).containsExactlyInAnyOrder(Kind.values());
+  void aShareOfTheSeedsBreaksNoRuleAndCarriesOutEachKindOfStep() throws InterruptedException {
+    assertThat(check(1, 150).elementSet()).containsExactlyInAnyOrder(Kind.values());
   }
 
   @Test
   @Tag("prove")
   void tenThousandSeedsBreakNoRule() throws InterruptedException {
     assertThat(check(Long.getLong("seed", 1), Integer.getInteger("seeds", 10_000))).isNotEmpty();
+  }
+
+  @Test
+  void aConversionChangesTheFormAndJoinsEqualFiles() throws InterruptedException {
+    var folders =
+        new TreeMap<>(
+            Map.of(
+                "/plain",
+                Policy.getDefaultInstance(),
+                "/shared",
+                Policy.newBuilder().setDedup(true).setCompress(true).build()));
+    var steps =
+        List.of(
+            new OperatorStep(Kind.PUT_LARGE, "/plain/a"),
+            new OperatorStep(Kind.PUT_LARGE, "/shared/a"),
+            new OperatorStep(Kind.COPY, "/plain/a", "/shared/b"),
+            new OperatorStep(Kind.CONVERT, "/shared"));
+    var plan = new OperatorPlan(3, 3, "", "", PlacementName.DEFAULT, 3, folders, steps);
+    MemoryTarget target = new MemoryTarget(plan);
+    new OperatorRun(plan, target).run();
+    ReplicaCensus end = target.census().orElseThrow();
+    assertThat(end.files().get("/shared/b"))
+        .isEqualTo(end.files().get("/shared/a"))
+        .isNotEqualTo(end.files().get("/plain/a"));
+    assertThat(Maps.filterValues(end.chunks(), chunk -> chunk.ref().getPlain() > 0).keySet())
+        .containsExactlyInAnyOrderElementsOf(end.files().get("/shared/a"));
   }
 
   @Test

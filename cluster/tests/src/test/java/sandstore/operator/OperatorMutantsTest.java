@@ -31,6 +31,12 @@ final class OperatorMutantsTest {
             "if (isNeeded(chunk, node, true, faulty, after)) {",
             "if (isNeeded(chunk, node, true, Set.of(), after)) {"),
         mistake(
+            "a put shares chunks that no node has read",
+            Rule.SOUND_WRITE,
+            "../node/src/main/java/sandstore/node/service/ContentVerification.java",
+            ".setVerify(true)",
+            ".setVerify(false)"),
+        mistake(
             "a removal lowers the number of copies",
             Rule.NUMBER_OF_COPIES,
             "../lab/src/main/java/sandstore/lab/cluster/StoredCluster.java",

@@ -7,17 +7,11 @@ import com.google.common.util.concurrent.MoreExecutors;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import sandstore.proto.ChunkId;
-import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkServiceGrpc;
-import sandstore.proto.ChunkState;
 import sandstore.proto.DropRequest;
 import sandstore.proto.DropResponse;
 import sandstore.proto.FetchRequest;
@@ -30,7 +24,6 @@ import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
 import sandstore.wire.StoreException;
-import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.error.Failures;
 
 /** Asynchronous calls to other nodes, or to this one. They fail with a {@link StoreException}. */
@@ -92,26 +85,8 @@ public record RepairCalls(Channels channels) implements RepairPeers {
   }
 
   @Override
-  public CompletableFuture<Map<ChunkId, Integer>> soundReplicas(
-      NodeId node, long limitMillis, Collection<ChunkRef> chunks, boolean readBytes) {
-    StatChunksRequest.Builder request = StatChunksRequest.newBuilder().setVerify(readBytes);
-    chunks.forEach(chunk -> request.addIds(ChunkRefs.idOn(chunk, node.name())));
-    return call(
-            node, limitMillis, ChunkServiceGrpc::newFutureStub, stub -> stub.stat(request.build()))
-        .handle((answer, silent) -> answer == null ? Map.of() : sound(node, chunks, answer));
-  }
-
-  private static Map<ChunkId, Integer> sound(
-      NodeId node, Collection<ChunkRef> chunks, StatChunksResponse answer) {
-    Map<ChunkId, ChunkState> states = new HashMap<>();
-    answer.getStatesList().forEach(state -> states.put(state.getId(), state));
-    Map<ChunkId, Integer> sound = new HashMap<>();
-    for (ChunkRef chunk : chunks) {
-      ChunkState state = states.get(ChunkRefs.idOn(chunk, node.name()));
-      if (state != null && ChunkRefs.isSound(chunk, state)) {
-        sound.put(chunk.getId(), state.getCrc32C());
-      }
-    }
-    return sound;
+  public CompletableFuture<StatChunksResponse> stat(
+      NodeId node, long limitMillis, StatChunksRequest request) {
+    return call(node, limitMillis, ChunkServiceGrpc::newFutureStub, stub -> stub.stat(request));
   }
 }

@@ -16,13 +16,11 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import sandstore.node.metadata.EqualFiles;
 import sandstore.node.metadata.PlacedChunk;
-import sandstore.node.repair.RepairCalls;
+import sandstore.node.repair.RepairPeers;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
-import sandstore.proto.ChunkServiceGrpc;
 import sandstore.proto.ChunkState;
 import sandstore.proto.StatChunksRequest;
-import sandstore.wire.Channels;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteGroups;
 import sandstore.wire.chunk.ChunkRefs;
@@ -37,7 +35,7 @@ final class ContentVerification {
   private static final long ANSWER_MILLIS = 3000;
   private static final long BYTES_PER_MILLI = 10_000;
 
-  private final RepairCalls calls;
+  private final RepairPeers peers;
   private final Supplier<? extends Collection<NodeId>> alive;
   private final IntSupplier minReplicas;
 
@@ -46,8 +44,8 @@ final class ContentVerification {
       new ConcurrentHashMap<>();
 
   ContentVerification(
-      Channels channels, Supplier<? extends Collection<NodeId>> alive, IntSupplier minReplicas) {
-    this.calls = new RepairCalls(channels);
+      RepairPeers peers, Supplier<? extends Collection<NodeId>> alive, IntSupplier minReplicas) {
+    this.peers = peers;
     this.alive = alive;
     this.minReplicas = minReplicas;
   }
@@ -97,8 +95,8 @@ final class ContentVerification {
       for (List<ChunkId> some : Lists.partition(ids, ChunkVerification.MAX_IDS)) {
         var request = StatChunksRequest.newBuilder().addAllIds(some).setVerify(true).build();
         answers.add(
-            calls
-                .call(node, limit, ChunkServiceGrpc::newFutureStub, stub -> stub.stat(request))
+            peers
+                .stat(node, limit, request)
                 .thenAccept(
                     answer ->
                         answer

@@ -16,6 +16,7 @@ import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.SiteQueries;
 import sandstore.node.placement.FaultToleranceCounts;
 import sandstore.node.repair.RepairCalls;
+import sandstore.node.repair.RepairPeers;
 import sandstore.node.repair.RepairScheduler;
 import sandstore.proto.CommitFile;
 import sandstore.proto.ExposedRequest;
@@ -77,13 +78,13 @@ public final class FileEndpoint extends FileServiceGrpc.FileServiceImplBase {
     this.slowWriters = slowWriters;
     this.repair = repair;
     this.planner = planner;
-    this.verification = new ChunkVerification(new RepairCalls(channels), planner.copies()::minimum);
+    RepairPeers peers = new RepairCalls(channels);
+    this.verification = new ChunkVerification(peers, planner.copies()::minimum);
     this.smallPuts = new SmallPuts(access, planner, chunks, channels);
     this.smallGets = new SmallGets(access.self(), chunks, blocking);
     this.deduplication =
         new Deduplication(
-            access,
-            new ContentVerification(channels, membership::alive, planner.copies()::minimum));
+            access, new ContentVerification(peers, membership::alive, planner.copies()::minimum));
   }
 
   @Override

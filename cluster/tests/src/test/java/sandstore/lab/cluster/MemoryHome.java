@@ -8,7 +8,6 @@ import sandstore.lab.chaos.operator.OperatorPlan;
 import sandstore.proto.CopyCounts;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
-import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -27,7 +26,7 @@ public final class MemoryHome {
                 plan.nodes(),
                 plan.zones(),
                 plan.copies(),
-                PlacementName.DEFAULT,
+                plan.placement(),
                 OperatorPlan.CHUNK_BYTES,
                 "real",
                 sites));

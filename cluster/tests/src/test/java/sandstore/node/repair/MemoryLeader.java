@@ -20,7 +20,6 @@ import sandstore.proto.ReplicationCounted;
 import sandstore.proto.ReportRequest;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.FaultTolerance;
-import sandstore.wire.chunk.PlacementName;
 
 /** The real repair of a leader, on the caller's thread and clock. */
 public final class MemoryLeader {
@@ -31,6 +30,7 @@ public final class MemoryLeader {
   public MemoryLeader(
       Journal journal,
       RepairPeers peers,
+      PlacementPolicy placement,
       Supplier<List<Member>> members,
       IntSupplier copies,
       LongSupplier millis) {
@@ -42,7 +42,7 @@ public final class MemoryLeader {
                 members, copies, () -> settings, () -> millis.getAsLong() * 1_000_000),
             peers,
             new LeaderProposals(journal, millis, peers::sites, Runnable::run),
-            PlacementPolicy.named(PlacementName.DEFAULT),
+            placement,
             Runnable::run,
             this::observe,
             () -> {});

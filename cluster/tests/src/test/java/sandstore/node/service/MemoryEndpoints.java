@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.node.service;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.repair.RepairPeers;
 import sandstore.proto.CommitFile;
@@ -8,11 +12,13 @@ import sandstore.proto.Operation;
 import sandstore.proto.OperationResult;
 import sandstore.proto.PlanUploadRequest;
 import sandstore.proto.PlanUploadResponse;
+import sandstore.proto.ProposeResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 
 /** What a leader does for a client, without gRPC: the real plan, verification and proposal. */
-public record MemoryEndpoints(UploadPlanner planner, RepairPeers peers) {
+public record MemoryEndpoints(
+    UploadPlanner planner, RepairPeers peers, Supplier<List<NodeId>> alive) {
   private Namespace namespace() {
     return planner.access().journal().readLocal().namespace();
   }
@@ -21,23 +27,31 @@ public record MemoryEndpoints(UploadPlanner planner, RepairPeers peers) {
     return planner.plan(request, namespace(), NodeId.CLIENT);
   }
 
-  public CommitFile verify(CommitFile commit) {
-    return new ChunkVerification(peers, planner.copies()::minimum)
-        .verify(commit, namespace())
-        .join();
+  /** Verifies the chunks of a file, looks for an equal file, and commits. Throws the failure. */
+  public void commit(CommitFile.Builder commit) {
+    IntSupplier minimum = planner.copies()::minimum;
+    CommitFile verified =
+        new ChunkVerification(peers, minimum).verify(commit.build(), namespace()).join();
+    var deduplication =
+        new Deduplication(planner.access(), new ContentVerification(peers, alive, minimum));
+    requireSuccess(
+        deduplication.propose(inNewSession(Operation.newBuilder().setCommitFile(verified))));
   }
 
-  /** Applies an operation in a session of its own, and throws its failure. */
+  /** Applies an operation, and throws its failure. */
   public void propose(Operation.Builder operation) {
+    requireSuccess(planner.access().propose(inNewSession(operation)));
+  }
+
+  private Operation inNewSession(Operation.Builder operation) {
     Operation.Builder open = Operation.newBuilder();
     open.getOpenSessionBuilder().setClient("operator").setTimeoutMillis(10_000);
     long session = planner.access().propose(open.build()).join().getResult().getSession();
-    OperationResult result =
-        planner
-            .access()
-            .propose(operation.setSession(session).setSequence(1).build())
-            .join()
-            .getResult();
+    return operation.setSession(session).setSequence(1).build();
+  }
+
+  private static void requireSuccess(CompletableFuture<ProposeResponse> answer) {
+    OperationResult result = answer.join().getResult();
     if (result.hasFailure()) {
       throw new DefiniteFailure(result.getFailure());
     }

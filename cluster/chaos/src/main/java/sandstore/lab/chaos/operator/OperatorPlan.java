@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import sandstore.proto.Policy;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
@@ -17,6 +16,7 @@ import sandstore.wire.chunk.StoragePolicy;
  * @param zones the nodes get them in turn; with sites, their number
  * @param sites as after {@code --sites}; empty for none
  * @param witness the site that stores no chunks; empty for none
+ * @param placement as after {@code --placement}
  * @param copies the cluster's number at the start
  * @param folders the policy of each folder, by its path
  */
@@ -25,6 +25,7 @@ public record OperatorPlan(
     int zones,
     String sites,
     String witness,
+    String placement,
     int copies,
     SortedMap<String, Policy> folders,
     List<OperatorStep> steps) {
@@ -40,14 +41,18 @@ public record OperatorPlan(
 
   /** The same cluster with other steps. */
   public OperatorPlan with(List<OperatorStep> other) {
-    return new OperatorPlan(nodes, zones, sites, witness, copies, folders, List.copyOf(other));
+    return new OperatorPlan(
+        nodes, zones, sites, witness, placement, copies, folders, List.copyOf(other));
   }
 
   /** Each path that a step can write. */
   public List<String> paths() {
-    return folders.keySet().stream()
-        .flatMap(folder -> Stream.of(folder + "/a", folder + "/b"))
-        .toList();
+    return folders.keySet().stream().flatMap(folder -> pathsIn(folder).stream()).toList();
+  }
+
+  /** Each path in one folder that a step can write. */
+  public List<String> pathsIn(String folder) {
+    return List.of(folder + "/a", folder + "/b");
   }
 
   /** The policy of the folder of a path. */
@@ -60,7 +65,7 @@ public record OperatorPlan(
   List<String> setUp() {
     String layout =
         sites.isEmpty()
-            ? "--nodes " + nodes + " --zones " + zones
+            ? "--nodes " + nodes + " --zones " + zones + " --placement " + placement
             : "--sites "
                 + sites
                 + " --rtt 2ms"
@@ -87,6 +92,9 @@ public record OperatorPlan(
                 ? " --code " + redundancy.describe(0)
                 : " --copies " + redundancy.nodes(0))
         + (policy.versions() == 0 ? "" : " --versions " + policy.versions())
+        + (policy.chunkSize() == 0 ? "" : " --chunk-size " + policy.chunkSize() + "B")
+        + (policy.compress() ? " --compress" : "")
+        + (policy.dedup() ? " --dedup" : "")
         + (policy.async() ? " --async" : "");
   }
 

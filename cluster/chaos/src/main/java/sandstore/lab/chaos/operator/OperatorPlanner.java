@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import sandstore.lab.chaos.operator.OperatorStep.Kind;
 import sandstore.proto.Policy;
+import sandstore.wire.chunk.PlacementName;
 
 /**
  * Draws a plan from a seed. It follows which nodes its steps have probably stopped, so that most
@@ -44,8 +45,10 @@ public final class OperatorPlanner {
     Layout layout = pick(LAYOUTS);
     SortedMap<String, Policy> folders = new TreeMap<>();
     folders.put("/plain", Policy.getDefaultInstance());
-    folders.put("/kept", Policy.newBuilder().setVersions(2).build());
+    folders.put(
+        "/kept", Policy.newBuilder().setVersions(2).setCompress(random.nextBoolean()).build());
     folders.put("/coded", stored(layout.data(), layout.parity()));
+    folders.put("/shared", deduplicated(layout));
     if (layout.sites().isEmpty()) {
       folders.put("/own", stored(1, pick(List.of(0, 1, 2))));
     } else {
@@ -58,12 +61,27 @@ public final class OperatorPlanner {
             layout.zones(),
             layout.sites(),
             layout.witness(),
+            layout.sites().isEmpty() && random.nextInt(3) == 0
+                ? pick(PlacementName.all())
+                : PlacementName.DEFAULT,
             random.nextInt(4) == 0 ? 2 : 3,
             folders,
             List.of());
     while (lastNode < layout.nodes()) {
       members.add("node" + ++lastNode);
     }
+  }
+
+  /** Deduplication, with a random choice of the other options. */
+  private Policy deduplicated(Layout layout) {
+    Policy form =
+        random.nextBoolean() ? stored(layout.data(), layout.parity()) : Policy.getDefaultInstance();
+    return form.toBuilder()
+        .setDedup(true)
+        .setCompress(random.nextInt(3) == 0)
+        .setVersions(random.nextInt(2))
+        .setChunkSize(random.nextBoolean() ? 0 : OperatorPlan.LARGE_BYTES)
+        .build();
   }
 
   private static Policy stored(int data, int parity) {
@@ -102,7 +120,7 @@ public final class OperatorPlanner {
 
   private void draw() {
     String node = pick(members);
-    switch (random.nextInt(20)) {
+    switch (random.nextInt(23)) {
       case 0, 1 -> put(pick(cluster.paths()));
       case 2, 3 ->
           steps.add(
@@ -134,6 +152,8 @@ public final class OperatorPlanner {
                       new OperatorStep(Kind.RECOVER, ""),
                       new OperatorStep(Kind.SET_COPIES, "3"),
                       new OperatorStep(Kind.DELETE, pick(written)))));
+      case 18 -> convert();
+      case 19, 20 -> put(pick(cluster.pathsIn("/shared")));
       default -> add(Kind.WAIT, "");
     }
   }
@@ -141,6 +161,13 @@ public final class OperatorPlanner {
   private void put(String path) {
     add(random.nextInt(4) == 0 ? Kind.PUT_SMALL : Kind.PUT_LARGE, path);
     written.add(path);
+  }
+
+  /** Brings a file of another form into a folder, and converts the folder. */
+  private void convert() {
+    String folder = pick(List.copyOf(cluster.folders().keySet()));
+    steps.add(new OperatorStep(Kind.COPY, pick(written), pick(cluster.pathsIn(folder))));
+    add(Kind.CONVERT, folder);
   }
 
   private String zone() {

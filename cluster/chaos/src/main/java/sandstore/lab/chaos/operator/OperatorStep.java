@@ -21,6 +21,8 @@ public record OperatorStep(Kind kind, String target, String path) {
     DELETE(false, "rm %s --timeout 3s"),
     MOVE(false, "mv --replace %s %s --timeout 3s"),
     COPY(false, "cp %s %s --timeout 3s"),
+    /** Converts the files that {@code mv} and {@code cp} brought in, and joins equal files. */
+    CONVERT(false, "policy %s --convert --timeout 3s"),
     ADD(false, "member add --zone %s"),
     DRAIN(false, "drain %s"),
     END_DRAIN(false, "drain %s --off"),

@@ -16,6 +16,7 @@ import sandstore.proto.ListedVersion;
 import sandstore.wire.chunk.ChunkKey;
 import sandstore.wire.chunk.ChunkRefs;
 import sandstore.wire.chunk.FaultTolerance;
+import sandstore.wire.chunk.PlacementName;
 import sandstore.wire.chunk.Redundancy;
 
 /**
@@ -29,6 +30,8 @@ public final class SafetyOracle {
     NO_LOSS,
     /** The same for a path whose file was replaced by {@code mv} or {@code cp}. */
     NO_WEAKER_FILE,
+    /** A put or a conversion leaves its file readable. So it never shares damaged chunks. */
+    SOUND_WRITE,
     /** With sites, repair keeps listed what the loss of a site would leave. */
     SITES_STAY_LISTED,
     /** Each chunk survives what {@code status} says. */
@@ -48,10 +51,12 @@ public final class SafetyOracle {
   }
 
   private final OperatorPlan plan;
+  private final boolean usesZones;
   private int copies;
 
   SafetyOracle(OperatorPlan plan) {
     this.plan = plan;
+    this.usesZones = PlacementName.usesZones(plan.placement());
     this.copies = plan.copies();
   }
 
@@ -61,8 +66,14 @@ public final class SafetyOracle {
     }
   }
 
+  /** The losses of nodes, and those of zones. */
   private static List<LossCount> counts(ReplicaCensus census) {
     return List.of(new LossCount(census.members(), false), new LossCount(census.members(), true));
+  }
+
+  /** A placement that ignores zones has no goal for them. */
+  private List<LossCount> goals(ReplicaCensus census) {
+    return usesZones ? counts(census) : counts(census).subList(0, 1);
   }
 
   private static Predicate<String> where(
@@ -88,6 +99,7 @@ public final class SafetyOracle {
       return;
     }
     judgeChange(before, after);
+    judgeWrites(before, step, result, after);
     boolean replaces = step.kind() == Kind.MOVE || step.kind() == Kind.COPY;
     if (replaces
         && result == OperatorTarget.Result.DONE
@@ -105,6 +117,27 @@ public final class SafetyOracle {
           liveNodeLosses(after, step.path()) >= needed,
           Rule.NO_WEAKER_FILE,
           () -> step.path() + " no longer survives the loss of " + needed + " nodes");
+    }
+  }
+
+  private void judgeWrites(
+      ReplicaCensus before, OperatorStep step, OperatorTarget.Result result, ReplicaCensus after) {
+    List<String> written =
+        switch (step.kind()) {
+          case PUT_SMALL, PUT_LARGE ->
+              result == OperatorTarget.Result.DONE ? List.of(step.target()) : List.of();
+          case CONVERT ->
+              plan.pathsIn(step.target()).stream()
+                  .filter(
+                      path -> !Objects.equals(before.files().get(path), after.files().get(path)))
+                  .toList();
+          default -> List.of();
+        };
+    for (String path : written) {
+      require(
+          liveNodeLosses(after, path) >= 0,
+          Rule.SOUND_WRITE,
+          () -> path + " was written, and cannot be read");
     }
   }
 
@@ -134,7 +167,7 @@ public final class SafetyOracle {
           where(before, ReplicaCensus.Member::alive)
               .or(where(after, member -> true))
               .or(old.ref().getReplicasList()::contains);
-      for (LossCount count : counts(after)) {
+      for (LossCount count : goals(after)) {
         int had =
             new LossCount(before.members(), count.byZone()).survives(old.ref(), old.sound(), known);
         int goal = Math.max(0, count.goal(now.ref(), copies));
@@ -198,6 +231,8 @@ public final class SafetyOracle {
             count.survives(chunk.ref(), chunk.listed(), alive) >= promised,
             Rule.PROMISE,
             () -> chunk + " does not survive the loss of " + promised + " " + count.unit());
+      }
+      for (LossCount count : goals(now)) {
         for (String node : Sets.intersection(now.drained(), chunk.listed().keySet())) {
           int with = count.survives(chunk.ref(), chunk.listed(), alive.or(node::equals));
           int without =
@@ -235,7 +270,7 @@ public final class SafetyOracle {
   /** Judges a cluster after all faults and drains have ended, and repair has had all its time. */
   void judgeEnd(ReplicaCensus now) {
     for (ReplicaCensus.Chunk chunk : now.chunks().values()) {
-      for (LossCount count : counts(now)) {
+      for (LossCount count : goals(now)) {
         int has = count.survives(chunk.ref(), chunk.listed(), node -> true);
         int goal = count.goal(chunk.ref(), copies);
         require(
