@@ -1,6 +1,8 @@
 package sandstore.lab.chaos;
 
 import com.google.auto.service.AutoService;
+import com.google.common.base.Joiner;
+import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -27,9 +29,9 @@ import sandstore.lab.syntax.UsageException;
     description = "Lists the invariants, and shows whether each one has held so far.",
     footer = {
       "The lab checks them from the first workload, nemesis or invariants until the cluster goes",
-      "down. The line below the prompt shows them: green, yellow if one could not be judged, or red",
-      "with the event of the violation. judge runs the final checks; I10 and I11 are pending until",
-      "then. Before that, stop workloads and nemesis, and heal all faults.",
+      "down. The line below the prompt shows them: green, yellow if one was not checked in full, or",
+      "red with the event of the violation. judge runs the final checks; I10 and I11 are pending",
+      "until then. Before that, stop workloads and nemesis, and heal all faults.",
       "Exit status: 1 if an invariant is broken, 3 if one could not be judged.",
       "",
       "  invariants",
@@ -37,6 +39,7 @@ import sandstore.lab.syntax.UsageException;
     })
 public final class InvariantsCommand implements LabCommand {
   private static final int NOT_JUDGED = 3;
+  private static final int MAX_PATHS = 10;
 
   @Parameters(
       arity = "0..1",
@@ -63,12 +66,25 @@ public final class InvariantsCommand implements LabCommand {
       unknown |= report.state() == InvariantMonitor.State.UNKNOWN;
       text.add(line(report));
       report.sentences().forEach(s -> text.add("     " + Style.sanitize(s)));
+      if (!report.unjudgedPaths().isEmpty()) {
+        text.add(
+            "     not checked: "
+                + Style.sanitize(
+                    Joiner.on(", ").join(Iterables.limit(report.unjudgedPaths(), MAX_PATHS)))
+                + (report.unjudgedPaths().size() > MAX_PATHS ? ", and more" : ""));
+      }
       fields.add(
           Map.of(
-              "id", report.id(),
-              "says", report.says(),
-              "state", report.state().name().toLowerCase(Locale.ROOT),
-              "sentences", report.sentences()));
+              "id",
+              report.id(),
+              "says",
+              report.says(),
+              "state",
+              report.state().name().toLowerCase(Locale.ROOT),
+              "sentences",
+              report.sentences(),
+              "unjudgedPaths",
+              report.unjudgedPaths()));
     }
     List<String> remarks = monitor.historyRemarks();
     remarks.forEach(remark -> text.add(Style.DIM.of("in the history of I1 and I2, " + remark)));
@@ -100,7 +116,10 @@ public final class InvariantsCommand implements LabCommand {
   private static String line(InvariantMonitor.Report report) {
     String state =
         switch (report.state()) {
-          case HOLDS -> Style.GOOD.of("holds ");
+          case HOLDS ->
+              report.unjudgedPaths().isEmpty()
+                  ? Style.GOOD.of("holds ")
+                  : Style.WARN.of("holds in part");
           case PENDING -> Style.DIM.of("pending");
           case BROKEN -> Style.BAD.of("broken");
           case UNKNOWN -> Style.WARN.of("not judged");

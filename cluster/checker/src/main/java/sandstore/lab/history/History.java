@@ -13,16 +13,23 @@ import java.util.stream.Stream;
  * @param remarks one sentence for each omission or assumption
  * @param gaps one sentence for each part that is missing although it should be checked. A history
  *     with a gap can show a violation, but not that there was none
+ * @param unjudgedPaths the top-level files and folders that are left out, because the history lacks
+ *     some of their writes; sorted
  */
 public record History(
-    List<Operation> operations, List<FaultPeriod> faults, List<String> remarks, List<String> gaps) {
+    List<Operation> operations,
+    List<FaultPeriod> faults,
+    List<String> remarks,
+    List<String> gaps,
+    List<String> unjudgedPaths) {
   /** A history without gaps. */
   public History(List<Operation> operations, List<FaultPeriod> faults, List<String> remarks) {
-    this(operations, faults, remarks, List.of());
+    this(operations, faults, remarks, List.of(), List.of());
   }
 
   public History {
     gaps = List.copyOf(gaps);
+    unjudgedPaths = List.copyOf(unjudgedPaths);
     operations = List.copyOf(operations);
     faults = List.copyOf(faults);
     remarks = List.copyOf(remarks);
@@ -35,7 +42,11 @@ public record History(
   /** A copy with more remarks. */
   History with(List<String> more) {
     return new History(
-        operations, faults, Stream.concat(remarks.stream(), more.stream()).toList(), gaps);
+        operations,
+        faults,
+        Stream.concat(remarks.stream(), more.stream()).toList(),
+        gaps,
+        unjudgedPaths);
   }
 
   /** All keys, in the order of their first use. */
@@ -53,7 +64,11 @@ public record History(
   /** The operations on one key. */
   public History of(String key) {
     return new History(
-        operations.stream().filter(o -> o.key().equals(key)).toList(), faults, remarks, gaps);
+        operations.stream().filter(o -> o.key().equals(key)).toList(),
+        faults,
+        remarks,
+        gaps,
+        unjudgedPaths);
   }
 
   /** How many clients took part. */

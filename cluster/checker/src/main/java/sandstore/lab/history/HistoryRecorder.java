@@ -1,5 +1,6 @@
 package sandstore.lab.history;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -46,6 +47,15 @@ public final class HistoryRecorder {
   /** The log for workloads, whose operations are too many to be events. */
   public ClientLog clientLog() {
     return clientLog;
+  }
+
+  /** A number that grows whenever an operation is recorded, or a path is left out. */
+  public synchronized long changes() {
+    return clientLog.changes()
+        + unrecorded.size()
+        + 2L * pairs.size()
+        - pendingIndexById.size()
+        + leftOut;
   }
 
   /** Records the next event. */
@@ -162,7 +172,12 @@ public final class HistoryRecorder {
     for (int i = 0; i < all.size(); i++) {
       all.set(i, all.get(i).numbered(i + 1));
     }
-    return new History(all, faults, remarks, gaps);
+    return new History(
+        all,
+        faults,
+        remarks,
+        gaps,
+        Sets.union(overHttp, unknownContents).stream().sorted().toList());
   }
 
   /**

@@ -389,6 +389,11 @@ public final class Cluster implements AutoCloseable {
     return recorder.clientLog();
   }
 
+  /** A number that grows with each change of the {@link #history}. */
+  public long historyChanges() {
+    return recorder.changes();
+  }
+
   /** Reports the verdict on an invariant as an event. */
   public void reportVerdict(InvariantJudged judged) {
     labEvents.report(Event.newBuilder().setInvariantJudged(judged));

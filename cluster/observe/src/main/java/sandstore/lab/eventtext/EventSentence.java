@@ -2,7 +2,6 @@ package sandstore.lab.eventtext;
 
 import java.util.Locale;
 import sandstore.lab.reply.Style;
-import sandstore.lab.view.InvariantSummary;
 import sandstore.proto.Event;
 import sandstore.proto.NodeJudged;
 import sandstore.proto.NodeStalled;
@@ -241,9 +240,12 @@ public final class EventSentence {
       case INVARIANT_JUDGED ->
           event.getInvariantJudged().getBroken()
               ? fillTemplate("{invariant} is broken: {sentence}")
-              : event.getInvariantJudged().getSentence().startsWith(InvariantSummary.NOT_JUDGED)
-                  ? fillTemplate("{invariant} is {sentence}")
-                  : fillTemplate("{invariant} is watched: {sentence}");
+              : switch (event.getInvariantJudged().getCoverage()) {
+                case NOT_JUDGED -> fillTemplate("{invariant} is not judged: {sentence}");
+                case PARTLY_JUDGED ->
+                    fillTemplate("{invariant} is judged only in part: {sentence}");
+                default -> fillTemplate("{invariant} is watched: {sentence}");
+              };
       case SITES_SET -> fillTemplate("the lab set the sites {names_list}, with the home {home}");
       case CHUNK_CROSSED ->
           fillTemplate("{self} saw {bytes:byte} of a chunk go from {from} to {to}");

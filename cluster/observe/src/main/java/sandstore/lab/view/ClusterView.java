@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import sandstore.proto.Health;
+import sandstore.proto.InvariantJudged;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
 import sandstore.proto.Role;
@@ -82,9 +83,9 @@ public record ClusterView(
    * An invariant that the lab checks.
    *
    * @param brokenAt the order of the event that reported its first violation; 0 if none was seen
-   * @param sentence what must hold, or how it was violated
+   * @param sentence what must hold, how it was violated, or why it was not checked in full
    */
-  public record InvariantState(long brokenAt, String sentence) {
+  public record InvariantState(long brokenAt, InvariantJudged.Coverage coverage, String sentence) {
     public boolean broken() {
       return brokenAt != 0;
     }

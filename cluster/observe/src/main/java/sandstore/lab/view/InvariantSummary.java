@@ -1,5 +1,6 @@
 package sandstore.lab.view;
 
+import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import java.util.Comparator;
 import java.util.List;
@@ -7,18 +8,17 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import sandstore.proto.InvariantJudged;
 
 /**
  * The invariants in a status bar: which are broken and since which event, which could not be
  * judged, or which were checked and hold.
  *
- * @param text {@code I1 \u2718 e812}, {@code I1,I2 ?} or {@code I1-I13 \u2714}; empty when none is
- *     watched
- * @param unknown whether an invariant could not be judged
+ * @param text {@code I1 \u2718 e812}, {@code I1,I2 ?}, {@code I1,I2 in part} or {@code I1-I13
+ *     \u2714}; empty when none is watched
+ * @param unknown whether an invariant could not be judged, or only in part
  */
 public record InvariantSummary(String text, boolean broken, boolean unknown) {
-  /** Begins the sentence of an {@code InvariantJudged} event that has no verdict. */
-  public static final String NOT_JUDGED = "not judged: ";
 
   /** Sorts the names of invariants by their numbers: I9 before I10. */
   public static final Comparator<String> NAME_ORDER =
@@ -35,17 +35,22 @@ public record InvariantSummary(String text, boolean broken, boolean unknown) {
             .filter(e -> e.getValue().broken())
             .map(e -> e.getKey() + " \u2718 e" + e.getValue().brokenAt())
             .collect(Collectors.joining(" "));
-    List<String> unknown =
-        all.entrySet().stream()
-            .filter(e -> e.getValue().sentence().startsWith(NOT_JUDGED))
-            .map(Map.Entry::getKey)
-            .toList();
+    List<String> unknown = names(all, InvariantJudged.Coverage.NOT_JUDGED);
+    List<String> partial = names(all, InvariantJudged.Coverage.PARTLY_JUDGED);
     if (!broken.isEmpty()) {
-      return new InvariantSummary(broken, true, !unknown.isEmpty());
+      return new InvariantSummary(broken, true, !unknown.isEmpty() || !partial.isEmpty());
     }
-    return unknown.isEmpty()
+    if (!unknown.isEmpty()) {
+      return new InvariantSummary(ranges(unknown) + " ?", false, true);
+    }
+    return partial.isEmpty()
         ? new InvariantSummary(ranges(List.copyOf(all.keySet())) + " \u2714", false, false)
-        : new InvariantSummary(ranges(unknown) + " ?", false, true);
+        : new InvariantSummary(ranges(partial) + " in part", false, true);
+  }
+
+  private static List<String> names(
+      Map<String, ClusterView.InvariantState> all, InvariantJudged.Coverage coverage) {
+    return List.copyOf(Maps.filterValues(all, state -> state.coverage() == coverage).keySet());
   }
 
   /** Joins sorted names: {@code I1-I9,I12,I13}. */

@@ -129,7 +129,9 @@ final class LabEventCases {
     ClusterView.InvariantState before = next.get(judged.getInvariant());
     if (!judged.getBroken() || before == null || !before.broken()) {
       long at = judged.getBroken() ? view.order() : 0;
-      next.put(judged.getInvariant(), new ClusterView.InvariantState(at, judged.getSentence()));
+      next.put(
+          judged.getInvariant(),
+          new ClusterView.InvariantState(at, judged.getCoverage(), judged.getSentence()));
     }
     view.invariants = Collections.unmodifiableSortedMap(next);
   }

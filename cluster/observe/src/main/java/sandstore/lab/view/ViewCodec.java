@@ -88,6 +88,7 @@ public final class ViewCodec {
     return InvariantPicture.newBuilder()
         .setInvariant(name)
         .setBrokenAt(watched.brokenAt())
+        .setCoverage(watched.coverage())
         .setSentence(watched.sentence())
         .build();
   }
@@ -95,7 +96,9 @@ public final class ViewCodec {
   private static SortedMap<String, ClusterView.InvariantState> invariants(Picture picture) {
     SortedMap<String, ClusterView.InvariantState> all = new TreeMap<>();
     for (InvariantPicture i : picture.getInvariantsList()) {
-      all.put(i.getInvariant(), new ClusterView.InvariantState(i.getBrokenAt(), i.getSentence()));
+      all.put(
+          i.getInvariant(),
+          new ClusterView.InvariantState(i.getBrokenAt(), i.getCoverage(), i.getSentence()));
     }
     return Collections.unmodifiableSortedMap(all);
   }

@@ -3,8 +3,8 @@ package sandstore.shell.view.events;
 import java.util.Locale;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.eventtext.EventImportance;
-import sandstore.lab.view.InvariantSummary;
 import sandstore.proto.Event;
+import sandstore.proto.InvariantJudged;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.draw.Ink;
 
@@ -60,7 +60,7 @@ public final class EventList {
     return switch (e.getKindCase()) {
       case INVARIANT_JUDGED -> {
         boolean unknown =
-            e.getInvariantJudged().getSentence().startsWith(InvariantSummary.NOT_JUDGED);
+            e.getInvariantJudged().getCoverage() != InvariantJudged.Coverage.FULLY_JUDGED;
         yield e.getInvariantJudged().getBroken() ? Ink.BAD : unknown ? Ink.WARN : Ink.GOOD;
       }
       case NODE_EXITED,

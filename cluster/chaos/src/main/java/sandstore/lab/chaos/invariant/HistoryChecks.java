@@ -55,7 +55,10 @@ final class HistoryChecks implements AutoCloseable {
                 if (!tracker.isBroken()) {
                   tracker.run(
                       InvariantTracker.Check.HISTORY,
-                      findings -> tracker.invariant().onHistory(once.get(), fresh, findings));
+                      findings -> {
+                        tracker.setUnjudgedPaths(once.get().unjudgedPaths());
+                        tracker.invariant().onHistory(once.get(), fresh, findings);
+                      });
                 }
                 open.remove(tracker);
               }

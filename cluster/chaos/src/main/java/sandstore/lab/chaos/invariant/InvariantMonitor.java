@@ -54,8 +54,10 @@ public final class InvariantMonitor implements AutoCloseable {
    * The findings for one invariant.
    *
    * @param sentences how it was broken, or why it could not be judged; the first twenty
+   * @param unjudgedPaths the top-level files and folders that the verdict does not cover
    */
-  public record Report(String id, String says, State state, List<String> sentences) {}
+  public record Report(
+      String id, String says, State state, List<String> sentences, List<String> unjudgedPaths) {}
 
   private interface Loop {
     void run() throws InterruptedException;
@@ -143,11 +145,11 @@ public final class InvariantMonitor implements AutoCloseable {
 
   /** Checks the history again whenever it has changed. */
   private void followHistory() throws InterruptedException {
-    List<Object> checked = List.of();
+    long checked = -1;
     while (true) {
-      List<Object> version = List.of(cluster.clientLog().changes(), cluster.view().operations());
+      long version = cluster.historyChanges();
       long begun = System.nanoTime();
-      if (!version.equals(checked)) {
+      if (version != checked) {
         history.check(context().within(HISTORY_LIMIT_SECONDS));
         checked = version;
       }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import sandstore.lab.view.InvariantSummary;
 import sandstore.proto.InvariantJudged;
+import sandstore.proto.InvariantJudged.Coverage;
 import sandstore.wire.error.ErrorText;
 
 /**
@@ -49,7 +49,8 @@ final class InvariantTracker implements InvariantFindings {
   private final Set<String> violations = new LinkedHashSet<>();
   private final Map<Check, List<String>> undecided = new EnumMap<>(Check.class);
   private @Nullable String missed;
-  private InvariantMonitor.State published = InvariantMonitor.State.PENDING;
+  private List<String> unjudgedPaths = List.of();
+  private @Nullable Coverage published;
 
   InvariantTracker(Invariant invariant, Consumer<InvariantJudged> publisher) {
     this.invariant = invariant;
@@ -63,7 +64,7 @@ final class InvariantTracker implements InvariantFindings {
   @Override
   public synchronized void broken(String sentence, long... events) {
     if (violations.size() < MAX_SENTENCES && violations.add(sentence)) {
-      published = InvariantMonitor.State.BROKEN;
+
       publisher.accept(
           verdict(sentence).setBroken(true).addAllEvents(Longs.asList(events)).build());
     }
@@ -112,6 +113,11 @@ final class InvariantTracker implements InvariantFindings {
     record(check, reasons);
   }
 
+  /** Sets the paths that the next verdict does not cover. */
+  synchronized void setUnjudgedPaths(List<String> paths) {
+    unjudgedPaths = paths;
+  }
+
   /** Sets why a check has no verdict; an empty list if it has one. */
   synchronized void record(Check check, List<String> reasons) {
     undecided.put(check, List.copyOf(reasons));
@@ -147,7 +153,8 @@ final class InvariantTracker implements InvariantFindings {
         invariant.name(),
         invariant.description(),
         state,
-        isBroken() ? List.copyOf(violations) : reasons);
+        isBroken() ? List.copyOf(violations) : reasons,
+        unjudgedPaths);
   }
 
   /** The check that must have run before the invariant holds. */
@@ -162,13 +169,20 @@ final class InvariantTracker implements InvariantFindings {
 
   private void publishChange() {
     InvariantMonitor.Report report = report();
-    if (report.state() != published && report.state() != InvariantMonitor.State.PENDING) {
-      published = report.state();
-      String sentence =
-          published == InvariantMonitor.State.HOLDS
-              ? invariant.description()
-              : InvariantSummary.NOT_JUDGED + report.sentences().get(0);
-      publisher.accept(verdict(sentence).build());
+    if (isBroken() || report.state() == InvariantMonitor.State.PENDING) {
+      return;
+    }
+    InvariantJudged.Builder verdict = verdict(invariant.description());
+    if (report.state() == InvariantMonitor.State.UNKNOWN) {
+      verdict.setCoverage(Coverage.NOT_JUDGED).setSentence(report.sentences().get(0));
+    } else if (!unjudgedPaths.isEmpty()) {
+      verdict
+          .setCoverage(Coverage.PARTLY_JUDGED)
+          .setSentence("the history lacks some writes to " + unjudgedPaths.get(0));
+    }
+    if (verdict.getCoverage() != published) {
+      published = verdict.getCoverage();
+      publisher.accept(verdict.build());
     }
   }
 

@@ -61,12 +61,28 @@ final class VerdictTest {
   @Test
   void aHistoryWithAGapHasNoVerdict() throws InterruptedException {
     var all = List.of(tracker(new LinearizableHistory()), tracker(new NoAcknowledgedWriteLost()));
-    var full = new History(List.of(), List.of(), List.of("left out: a"), List.of("it is full"));
+    var full =
+        new History(List.of(), List.of(), List.of("left out: a"), List.of("it is full"), List.of());
     try (var checks = new HistoryChecks(all, () -> full, true)) {
       checks.check(LIMIT);
       assertThat(checks.remarks()).containsExactly("left out: a");
     }
     assertThat(statusBar()).isEqualTo("I1,I2 ?");
+  }
+
+  @Test
+  void aFolderWithUnrecordedWritesEndsTheGreenVerdict() throws InterruptedException {
+    var recorder = new HistoryRecorder();
+    var all = List.of(tracker(new LinearizableHistory()), tracker(new NoAcknowledgedWriteLost()));
+    try (var checks = new HistoryChecks(all, recorder::history, true)) {
+      checks.check(LIMIT);
+      assertThat(statusBar()).isEqualTo("I1,I2 \u2714");
+      recorder.leaveOut("/bucket/key");
+      checks.check(LIMIT);
+    }
+    assertThat(InvariantSummary.of(view))
+        .isEqualTo(new InvariantSummary("I1,I2 in part", false, true));
+    assertThat(all.get(0).report().unjudgedPaths()).containsExactly("/bucket");
   }
 
   @Test
