@@ -64,6 +64,27 @@ final class OperatorModelTest {
         .containsExactlyInAnyOrderElementsOf(end.files().get("/shared/a"));
   }
 
+  /** An unreadable chunk has two unlisted fragments, and the first one is damaged. */
+  @Test
+  void aDamagedUnlistedFragmentDoesNotHideASoundOne() throws InterruptedException {
+    var folders =
+        new TreeMap<>(Map.of("/coded", Policy.newBuilder().setData(3).setParity(2).build()));
+    var steps =
+        List.of(
+            new OperatorStep(Kind.PUT_LARGE, "/coded/a"),
+            new OperatorStep(Kind.ADD, "zone3"),
+            new OperatorStep(Kind.CORRUPT, "node2", "/coded/a"),
+            new OperatorStep(Kind.KILL, "zone2"),
+            new OperatorStep(Kind.WAIT, ""),
+            new OperatorStep(Kind.KILL, "zone3"),
+            new OperatorStep(Kind.START, "zone2"),
+            new OperatorStep(Kind.WAIT, ""));
+    var plan = new OperatorPlan(6, 3, "", "", PlacementName.DEFAULT, 2, folders, steps);
+    OperatorRun run = new OperatorRun(plan, new MemoryTarget(plan));
+    run.run();
+    assertThat(run.done().count(Kind.START)).isOne();
+  }
+
   @Test
   void aSeedRepeats() throws InterruptedException {
     List<ReplicaCensus> ends = new ArrayList<>();

@@ -69,7 +69,10 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
     return otherwise;
   }
 
-  /** The chunk cannot be read now. So an unlisted fragment replaces one that is out of reach. */
+  /**
+   * The chunk cannot be read now. So an unlisted fragment replaces one that is out of reach. A
+   * fragment can be damaged, so a node that has failed comes last.
+   */
   private Optional<RepairAction> listAgain(List<NodeId> sources) {
     var useful =
         known.unlistedFragments().entries().stream()
@@ -83,7 +86,7 @@ record FragmentPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAva
             >= chunk.redundancy().data();
     return useful.stream()
         .filter(held -> helps)
-        .findFirst()
+        .min(Comparator.comparing(held -> now.avoid().contains(held.getValue())))
         .map(held -> move(held.getKey() - 1, held.getValue(), List.of(held.getValue())));
   }
 

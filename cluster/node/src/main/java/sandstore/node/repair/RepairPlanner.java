@@ -30,10 +30,13 @@ record RepairPlanner(PlacedChunk chunk, ReportedReplicas.Copies known, NodeAvail
     if (chunk.redundancy().isCoded()) {
       return new FragmentPlanner(chunk, known, now).plan(sources());
     }
-    Optional<NodeId> returned = known.unlisted().stream().filter(now::isHere).findFirst();
+    Optional<NodeId> returned =
+        known.unlisted().stream()
+            .filter(now::isHere)
+            .min(Comparator.comparing(now.avoid()::contains));
     if (sources().isEmpty() && returned.isPresent()) {
       // The node verifies its replica, and the leader lists it again. No reader can wait for a
-      // grace period.
+      // grace period. A replica can be damaged, so a node that has failed comes last.
       return new RepairAction.Copy(List.of(returned.get()), returned.get(), List.of());
     }
     List<NodeId> counting =

@@ -2,12 +2,14 @@ package sandstore.node.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sandstore.node.metadata.Chunks;
@@ -70,6 +72,15 @@ final class RepairPlannerTest {
   void decides(String nodes, String chunk, String plan) {
     String made = text(plan(nodes, chunk));
     assertThat(made).startsWith(plan);
+  }
+
+  @Test
+  void afterAFailureAnotherUnlistedCopyIsListedAgain() {
+    var known = new ReportedReplicas.Copies(Set.of(), ImmutableSet.copyOf(nodes(2, 3)));
+    var planner = new RepairPlanner(Chunks.placed(0, 10, nodes(1)), known, situation("1! 2 3"));
+    assertThat(text(planner.plan())).isEqualTo("copy from [node2] to node2");
+    assertThat(text(planner.planRetry(Set.of(NodeId.of(2)))))
+        .isEqualTo("copy from [node3] to node3");
   }
 
   private static String text(RepairAction action) {
