@@ -27,7 +27,7 @@
     <module>lessons</module>
     <module>lab-shell</module>
     <module>lab-shell/benchmarks</module>
-    <module>lab-shell/dist</module>
+    <module>lab-shell/packaging/dist</module>
   </modules>
 
   <!-- Every version in this build is in these two groups, or is a plugin's in pluginManagement. -->
@@ -145,6 +145,11 @@
       <dependency>
         <groupId>org.sandstore</groupId>
         <artifactId>sandstore-observe</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.sandstore</groupId>
+        <artifactId>sandstore-lab-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -876,7 +881,7 @@
     <profile>
       <id>image</id>
       <modules>
-        <module>lab-shell/image</module>
+        <module>lab-shell/packaging/image</module>
       </modules>
       <properties>
         <skipTests>true</skipTests>
@@ -887,8 +892,8 @@
     <profile>
       <id>kubernetes</id>
       <modules>
-        <module>lab-shell/image</module>
-        <module>lab-shell/kubernetes</module>
+        <module>lab-shell/packaging/image</module>
+        <module>lab-shell/packaging/kubernetes</module>
       </modules>
       <properties>
         <skipTests>true</skipTests>
@@ -899,7 +904,7 @@
     <profile>
       <id>hosts</id>
       <modules>
-        <module>lab-shell/hosts</module>
+        <module>lab-shell/packaging/hosts</module>
       </modules>
       <properties>
         <skipTests>true</skipTests>
@@ -907,11 +912,11 @@
     </profile>
 
     <!-- Downloads HDFS, starts it beside a cluster of ours, and compares the two; minutes:
-         mvn -q -Phdfs -pl lab-shell/hdfs verify -->
+         mvn -q -Phdfs -pl lab-shell/benchmarks/hdfs verify -->
     <profile>
       <id>hdfs</id>
       <modules>
-        <module>lab-shell/hdfs</module>
+        <module>lab-shell/benchmarks/hdfs</module>
       </modules>
     </profile>
 

@@ -17,20 +17,21 @@
 
   <!-- In the order in which one may depend on another. -->
   <modules>
-    <module>log</module>
-    <module>wire</module>
-    <module>client</module>
-    <module>gateway</module>
-    <module>powerloss</module>
-    <module>node</module>
-    <module>text</module>
-    <module>checker</module>
-    <module>observe</module>
-    <module>lab</module>
-    <module>chaos</module>
-    <module>serve</module>
-    <module>junit</module>
-    <module>junit-example</module>
+    <module>store/logging</module>
+    <module>store/wire</module>
+    <module>store/client</module>
+    <module>store/gateway</module>
+    <module>store/powerloss</module>
+    <module>store/node</module>
+    <module>lab/text</module>
+    <module>lab/checker</module>
+    <module>lab/observe</module>
+    <module>lab/core</module>
+    <module>lab/commands</module>
+    <module>lab/chaos</module>
+    <module>lab/serve</module>
+    <module>lab/junit</module>
+    <module>lab/junit-example</module>
     <module>tests</module>
   </modules>
 

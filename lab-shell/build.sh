@@ -81,7 +81,7 @@ count_libraries() {
 
 # Sets step: what Maven is compiling.
 find_step() {
-  step=$(sed -n 's/.*compiler.*:compile (default-compile) @ sandstore-\([a-z]*\).*/compiling \1/p' "$log" | tail -n 1)
+  step=$(sed -n 's/.*compiler.*:compile (default-compile) @ sandstore-\([a-z-]*\).*/compiling \1/p' "$log" | tail -n 1)
 }
 
 show_build_progress() {
@@ -204,7 +204,7 @@ run_maven() {
   # Compiling takes seconds: the JVM's slower, better compiler would not pay for itself.
   export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
   # shellcheck disable=SC2086 # the words of LAB_MAVEN_OPTS are arguments
-  exec mvn --batch-mode -Dstyle.color=never -Plaunch -Dquick -pl lab-shell/dist -am ${LAB_MAVEN_OPTS:-} package
+  exec mvn --batch-mode -Dstyle.color=never -Plaunch -Dquick -pl lab-shell/packaging/dist -am ${LAB_MAVEN_OPTS:-} package
 }
 
 explain_failure() {
@@ -229,7 +229,7 @@ explain_failure() {
   exit 2
 }
 
-# From the jar of lab-shell/dist: the libraries in the order in which Maven put them, ours from the new build.
+# From the jar of lab-shell/packaging/dist: the libraries in the order in which Maven put them, ours from the new build.
 write_classpath() {
   tool=$jdk/bin/jar
   [ -x "$tool" ] || tool=jar
@@ -271,7 +271,7 @@ build() {
     tick
   done
   if [ -e "$home/unfinished" ]; then # a compiler that was cut off may have left half a file
-    rm -rf "$root"/*/target/launch "$root"/*/*/target/launch
+    rm -rf "$root"/*/target/launch "$root"/*/*/target/launch "$root"/*/*/*/target/launch
   fi
   : >"$home/unfinished"
   : >"$log"
@@ -280,8 +280,11 @@ build() {
   name=$(date +%Y%m%d-%H%M%S)-$$
   new=$home/builds/$name
   mkdir -p "$new"
-  for part in "$root"/*/target/launch/sandstore-*.jar "$root"/*/*/target/launch/sandstore-*.jar; do
-    cp "$part" "$new/" || fail "cannot write to $new."
+  # A folder without a pom.xml can still have the jar of a module that has moved.
+  for pom in "$root"/*/pom.xml "$root"/*/*/pom.xml "$root"/*/*/*/pom.xml; do
+    for part in "${pom%/*}"/target/launch/sandstore-*.jar; do
+      [ ! -f "$part" ] || cp "$part" "$new/" || fail "cannot write to $new."
+    done
   done
   write_classpath || fail "the class path could not be read. The whole log: $log"
   progress "$why: putting it together"

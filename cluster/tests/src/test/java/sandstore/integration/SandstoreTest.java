@@ -106,7 +106,7 @@ final class SandstoreTest {
 
   @Test
   void theExampleProjectRunsOnThePackagedClientAlone() throws Exception {
-    Path built = Path.of("../client/target/example/target").toAbsolutePath();
+    Path built = Path.of("../store/client/target/example/target").toAbsolutePath();
     RequiredTool.check(Files.isDirectory(built), "mvn verify has not built the example project");
     assertThat(built.resolve("dependency").toFile().list())
         .anyMatch(jar -> jar.startsWith("sandstore-client"))

@@ -18,7 +18,7 @@ import sandstore.lab.chaos.operator.SafetyOracle.Rule;
 /** The operator model finds each of these mistakes, and prints a short script that shows it. */
 @Tag("slow")
 final class OperatorMutantsTest {
-  private static final String REPAIR = "../node/src/main/java/sandstore/node/repair/";
+  private static final String REPAIR = "../store/node/src/main/java/sandstore/node/repair/";
 
   @TempDir Path folder;
 
@@ -33,13 +33,13 @@ final class OperatorMutantsTest {
         mistake(
             "a put shares chunks that no node has read",
             Rule.SOUND_WRITE,
-            "../node/src/main/java/sandstore/node/service/ContentVerification.java",
+            "../store/node/src/main/java/sandstore/node/service/ContentVerification.java",
             ".setVerify(true)",
             ".setVerify(false)"),
         mistake(
             "a removal lowers the number of copies",
             Rule.NUMBER_OF_COPIES,
-            "../lab/src/main/java/sandstore/lab/cluster/StoredCluster.java",
+            "../lab/core/src/main/java/sandstore/lab/cluster/StoredCluster.java",
             "        members,\n        format,\n        copies);",
             "members, format, Math.min(copies, members.members().size()));"),
         mistake(

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import sandstore.lab.syntax.UsageException;
 
 /**
- * Controls the driver in {@code lab-shell/hdfs} with lines of text. The driver is a process that
- * starts a namenode and its datanodes, and is their client.
+ * Controls the driver in {@code lab-shell/benchmarks/hdfs} with lines of text. The driver is a
+ * process that starts a namenode and its datanodes, and is their client.
  */
 final class HdfsSide implements StoreSide {
   private static final String DRIVER = "sandstore.hdfs.HdfsDriver";
@@ -41,7 +41,8 @@ final class HdfsSide implements StoreSide {
     Path libraries = built.resolve("libraries");
     if (!Files.isRegularFile(libraries)) {
       throw new UsageException(
-          "there is no HDFS driver in " + built, "mvn -q -Phdfs -pl lab-shell/hdfs verify");
+          "there is no HDFS driver in " + built,
+          "mvn -q -Phdfs -pl lab-shell/benchmarks/hdfs verify");
     }
     Files.createDirectories(folder);
     String classPath = built.resolve("classes") + ":" + Files.readString(libraries).strip();

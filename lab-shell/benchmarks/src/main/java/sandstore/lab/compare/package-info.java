@@ -7,8 +7,8 @@
  * median of each side, and the median ratio of the pairs. The lowest and highest pair show the
  * noise.
  *
- * <p>HDFS runs in a separate program ({@code lab-shell/hdfs}) with its own libraries. The lab talks
- * to it in lines of text, and needs no Hadoop class.
+ * <p>HDFS runs in a separate program ({@code lab-shell/benchmarks/hdfs}) with its own libraries.
+ * The lab talks to it in lines of text, and needs no Hadoop class.
  */
 @NullMarked
 package sandstore.lab.compare;

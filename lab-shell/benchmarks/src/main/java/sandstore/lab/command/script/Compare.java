@@ -21,10 +21,10 @@ import sandstore.lab.compare.Comparison;
     description = "Runs the same tasks on this store and on HDFS, and shows the ratios.",
     footer = {
       "It uses a cluster of its own. Maven downloads and starts HDFS, and then runs this command:",
-      "mvn -q -Phdfs -pl lab-shell/hdfs verify",
+      "mvn -q -Phdfs -pl lab-shell/benchmarks/hdfs verify",
       "",
-      "  compare --hdfs lab-shell/hdfs/target",
-      "  compare --hdfs lab-shell/hdfs/target --times 9 put create"
+      "  compare --hdfs lab-shell/benchmarks/hdfs/target",
+      "  compare --hdfs lab-shell/benchmarks/hdfs/target --times 9 put create"
     })
 public final class Compare implements LabCommand {
   @Option(

@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: Apache-2.0
+
+package sandstore.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the launcher says when it cannot start the lab, and that it counts the right libraries. */
+@Tag("slow")
+class LauncherTest {
+  /** Where the libraries that only tests use are kept; the launcher's build needs none of them. */
+  private static final List<String> ONLY_FOR_TESTS =
+      List.of(
+          "/com/tngtech/archunit/",
+          "/io/opentelemetry/",
+          "/net/bytebuddy/",
+          "/org/apiguardian/",
+          "/org/assertj/",
+          "/org/awaitility/",
+          "/org/hamcrest/",
+          "/org/jetbrains/",
+          "/org/junit/",
+          "/org/opentest4j/",
+          "/org/seleniumhq/");
+
+  private static final Instant BUILT = Instant.parse("2025-01-01T00:00:00Z");
+
+  @TempDir private Path scratch;
+
+  @Test
+  void refusesADirectoryWithoutJava() throws Exception {
+    Answer answer = launch(scratch);
+
+    assertThat(answer.said())
+        .isEqualTo("lab: JAVA_HOME is " + scratch + ", but there is no bin/java in it.\n");
+    assertThat(answer.status()).isEqualTo(2);
+  }
+
+  @Test
+  void refusesAnOldJavaWithoutStartingIt() throws Exception {
+    pretendToBeJava("11.0.2", "exit 99");
+
+    Answer answer = launch(scratch);
+
+    assertThat(answer.said())
+        .isEqualTo("lab: the lab needs Java 17 or later; " + scratch + "/bin/java is 11.0.2.\n");
+    assertThat(answer.status()).isEqualTo(2);
+  }
+
+  @Test
+  void givesJavaUtf8WhereTheLocaleHasNone() throws Exception {
+    assumeTrue(charset("C.UTF-8").equals("UTF-8"), "this system has a locale called C.UTF-8");
+
+    assertThat(locale("LANG", "C")).containsExactly("LANG=C", "LC_CTYPE=C.UTF-8");
+    assertThat(locale("LC_ALL", "POSIX")).containsExactly("LANG=POSIX", "LC_CTYPE=C.UTF-8");
+    assertThat(locale("LC_ALL", "C.UTF-8")).containsExactly("LC_ALL=C.UTF-8");
+    assertThat(locale("LC_TIME", "nowhere.UTF-8")) // a single one makes Java ignore all others
+        .containsExactly("LC_CTYPE=C.UTF-8");
+  }
+
+  /** With which locale a lab that is unpacked from the zip starts Java. */
+  private List<String> locale(String category, String value) throws Exception {
+    pretendToBeJava("17", "env | grep -e ^LANG -e ^LC_ | sort");
+    Files.copy(Path.of("../../lab"), scratch.resolve("lab"), REPLACE_EXISTING, COPY_ATTRIBUTES);
+    Files.writeString(scratch.resolve("lab.jar"), "");
+    Files.createDirectories(scratch.resolve("archives/builds"));
+    Files.writeString(scratch.resolve("archives/java-17.jsa.tried"), "");
+    ProcessBuilder builder = new ProcessBuilder(scratch.resolve("lab").toString(), "status");
+    builder.environment().keySet().removeIf(name -> name.matches("LANG.*|LC_.*"));
+    builder.environment().putAll(Map.of("JAVA_HOME", scratch.toString(), category, value));
+    return answer(builder).said().lines().toList();
+  }
+
+  private static String charset(String locale) throws Exception {
+    ProcessBuilder builder = new ProcessBuilder("sh", "-c", "locale charmap");
+    builder.environment().put("LC_ALL", locale);
+    return answer(builder).said().strip();
+  }
+
+  @Test
+  void takesOverALeftLockWithoutPsAndWithoutLinks() throws Exception {
+    pretendToBeJava("17", "echo started");
+    pretendToBe("ps", "exit 1");
+    pretendToBe("ln", "exit 1");
+    Path zip = unpacked();
+    Files.createDirectories(zip.resolve("archives"));
+    for (String owner : List.of("", "1 a-start-long-ago $(uname -n)")) {
+      Files.deleteIfExists(zip.resolve("archives/java-17.jsa.tried"));
+      answer(
+          new ProcessBuilder("sh", "-c", "echo " + owner + " >archives/lock")
+              .directory(zip.toFile()));
+
+      assertThat(launchCopy(zip)).endsWith("started\n");
+      assertThat(zip.resolve("archives/java-17.jsa.tried")).exists();
+      assertThat(zip.resolve("archives/lock")).doesNotExist();
+    }
+  }
+
+  @Test
+  void eachKindOfProcessorHasItsOwnArchiveOnJava25() throws Exception {
+    pretendToBeJava("25", "exit 0");
+    Path zip = unpacked();
+    for (String flags : List.of("sse2 avx512f", "sse2", "sse2")) {
+      pretendToBe("grep", "echo flags : " + flags); // reads /proc/cpuinfo
+      launchCopy(zip);
+    }
+
+    assertThat(zip.resolve("archives").toFile().list((folder, name) -> name.endsWith(".aot.tried")))
+        .hasSize(2);
+  }
+
+  /** A lab as it comes out of the zip, with an empty jar. */
+  private Path unpacked() throws IOException {
+    Path zip = scratch.resolve("unpacked");
+    Path scripts = Files.createDirectories(zip.resolve("lab-shell"));
+    Files.copy(Path.of("../../lab"), scripts.resolve("lab"), COPY_ATTRIBUTES);
+    Files.copy(Path.of("../../build.sh"), scripts.resolve("build.sh"));
+    Files.writeString(zip.resolve("lab.jar"), "");
+    return zip;
+  }
+
+  @Test
+  void countsEveryLibraryThatTheLabRunsOn() throws Exception {
+    Set<String> counted =
+        Files.readAllLines(Path.of("../../src/main/launcher/libraries")).stream()
+            .filter(line -> !line.startsWith("#"))
+            .collect(Collectors.toSet());
+
+    List<String> missed =
+        List.of(System.getProperty("java.class.path").split(File.pathSeparator)).stream()
+            .filter(path -> path.matches("(?!.*/sandstore-[^/]*$).*\\.jar"))
+            .filter(path -> ONLY_FOR_TESTS.stream().noneMatch(path::contains))
+            .filter(path -> counted.stream().noneMatch(library -> path.endsWith("/" + library)))
+            .toList();
+
+    assertThat(missed)
+        .as("libraries that lab-shell/src/main/launcher/list-libraries should add to its list")
+        .isEmpty();
+  }
+
+  @Test
+  void rebuildsWhenASourceOfAnyModuleChanged() throws Exception {
+    pretendToBeJava("17", "echo started");
+    pretendToBe("mvn", "echo built >&2; exit 1");
+    Path checkout = scratch.resolve("checkout");
+    List<Path> sources = copyModules(checkout);
+    assertThat(sources).hasSizeGreaterThan(10);
+    Path home = Files.createDirectories(checkout.resolve("lab-shell/target/lab"));
+    Path build = Files.createDirectories(home.resolve("builds/first"));
+    Files.writeString(build.resolve("lab.jar"), "");
+    Files.writeString(build.resolve("java-17.jsa.tried"), "");
+    Files.writeString(home.resolve("current"), "first\n");
+    Files.setLastModifiedTime(home.resolve("current"), FileTime.from(BUILT));
+
+    assertThat(launchCopy(checkout)).isEqualTo("started\n");
+    for (Path source : sources) {
+      Files.setLastModifiedTime(source, FileTime.from(BUILT.plusSeconds(1)));
+      assertThat(launchCopy(checkout)).as("%s is newer", source).contains("built");
+      Files.setLastModifiedTime(source, FileTime.from(BUILT.minusSeconds(1)));
+    }
+    Path test = Files.createDirectories(checkout.resolve("cluster/store/node/src/test"));
+    Files.writeString(test.resolve("NewTest.java"), "");
+    assertThat(launchCopy(checkout)).isEqualTo("started\n");
+  }
+
+  @Test
+  void aRebuildKeepsTheLastBuildAndEveryBuildInUse() throws Exception {
+    pretendToBeJava("17", "exit 0");
+    pretendToBe("jar", "mkdir META-INF; : >META-INF/MANIFEST.MF");
+    pretendToBe(
+        "mvn",
+        "for m in lab-shell cluster/store/node; do mkdir -p $m/target/launch; : >$m/target/launch/sandstore-${m##*[-/]}.jar; done");
+    if (Files.exists(Path.of("/proc/self"))) {
+      pretendToBe("ps", "exit 1"); // as that of BusyBox does for our options
+    }
+    Path checkout = scratch.resolve("checkout");
+    copyModules(checkout);
+    Path builds = checkout.resolve("lab-shell/target/lab/builds");
+    for (String name : List.of("unused", "used", "last")) {
+      Files.createDirectories(builds.resolve(name));
+    }
+    Files.writeString(builds.resolveSibling("current"), "last\n");
+
+    Process lab = new ProcessBuilder("sh", "-c", "read -r line", builds + "/used/lab.jar").start();
+    try {
+      launchCopy(checkout);
+    } finally {
+      lab.destroy();
+    }
+
+    String current = Files.readString(builds.resolveSibling("current")).strip();
+    assertThat(builds.toFile().list()).containsExactlyInAnyOrder("used", "last", current);
+  }
+
+  /**
+   * Copies the launcher, and from each module its {@code pom.xml} and one source.
+   *
+   * @return what was copied from modules, all older than the build
+   */
+  private static List<Path> copyModules(Path checkout) throws IOException {
+    Path root = Path.of("../../..").toRealPath();
+    List<Path> copied = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(root, 4)) {
+      for (Path pom : files.filter(file -> file.endsWith("pom.xml")).toList()) {
+        copied.add(copy(pom, root, checkout));
+        Path main = pom.resolveSibling("src/main");
+        if (Files.isDirectory(main)) {
+          try (Stream<Path> sources = Files.walk(main)) {
+            copied.add(
+                copy(sources.filter(Files::isRegularFile).findAny().orElseThrow(), root, checkout));
+          }
+        }
+      }
+    }
+    Files.copy(root.resolve("lab-shell/lab"), checkout.resolve("lab-shell/lab"), COPY_ATTRIBUTES);
+    Files.copy(root.resolve("lab-shell/build.sh"), checkout.resolve("lab-shell/build.sh"));
+    try (Stream<Path> all = Files.walk(checkout)) {
+      for (Path path : all.toList()) {
+        Files.setLastModifiedTime(path, FileTime.from(BUILT.minusSeconds(1)));
+      }
+    }
+    return copied;
+  }
+
+  private static Path copy(Path file, Path from, Path to) throws IOException {
+    Path copy = to.resolve(from.relativize(file));
+    Files.createDirectories(copy.getParent());
+    return Files.writeString(copy, "");
+  }
+
+  private String launchCopy(Path checkout) throws IOException, InterruptedException {
+    ProcessBuilder builder =
+        new ProcessBuilder(checkout.resolve("lab-shell/lab").toString(), "status");
+    builder.environment().put("JAVA_HOME", scratch.toString());
+    builder.environment().merge("PATH", scratch.resolve("bin") + ":", (path, bin) -> bin + path);
+    return answer(builder).said();
+  }
+
+  private void pretendToBeJava(String version, String script) throws IOException {
+    pretendToBe("java", script);
+    Files.writeString(scratch.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+  }
+
+  private void pretendToBe(String program, String script) throws IOException {
+    Path file = Files.createDirectories(scratch.resolve("bin")).resolve(program);
+    Files.writeString(file, "#!/bin/sh\n" + script + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  private static Answer launch(Path javaHome) throws IOException, InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder("../../lab", "status");
+    builder.environment().put("JAVA_HOME", javaHome.toString());
+    return answer(builder);
+  }
+
+  private static Answer answer(ProcessBuilder builder) throws IOException, InterruptedException {
+    Process process = builder.redirectErrorStream(true).start();
+    process.getOutputStream().close();
+    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor(60, SECONDS)).isTrue();
+    return new Answer(process.exitValue(), said);
+  }
+
+  private record Answer(int status, String said) {}
+}

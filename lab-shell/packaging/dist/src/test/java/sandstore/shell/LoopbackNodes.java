@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import sandstore.lab.process.LabHome;
+import sandstore.shell.warmup.OneJar;
+import sandstore.wire.standalone.ClusterFile;
+
+/** A deployment on loopback. The real launcher runs its nodes, as a platform would. */
+final class LoopbackNodes implements AutoCloseable {
+  /** Below the ports of outgoing connections, which could take the port of a dead node. */
+  private static final int FIRST_PORT = 20_000;
+
+  private static final int PORT_BLOCKS = 1_000;
+
+  /**
+   * A copy of the cluster file that never has a command with ssh, because a joined lab would run
+   * it.
+   */
+  static final String FOR_LABS = "loopback.cluster";
+
+  final Path folder;
+  private final Path launcher;
+  private final int port = freePorts();
+  private final List<Process> processes = new ArrayList<>();
+
+  /** The exit status and the output of a command. */
+  record Result(int status, String output) {}
+
+  LoopbackNodes(Path launcher, Path folder) {
+    this.launcher = launcher;
+    this.folder = folder;
+  }
+
+  /** Makes a packaged lab in this folder, and returns its launcher. */
+  static Path packageLab(Path lab) throws IOException, InterruptedException {
+    Path scripts = Files.createDirectories(lab.resolve("lab-shell"));
+    for (String name : List.of("lab", "node.sh")) {
+      Files.copy(Path.of("../..", name), scripts.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+    String classPath =
+        Path.of("target/classes").toAbsolutePath()
+            + File.pathSeparator
+            + Files.readString(Path.of("target/libraries.txt"));
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Process jar =
+        new ProcessBuilder(
+                java, "-cp", classPath, OneJar.class.getName(), lab.resolve("lab.jar").toString())
+            .redirectErrorStream(true)
+            .redirectOutput(lab.resolve("jar.out").toFile())
+            .start();
+    assertThat(jar.waitFor()).isZero();
+    return scripts.resolve("lab");
+  }
+
+  private static int freePorts() {
+    while (true) {
+      int first = FIRST_PORT + 10 * ThreadLocalRandom.current().nextInt(PORT_BLOCKS);
+      if (IntStream.range(first, first + 10).allMatch(LoopbackNodes::isFree)) {
+        return first;
+      }
+    }
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException taken) {
+      return false;
+    }
+  }
+
+  /** Writes the deployment. Its commands run on this machine, without ssh. */
+  ClusterFile deploy(int nodes) throws IOException, InterruptedException {
+    Result deployed =
+        run(
+            "deploy",
+            "ssh",
+            folder.toString(),
+            "--port",
+            Integer.toString(port),
+            "--on",
+            String.join(",", Collections.nCopies(nodes, "localhost")));
+    assertThat(deployed.status()).as(deployed.output()).isZero();
+    String text = Files.readString(folder.resolve(ClusterFile.NAME));
+    write(text.replaceAll("command = ssh.*/(node[0-9])", "command = '" + launcher + "' node $1"));
+    return ClusterFile.read(folder.resolve(FOR_LABS));
+  }
+
+  void edit(UnaryOperator<String> change) throws IOException {
+    write(change.apply(Files.readString(folder.resolve(FOR_LABS))));
+  }
+
+  private void write(String text) throws IOException {
+    for (String name : List.of(ClusterFile.NAME, FOR_LABS)) {
+      LabHome.replace(folder.resolve(name), text.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  /** Starts {@code lab node} in the foreground. */
+  Process startNode(int number) throws IOException {
+    return start("node" + number, "node", folder.resolve("node" + number).toString());
+  }
+
+  /** Starts the launcher. Its output goes to the file {@link #output} of this name. */
+  Process start(String name, String... arguments) throws IOException {
+    ProcessBuilder command =
+        new ProcessBuilder(
+            Stream.concat(Stream.of(launcher.toString()), Stream.of(arguments)).toList());
+    command.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    Process process =
+        command
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolveSibling(name + ".out").toFile())
+            .start();
+    process.getOutputStream().close();
+    processes.add(process);
+    return process;
+  }
+
+  String output(String name) throws IOException {
+    return Files.readString(folder.resolveSibling(name + ".out"));
+  }
+
+  Result run(String... arguments) throws IOException, InterruptedException {
+    int status = start("command", arguments).waitFor();
+    return new Result(status, output("command").strip());
+  }
+
+  Result verb(int number, String verb) throws IOException, InterruptedException {
+    return run("node", folder.resolve("node" + number).toString(), verb);
+  }
+
+  @Override
+  public void close() {
+    for (Process process : processes) {
+      List<ProcessHandle> all =
+          Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+      all.forEach(ProcessHandle::destroyForcibly);
+      process.onExit().join();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> all.stream().noneMatch(each -> each.info().command().isPresent()));
+    }
+  }
+}
