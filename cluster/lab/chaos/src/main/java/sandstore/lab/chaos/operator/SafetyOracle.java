@@ -2,6 +2,7 @@
 package sandstore.lab.chaos.operator;
 
 import com.google.common.collect.Sets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -186,19 +187,22 @@ public final class SafetyOracle {
         require(
             sites.survives(now.ref(), now.listed(), node -> true)
                     >= Math.min(1, sites.survives(old.ref(), old.listed(), node -> true))
-                || isListedAgain(old, now),
+                || isListedAgain(old, now, before),
             Rule.SITES_STAY_LISTED,
             () -> old + " became " + now);
       }
     }
   }
 
-  /**
-   * Whether only fragments that existed were listed again. Repair does that for an unreadable
-   * chunk.
-   */
-  private static boolean isListedAgain(ReplicaCensus.Chunk old, ReplicaCensus.Chunk now) {
-    return now.ref().getData() > 1 && old.sound().entries().containsAll(now.listed().entries());
+  /** Whether a chunk was unreadable, and repair listed a fragment again that was on a disk. */
+  private static boolean isListedAgain(
+      ReplicaCensus.Chunk old, ReplicaCensus.Chunk now, ReplicaCensus before) {
+    var unlisted = Sets.difference(old.sound().entries(), old.listed().entries());
+    return now.ref().getData() > 1
+        && new LossCount(before.members(), false)
+                .survives(old.ref(), old.listed(), where(before, ReplicaCensus.Member::alive))
+            < 0
+        && !Collections.disjoint(unlisted, now.listed().entries());
   }
 
   /** Judges what the screens say. */
