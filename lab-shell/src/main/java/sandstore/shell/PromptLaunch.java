@@ -14,7 +14,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSession;
-import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.chaos.soak.SoakTrial;
 import sandstore.lab.chaos.soak.TrialPlan;
 import sandstore.lab.chaos.soak.TrialResult;
-import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.wire.settings.TopologyKind;
 
 /**

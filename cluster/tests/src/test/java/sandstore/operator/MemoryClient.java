@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import sandstore.client.PolicyClient;
 import sandstore.lab.chaos.operator.OperatorPlan;
-import sandstore.lab.cluster.MemoryHome;
+import sandstore.lab.cluster.state.MemoryHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.service.MemoryEndpoints;

@@ -21,7 +21,7 @@ import sandstore.lab.chaos.operator.OperatorStep;
 import sandstore.lab.chaos.operator.OperatorStep.Kind;
 import sandstore.lab.chaos.operator.OperatorTarget;
 import sandstore.lab.chaos.operator.ReplicaCensus;
-import sandstore.lab.cluster.MemoryHome;
+import sandstore.lab.cluster.state.MemoryHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.node.metadata.Namespace;
 import sandstore.node.metadata.VersionQueries;

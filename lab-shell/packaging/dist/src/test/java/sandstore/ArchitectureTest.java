@@ -107,7 +107,7 @@ final class ArchitectureTest {
   private static final class LabClasses implements SliceAssignment {
     @Override
     public SliceIdentifier getIdentifierOf(JavaClass type) {
-      return List.of(LAB, CLUSTER).contains(type.getPackageName())
+      return type.getPackageName().equals(LAB) || type.getPackageName().startsWith(CLUSTER)
           ? SliceIdentifier.of(type.getName().replaceAll("\\$.*", ""))
           : SliceIdentifier.ignore();
     }
@@ -136,6 +136,21 @@ final class ArchitectureTest {
                 .map(JavaClass::getSimpleName)
                 .filter(name -> !name.equals("package-info")))
         .doesNotHaveDuplicates();
+  }
+
+  @ArchTest
+  static void theBenchmarksShareNoPackageWithTheProduct(JavaClasses all) {
+    assertThat(
+            all.stream()
+                .filter(
+                    type ->
+                        type.getSource()
+                            .orElseThrow()
+                            .getUri()
+                            .toString()
+                            .matches(".*(lab-shell/benchmarks/target|sandstore-benchmarks).*")))
+        .isNotEmpty()
+        .allMatch(type -> type.getPackageName().startsWith("sandstore.benchmarks."));
   }
 
   /** A rule about a package that was renamed would check nothing. */

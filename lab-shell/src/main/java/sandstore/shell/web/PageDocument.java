@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Joins the page, its style and its scripts into one HTML document. Its security policy allows only
  * that script and style.
  */
-final class PageDocument {
+public final class PageDocument {
   private static final String COMMON =
       "dom frames player timeline site-layout overview logs messages chunks metrics ";
   private static final String LIVE_SCRIPT =
@@ -26,7 +26,7 @@ final class PageDocument {
 
   private PageDocument() {}
 
-  static byte[] live() {
+  public static byte[] live() {
     return html(LIVE_POLICY, LIVE_SCRIPT, "");
   }
 

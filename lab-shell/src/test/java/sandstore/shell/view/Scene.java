@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import sandstore.lab.cluster.SiteLayout;
+import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.view.ClusterView;

@@ -20,7 +20,7 @@ import org.openqa.selenium.logging.LogType;
 import sandstore.RequiredTool;
 
 /** The installed Chromium, without a window. It can resolve no host name. */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
   private static final File BINARY = new File("/usr/bin/chromium");
   private static final File DRIVER = new File("/usr/bin/chromedriver");
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -28,7 +28,7 @@ final class Browser implements AutoCloseable {
   final ChromeDriver driver;
 
   /** Without a browser, see {@link RequiredTool}. */
-  Browser() {
+  public Browser() {
     RequiredTool.check(
         BINARY.canExecute() && DRIVER.canExecute(),
         "the packages chromium and chromium-driver are not installed");
@@ -52,12 +52,12 @@ final class Browser implements AutoCloseable {
     driver.manage().timeouts().implicitlyWait(PATIENCE);
   }
 
-  void open(String address) {
+  public void open(String address) {
     driver.get("about:blank");
     driver.get(address);
   }
 
-  WebElement find(String selector) {
+  public WebElement find(String selector) {
     return driver.findElement(By.cssSelector(selector));
   }
 
@@ -66,7 +66,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** The value of an expression in the page, as text. */
-  String value(String expression) {
+  public String value(String expression) {
     return String.valueOf(driver.executeScript("return " + expression));
   }
 

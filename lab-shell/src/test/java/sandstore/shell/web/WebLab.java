@@ -18,12 +18,12 @@ import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 
 /** A lab that serves the page. */
-final class WebLab implements AutoCloseable {
-  final Lab lab;
-  final String acting;
+public final class WebLab implements AutoCloseable {
+  public final Lab lab;
+  public final String acting;
   final String looking;
 
-  WebLab(Path folder) {
+  public WebLab(Path folder) {
     lab = new LocalLab(TestNodes.settings(folder));
     List<String> links = links("serve web");
     acting = links.get(0);
@@ -36,7 +36,7 @@ final class WebLab implements AutoCloseable {
   }
 
   /** Runs a line that must succeed, and returns its text. */
-  String ok(String line) {
+  public String ok(String line) {
     StringBuffer text = new StringBuffer();
     CommandResult result =
         lab.run(

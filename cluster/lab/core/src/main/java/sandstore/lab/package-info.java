@@ -18,8 +18,8 @@
  *
  * <p><b>Faults</b> and addresses form one versioned configuration, which {@code FaultPublisher}
  * sends to each node. The view shows which nodes have not applied it yet. The configuration also
- * lists which message kinds to hold. {@link sandstore.lab.cluster.HeldMessages} delivers or drops
- * held messages. Removing a hold rule delivers its messages.
+ * lists which message kinds to hold. {@link sandstore.lab.cluster.faults.HeldMessages} delivers or
+ * drops held messages. Removing a hold rule delivers its messages.
  *
  * <p><b>User interfaces</b> need only a {@link sandstore.lab.LabSession}. {@link
  * sandstore.lab.attach} implements it for a lab in another process, so two terminals can share a

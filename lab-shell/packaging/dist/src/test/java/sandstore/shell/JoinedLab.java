@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
-import sandstore.lab.cluster.JoinedCluster;
+import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;

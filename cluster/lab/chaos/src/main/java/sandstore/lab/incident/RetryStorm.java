@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.UnrecordedClient;
+import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.view.ClusterView;
 import sandstore.proto.RpcReceived;
 import sandstore.wire.StoreException;

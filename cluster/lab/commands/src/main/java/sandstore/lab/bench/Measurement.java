@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.UnrecordedClient;
+import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.wire.StoreException;
 
 /** Runs one benchmark on a cluster, in a temporary folder. */

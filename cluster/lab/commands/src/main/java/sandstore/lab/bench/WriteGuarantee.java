@@ -1,6 +1,6 @@
 package sandstore.lab.bench;
 
-import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.cluster.state.ClusterSpec;
 
 /** Describes the guarantee behind an answer. A figure means little without it. */
 final class WriteGuarantee {

@@ -25,7 +25,7 @@ public final class ProcessMeter {
   }
 
   /** The sum of the proportional set sizes, in MiB. */
-  static double proportionalMiB(List<Long> pids) throws IOException, InterruptedException {
+  public static double proportionalMiB(List<Long> pids) throws IOException, InterruptedException {
     double sum = 0;
     for (long pid : pids) {
       sum += proportionalMiB(pid);
@@ -93,7 +93,7 @@ public final class ProcessMeter {
   }
 
   /** Processor seconds of all these processes; NaN if one has ended. */
-  static double cpuSeconds(List<Long> pids) {
+  public static double cpuSeconds(List<Long> pids) {
     return pids.stream().mapToDouble(pid -> cpuSeconds(pid)).sum();
   }
 

@@ -20,7 +20,7 @@ import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.UnrecordedClient;
+import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.view.SafetySetting;
 import sandstore.proto.LoadMeasured;
 import sandstore.wire.StoreException;

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
+import sandstore.lab.cluster.hosts.FirstElection;
+import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;

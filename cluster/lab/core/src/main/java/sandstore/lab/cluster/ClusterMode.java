@@ -4,11 +4,17 @@ package sandstore.lab.cluster;
 import java.io.IOException;
 import java.util.Optional;
 import sandstore.client.StoreClient;
+import sandstore.lab.cluster.hosts.NodeHosts;
+import sandstore.lab.cluster.hosts.ProcessControl;
+import sandstore.lab.cluster.hosts.StartupListener;
+import sandstore.lab.cluster.joined.JoinedCluster;
+import sandstore.lab.cluster.members.MembershipChanges;
+import sandstore.lab.cluster.members.RecoveryState;
 import sandstore.proto.Orders;
 import sandstore.wire.NodeId;
 
 /** What differs between the lab's own cluster and a joined one. Thread-safe. */
-interface ClusterMode {
+public interface ClusterMode {
   /** The parts of the cluster that are built on {@link #hosts}. */
   record Controls(
       ProcessControl processes,

@@ -2,6 +2,11 @@
 package sandstore.lab.cluster;
 
 import java.util.Optional;
+import sandstore.lab.cluster.control.ClusterParts;
+import sandstore.lab.cluster.hosts.NodeHosts;
+import sandstore.lab.cluster.hosts.StartupListener;
+import sandstore.lab.cluster.joined.JoinedCluster;
+import sandstore.lab.cluster.joined.JoinedNodes;
 import sandstore.proto.Orders;
 import sandstore.wire.NodeId;
 import sandstore.wire.standalone.ClusterFile;

@@ -14,7 +14,7 @@ import sandstore.gateway.http.Exchange;
 import sandstore.gateway.s3.RequestFaults;
 import sandstore.gateway.s3.S3Backend;
 import sandstore.lab.Lab;
-import sandstore.lab.cluster.S3Access;
+import sandstore.lab.cluster.clients.S3Access;
 import sandstore.lab.serve.edge.OpenRequest;
 import sandstore.lab.serve.metrics.RequestMetrics;
 import sandstore.proto.Event;

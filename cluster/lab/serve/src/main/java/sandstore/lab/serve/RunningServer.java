@@ -47,12 +47,12 @@ import sandstore.wire.object.ObjectKeys;
  * request with a signature of S3 goes to S3, so a bucket may be named {@code api}. Only S3 can
  * admit another origin, by the CORS rules of a bucket.
  */
-final class RunningServer implements LabServer {
+public final class RunningServer implements LabServer {
   /** What {@code serve all} starts: the interfaces for programs. */
   static final List<String> INTERFACES = List.of("s3", "api", "metrics");
 
   /** Shorter than the time for which an upload to the store may make no progress. */
-  static final Duration SILENCE = Duration.ofSeconds(15);
+  public static final Duration SILENCE = Duration.ofSeconds(15);
 
   /**
    * Below the ports that systems give to outgoing connections, so that the port is still free at
@@ -62,7 +62,7 @@ final class RunningServer implements LabServer {
 
   private static final int PORTS = 1_000;
 
-  final ServerSettings settings;
+  public final ServerSettings settings;
   final ServerBinding binding;
   final Optional<SSLContext> tls;
   private final Lab lab;
@@ -116,7 +116,7 @@ final class RunningServer implements LabServer {
   }
 
   /** The server of a lab, if it runs. */
-  static Optional<RunningServer> of(Lab lab) {
+  public static Optional<RunningServer> of(Lab lab) {
     return lab.server().get() instanceof RunningServer server
         ? Optional.of(server)
         : Optional.empty();
@@ -159,11 +159,11 @@ final class RunningServer implements LabServer {
   }
 
   /** A client of this server, with the key pair {@code main}. */
-  SignedClient client() {
+  public SignedClient client() {
     return new SignedClient(names().address(), settings.pair("main"), tls);
   }
 
-  HostNames names() {
+  public HostNames names() {
     return names.join();
   }
 

@@ -19,7 +19,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TextFile;
 
 /** The port and the keys of a home. They stay the same from one start to the next. */
-final class ServerSettings {
+public final class ServerSettings {
   /** The key pairs of S3. The last may only read. */
   static final List<String> PAIRS = List.of("main", "second", "reader");
 
@@ -78,7 +78,7 @@ final class ServerSettings {
         name.equals("reader"));
   }
 
-  String token(String name) {
+  public String token(String name) {
     return values.getProperty("token." + name);
   }
 

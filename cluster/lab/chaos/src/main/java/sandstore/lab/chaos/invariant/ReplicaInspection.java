@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.UnrecordedClient;
+import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.ChunkRef;

@@ -30,7 +30,7 @@ import sandstore.gateway.s3.S3Backend;
 import sandstore.gateway.s3.S3Handler;
 import sandstore.gateway.s3.VersionPage;
 import sandstore.lab.chaos.model.ModelTarget.Listed;
-import sandstore.lab.cluster.NodeEndpoints;
+import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.proto.Failure;
 import sandstore.proto.RequestServed;
 import sandstore.wire.DefiniteFailure;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.UnrecordedClient;
+import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import sandstore.client.Call;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.UnrecordedClient;
+import sandstore.lab.cluster.clients.UnrecordedClient;
 import sandstore.lab.history.Operation.Outcome;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.transport.DaemonThreads;

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.JoinedCluster;
+import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.command.shared.JoinedText;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.reply.Style;

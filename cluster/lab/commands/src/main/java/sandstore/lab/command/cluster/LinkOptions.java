@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import sandstore.lab.cluster.SiteLayout;
+import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;

@@ -15,7 +15,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.MembershipChanges;
+import sandstore.lab.cluster.members.MembershipChanges;
 import sandstore.lab.command.shared.CopiesText;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.reply.Style;

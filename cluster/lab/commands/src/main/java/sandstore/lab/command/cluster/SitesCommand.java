@@ -18,7 +18,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.SiteLayout;
+import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.SiteReport;

@@ -20,7 +20,7 @@ import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.HomeFormat;
+import sandstore.lab.cluster.control.HomeFormat;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.LocalPatterns;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import sandstore.lab.CommandContext;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.ReplicaStates;
 import sandstore.lab.reply.Style;

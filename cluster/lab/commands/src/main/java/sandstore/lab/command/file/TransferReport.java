@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
-import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;

@@ -13,7 +13,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.HeldMessages;
+import sandstore.lab.cluster.faults.HeldMessages;
 import sandstore.lab.command.script.ConditionOptions;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.syntax.UsageException;

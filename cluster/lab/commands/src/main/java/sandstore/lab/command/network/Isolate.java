@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.SiteLayout;
+import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.wire.Link;
 import sandstore.wire.NodeId;

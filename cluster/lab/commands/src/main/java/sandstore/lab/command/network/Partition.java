@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.SiteLayout;
+import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.text.TypographicCharacters;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import sandstore.lab.CommandContext;
-import sandstore.lab.cluster.NodeSelector;
+import sandstore.lab.cluster.state.NodeSelector;
 import sandstore.lab.event.EventLog;
 import sandstore.proto.Event;
 import sandstore.wire.NodeId;

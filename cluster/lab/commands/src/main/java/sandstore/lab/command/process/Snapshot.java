@@ -12,7 +12,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.SnapshotCall;
+import sandstore.lab.cluster.control.SnapshotCall;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;

@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.ProcessControl;
+import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)

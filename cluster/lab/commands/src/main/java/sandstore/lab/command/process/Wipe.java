@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.DiskCommands;
+import sandstore.lab.cluster.faults.DiskCommands;
 import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)

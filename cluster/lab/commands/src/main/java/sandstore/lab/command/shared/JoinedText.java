@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import sandstore.lab.cluster.JoinedCluster;
+import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.reply.Style;
 
 /** What screens say about a joined cluster. */

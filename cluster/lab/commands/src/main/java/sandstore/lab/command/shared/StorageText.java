@@ -4,7 +4,7 @@ package sandstore.lab.command.shared;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import sandstore.lab.cluster.ClusterSpec;
+import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.UsageResponse;
 import sandstore.wire.chunk.ChunkRefs;

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
-import sandstore.lab.cluster.S3Access;
+import sandstore.lab.cluster.clients.S3Access;
 import sandstore.proto.RpcDetail;
 import sandstore.wire.Link;
 import sandstore.wire.LinkRules;

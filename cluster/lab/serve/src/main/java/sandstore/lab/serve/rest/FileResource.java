@@ -19,7 +19,7 @@ import sandstore.gateway.http.HttpRange;
 import sandstore.gateway.http.UriText;
 import sandstore.gateway.http.Validators;
 import sandstore.lab.Lab;
-import sandstore.lab.cluster.S3Access;
+import sandstore.lab.cluster.clients.S3Access;
 import sandstore.lab.reply.Reply;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;

@@ -1,0 +1,105 @@
+package sandstore.lab.cluster.clients;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import sandstore.client.Listener;
+import sandstore.client.StoreClient;
+import sandstore.lab.event.ClientEvents;
+import sandstore.proto.NodeRule;
+import sandstore.proto.Orders;
+import sandstore.wire.AddressBook;
+import sandstore.wire.Channels;
+import sandstore.wire.HoldRules;
+import sandstore.wire.LinkGate;
+import sandstore.wire.LinkRules;
+import sandstore.wire.MessageHolds;
+import sandstore.wire.NodeId;
+import sandstore.wire.Tls;
+import sandstore.wire.Token;
+
+/**
+ * The store clients of this process: the lab's own, whose operations become events, and the
+ * unrecorded ones. Link rules apply to all of them under the name {@code client}. The S3 server has
+ * an instance of its own, named {@code s3}.
+ */
+public final class LabClients implements AutoCloseable {
+  /** The timeout when the user delivers the messages. */
+  private static final Duration MANUAL_TIMEOUT = Duration.ofMinutes(10);
+
+  private final Token token;
+  private final Tls tls;
+  final ClientEvents events;
+  private final Supplier<List<NodeId>> nodes;
+  final LinkGate gate = new LinkGate();
+  private final Channels channels;
+  private final StoreClient own;
+  volatile List<NodeRule> nodeRules = List.of();
+  private final Set<UnrecordedClient> unrecorded = ConcurrentHashMap.newKeySet();
+
+  public LabClients(
+      NodeId self,
+      Token token,
+      Tls tls,
+      ClientEvents events,
+      Supplier<List<NodeId>> nodes,
+      boolean manual) {
+    this.token = token;
+    this.tls = tls;
+    this.events = events;
+    this.nodes = nodes;
+    channels = new Channels(self, token, gate, events, tls);
+    Listener listener = self.equals(NodeId.CLIENT) ? events : Listener.NONE;
+    own =
+        manual
+            ? new StoreClient(self.name(), channels, nodes, listener, MANUAL_TIMEOUT)
+            : new StoreClient(self.name(), channels, nodes, listener);
+  }
+
+  public void apply(Orders config) {
+    nodeRules = config.getNodeRulesList();
+    AddressBook addresses = AddressBook.of(config.getAddressesList());
+    channels.follow(addresses);
+    unrecorded.forEach(other -> other.follow(addresses));
+    setSwitches(own, config);
+    unrecorded.forEach(other -> setSwitches(other.client(), config));
+    gate.obey(LinkRules.of(config));
+    gate.holds().setRules(HoldRules.of(config.getHoldsList()));
+  }
+
+  private static void setSwitches(StoreClient client, Orders config) {
+    client.verify(config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeChecksum));
+    client.backOff(config.getNodeRulesList().stream().noneMatch(NodeRule::getUnsafeBackoff));
+  }
+
+  public StoreClient own() {
+    return own;
+  }
+
+  /** The held messages of all these clients. */
+  public MessageHolds messageHolds() {
+    return gate.holds();
+  }
+
+  /**
+   * @param config the current fault configuration; {@link #apply} brings later ones
+   */
+  public UnrecordedClient open(String name, Orders config) {
+    Channels connections = new Channels(NodeId.CLIENT, token, gate, events, tls);
+    var other = new UnrecordedClient(name, connections, nodes.get(), unrecorded::remove);
+    unrecorded.add(other);
+    other.follow(channels.book()); // after it is added, so that it misses no update
+    setSwitches(other.client(), config);
+    return other;
+  }
+
+  /** Closes the lab's own client, even if it waits. The others are closed by their owners. */
+  @Override
+  public void close() {
+    gate.holds().setRules(HoldRules.NONE);
+    own.close();
+    channels.close();
+  }
+}

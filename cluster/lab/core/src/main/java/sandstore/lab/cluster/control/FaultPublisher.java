@@ -1,0 +1,414 @@
+package sandstore.lab.cluster.control;
+
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import sandstore.lab.event.EventFeed;
+import sandstore.lab.event.LocalEvents;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeFault;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.Address;
+import sandstore.proto.CopyCounts;
+import sandstore.proto.Event;
+import sandstore.proto.FaultCleared;
+import sandstore.proto.FaultServiceGrpc.FaultServiceStub;
+import sandstore.proto.FaultSet;
+import sandstore.proto.HoldRule;
+import sandstore.proto.LinkRule;
+import sandstore.proto.NodeRule;
+import sandstore.proto.ObeyResponse;
+import sandstore.proto.Orders;
+import sandstore.proto.OrdersObeyed;
+import sandstore.proto.RepairSettings;
+import sandstore.proto.Sites;
+import sandstore.wire.Link;
+import sandstore.wire.NodeId;
+
+/**
+ * Keeps the fault configuration and sends it to every running node.
+ *
+ * <p>Each change makes a new version, which this process applies first. A node has at most one call
+ * in flight. After its answer it gets the newest version, if it lacks that. A paused node answers
+ * when it resumes. A starting node reads the newest version from a file before it opens a socket.
+ *
+ * <p>A change of rules waits up to 5 s, and returns the nodes that have applied it. For the other
+ * nodes it is pending.
+ */
+public final class FaultPublisher {
+  private static final long RETRY_MILLIS = 20;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final EventFeed feed;
+  private final LocalEvents labEvents;
+  private final Consumer<Orders> applyLocally;
+  private final ScheduledExecutorService timer;
+  private final Map<Link, LinkRule> rules = new LinkedHashMap<>();
+  private final Map<NodeId, NodeRule> nodeRules = new TreeMap<>();
+  private final Map<Link, LinkRule> hiddenRules = new LinkedHashMap<>();
+  private final Map<NodeId, NodeRule> hiddenNodeRules = new TreeMap<>();
+  private Set<HoldRule> holds = Set.of();
+  private final Map<NodeId, Address> addresses = new TreeMap<>();
+  private final Map<NodeId, Sender> senders = new TreeMap<>();
+  private RepairSettings repair = RepairSettings.getDefaultInstance();
+  private int format;
+  private final Supplier<Sites> sites;
+  private final Supplier<CopyCounts> copies;
+  private long chosenTerm;
+  private volatile Runnable beforeChange = () -> {};
+  private Orders config = Orders.getDefaultInstance();
+
+  public FaultPublisher(
+      int format,
+      Supplier<Sites> sites,
+      Supplier<CopyCounts> copies,
+      EventFeed feed,
+      LocalEvents labEvents,
+      Consumer<Orders> applyLocally,
+      ScheduledExecutorService timer) {
+    this.format = format;
+    this.sites = sites;
+    this.copies = copies;
+    this.feed = feed;
+    this.labEvents = labEvents;
+    this.applyLocally = applyLocally;
+    this.timer = timer;
+  }
+
+  public synchronized Orders config() {
+    return config;
+  }
+
+  /** Sets a check that runs before each change, and may refuse it by an exception. */
+  public void guard(Runnable check) {
+    beforeChange = check;
+  }
+
+  /** Gives this process the addresses of a joined cluster. Its nodes have their own. */
+  public synchronized void setOwnAddresses(List<Address> resolved) {
+    addresses.clear();
+    resolved.forEach(address -> addresses.put(new NodeId(address.getNode()), address));
+    config =
+        config.toBuilder().clearAddresses().addAllAddresses(resolved).setFormat(format).build();
+    applyLocally.accept(config);
+  }
+
+  /** Takes over what the nodes of a joined cluster apply, and reports the difference as events. */
+  public synchronized void adopt(Orders active) {
+    reportChange(
+        () -> {
+          setLinks(active.getRulesList());
+          setNodes(active.getNodeRulesList());
+          holds = new LinkedHashSet<>(active.getHoldsList());
+          repair = active.getRepair();
+        });
+    Orders next = build(Math.max(config.getVersion(), active.getVersion()));
+    if (!next.equals(config)) {
+      config = next;
+      applyLocally.accept(config);
+    }
+  }
+
+  /** Publishes the likely addresses of nodes that are about to start. */
+  public synchronized void expect(Collection<Address> expected) {
+    boolean changed = false;
+    for (Address address : expected) {
+      changed |= !address.equals(addresses.put(new NodeId(address.getNode()), address));
+    }
+    if (changed) {
+      nextVersion();
+      deliver();
+    }
+  }
+
+  /**
+   * Publishes the address of a node that listens, and keeps the node up to date from now on.
+   *
+   * @param startVersion the version that the node started with
+   * @return the version that has the address
+   */
+  public synchronized long register(Address address, FaultServiceStub node, long startVersion) {
+    NodeId id = new NodeId(address.getNode());
+    if (!address.equals(addresses.put(id, address))) {
+      nextVersion();
+    }
+    senders.put(id, new Sender(node, startVersion));
+    deliver();
+    return config.getVersion();
+  }
+
+  /** Removes the address of an exited node, because another process may get its port. */
+  public synchronized void unregister(NodeId node) {
+    senders.remove(node);
+    if (addresses.remove(node) != null) {
+      nextVersion();
+      deliver();
+    }
+  }
+
+  /** Changes the link rules. The last rule for a link counts. A rule without effect is removed. */
+  public Collection<NodeId> changeLinks(UnaryOperator<Collection<LinkRule>> change)
+      throws InterruptedException {
+    return awaitApplied(publish(() -> setLinks(change.apply(List.copyOf(rules.values())))));
+  }
+
+  private void setLinks(Collection<LinkRule> wanted) {
+    rules.clear();
+    for (LinkRule rule : wanted) {
+      rules.remove(link(rule));
+      if (!rule.equals(LinkRule.newBuilder().setFrom(rule.getFrom()).setTo(rule.getTo()).build())) {
+        rules.put(link(rule), rule);
+      }
+    }
+  }
+
+  /** Changes the node rules. A rule without effect is removed. */
+  public Collection<NodeId> changeNodes(UnaryOperator<Collection<NodeRule>> change)
+      throws InterruptedException {
+    return awaitApplied(publish(() -> setNodes(change.apply(List.copyOf(nodeRules.values())))));
+  }
+
+  private void setNodes(Collection<NodeRule> wanted) {
+    nodeRules.clear();
+    wanted.stream()
+        .filter(NodeFault::doesSomething)
+        .forEach(rule -> nodeRules.put(new NodeId(rule.getNode()), rule));
+  }
+
+  /** Changes which messages are held. */
+  public Collection<NodeId> changeHolds(UnaryOperator<Collection<HoldRule>> change)
+      throws InterruptedException {
+    return awaitApplied(
+        publish(() -> holds = new LinkedHashSet<>(change.apply(List.copyOf(holds)))));
+  }
+
+  /** Lets the nodes accept the operations of this format of the home. */
+  void setFormat(int newFormat) throws InterruptedException {
+    awaitApplied(publish(() -> format = Math.max(format, newFormat)));
+  }
+
+  /** Sends the sites and the number of copies again, after a change of them or of the members. */
+  public void publishLayout() throws InterruptedException {
+    if (!sites.get().equals(config().getSites()) || !copies.get().equals(config().getCopies())) {
+      awaitApplied(publish(() -> {}));
+    }
+  }
+
+  /** Keeps the leader of this term where it is, also outside the home site. 0 ends that. */
+  public void keepLeader(long term) throws InterruptedException {
+    if (sites.get().getNamesCount() > 0) {
+      awaitApplied(publish(() -> chosenTerm = term));
+    }
+  }
+
+  /** How soon and how fast the leader re-replicates chunks. */
+  public synchronized RepairSettings repairSettings() {
+    return repair;
+  }
+
+  /**
+   * Changes the repair settings.
+   *
+   * @throws sandstore.wire.DefiniteFailure if a running node has not applied them after 5 s
+   */
+  public void setRepairSettings(RepairSettings settings) throws InterruptedException {
+    feed.awaitOrFail(
+        allApplied(publish(() -> repair = settings)), TIMEOUT, "not every node has the settings");
+  }
+
+  /**
+   * Adds faults that no event reports. Other changes do not remove them. A visible rule for the
+   * same link or node is merged over them.
+   */
+  public void addHidden(Collection<LinkRule> ofLinks, Collection<NodeRule> ofNodes)
+      throws InterruptedException {
+    Runnable add =
+        () -> {
+          ofLinks.forEach(rule -> hiddenRules.put(link(rule), rule));
+          ofNodes.forEach(rule -> hiddenNodeRules.put(new NodeId(rule.getNode()), rule));
+        };
+    awaitApplied(publish(add));
+  }
+
+  /** Turns the hidden faults into visible ones, which {@code heal} removes. */
+  public void revealHidden() {
+    publish(
+        () -> {
+          mergeHidden(rules, nodeRules);
+          hiddenRules.clear();
+          hiddenNodeRules.clear();
+        });
+  }
+
+  private void mergeHidden(Map<Link, LinkRule> links, Map<NodeId, NodeRule> nodes) {
+    hiddenRules.forEach(
+        (link, rule) -> links.merge(link, rule, (v, h) -> h.toBuilder().mergeFrom(v).build()));
+    hiddenNodeRules.forEach(
+        (node, rule) -> nodes.merge(node, rule, (v, h) -> h.toBuilder().mergeFrom(v).build()));
+  }
+
+  /**
+   * Makes a change, reports the difference as events, and sends the new version, which it returns.
+   */
+  private long publish(Runnable change) {
+    beforeChange.run();
+    synchronized (this) {
+      reportChange(change);
+      nextVersion();
+      deliver();
+      return config.getVersion();
+    }
+  }
+
+  private void reportChange(Runnable change) {
+    Map<Object, FaultSet> before = visibleFaults();
+    change.run();
+    Map<Object, FaultSet> after = visibleFaults();
+    for (var fault : before.entrySet()) {
+      if (!after.containsKey(fault.getKey())) {
+        labEvents.report(Event.newBuilder().setFaultCleared(cleared(fault.getValue())));
+      }
+    }
+    for (var fault : after.entrySet()) {
+      if (!fault.getValue().equals(before.get(fault.getKey()))) {
+        labEvents.report(Event.newBuilder().setFaultSet(fault.getValue()));
+      }
+    }
+  }
+
+  /** The key is what a fault applies to: a link, a node, or the messages of a hold rule. */
+  private Map<Object, FaultSet> visibleFaults() {
+    Map<Object, FaultSet> all = new LinkedHashMap<>();
+    rules.forEach((link, rule) -> all.put(link, FaultSet.newBuilder().setRule(rule).build()));
+    nodeRules.forEach((id, rule) -> all.put(id, FaultSet.newBuilder().setNodeRule(rule).build()));
+    holds.forEach(rule -> all.put(rule, FaultSet.newBuilder().setHoldRule(rule).build()));
+    return all;
+  }
+
+  private static FaultCleared.Builder cleared(FaultSet fault) {
+    FaultCleared.Builder cleared = FaultCleared.newBuilder();
+    if (fault.hasRule()) {
+      return cleared.setRule(fault.getRule());
+    }
+    return fault.hasNodeRule()
+        ? cleared.setNodeRule(fault.getNodeRule())
+        : cleared.setHoldRule(fault.getHoldRule());
+  }
+
+  /** The caller must not hold this object's lock, because the answers of the nodes need it. */
+  private Collection<NodeId> awaitApplied(long version) throws InterruptedException {
+    var unused = feed.await(allApplied(version), TIMEOUT);
+    return feed.view().running().stream()
+        .filter(node -> node.faultVersion() >= version)
+        .map(NodeView::id)
+        .toList();
+  }
+
+  private static Predicate<ClusterView> allApplied(long version) {
+    return view -> view.running().stream().allMatch(node -> node.faultVersion() >= version);
+  }
+
+  private static Link link(LinkRule rule) {
+    return new Link(new NodeId(rule.getFrom()), new NodeId(rule.getTo()));
+  }
+
+  private Orders build(long version) {
+    Map<Link, LinkRule> ofLinks = new LinkedHashMap<>(rules);
+    Map<NodeId, NodeRule> ofNodes = new TreeMap<>(nodeRules);
+    mergeHidden(ofLinks, ofNodes);
+    CopyCounts counts = copies.get();
+    Orders.Builder orders = Orders.newBuilder();
+    return (counts.getWanted() == 0 ? orders : orders.setCopies(counts))
+        .setVersion(version)
+        .addAllRules(ofLinks.values())
+        .addAllNodeRules(ofNodes.values())
+        .addAllHolds(holds)
+        .addAllAddresses(addresses.values())
+        .setRepair(repair)
+        .setFormat(format)
+        .setSites(sites.get())
+        .setChosenTerm(chosenTerm)
+        .build();
+  }
+
+  private void nextVersion() {
+    Orders next = build(config.getVersion() + 1);
+    if (!next.getSites().equals(config.getSites())) {
+      labEvents.report(Event.newBuilder().setSitesSet(next.getSites()));
+    }
+    config = next;
+    applyLocally.accept(config);
+    var applied = OrdersObeyed.newBuilder().setVersion(config.getVersion());
+    labEvents.report(Event.newBuilder().setOrdersObeyed(applied));
+  }
+
+  private void deliver() {
+    senders.values().forEach(Sender::send);
+  }
+
+  /** Sends the configuration to one process. Guarded by the publisher's lock. */
+  private final class Sender implements StreamObserver<ObeyResponse> {
+    private final FaultServiceStub node;
+    private boolean inFlight;
+    private long appliedVersion;
+
+    Sender(FaultServiceStub node, long startVersion) {
+      this.node = node;
+      this.appliedVersion = startVersion;
+    }
+
+    void send() {
+      if (!inFlight && appliedVersion < config.getVersion() && senders.containsValue(this)) {
+        inFlight = true;
+        try {
+          node.obey(config, this);
+        } catch (RuntimeException e) {
+          onError(e); // its address went away meanwhile
+        }
+      }
+    }
+
+    @Override
+    public void onNext(ObeyResponse response) {
+      synchronized (FaultPublisher.this) {
+        appliedVersion = Math.max(appliedVersion, response.getVersion());
+      }
+    }
+
+    @Override
+    public void onCompleted() {
+      synchronized (FaultPublisher.this) {
+        inFlight = false;
+        send();
+      }
+    }
+
+    @Override
+    public void onError(Throwable t) {
+      synchronized (FaultPublisher.this) {
+        inFlight = false;
+        if (senders.containsValue(this)) {
+          var unused = timer.schedule(this::retry, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+      }
+    }
+
+    private void retry() {
+      synchronized (FaultPublisher.this) {
+        send();
+      }
+    }
+  }
+}

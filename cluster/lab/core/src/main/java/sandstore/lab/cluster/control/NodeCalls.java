@@ -1,0 +1,109 @@
+package sandstore.lab.cluster.control;
+
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.AbstractStub;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import sandstore.proto.AdminServiceGrpc;
+import sandstore.proto.AdminServiceGrpc.AdminServiceBlockingStub;
+import sandstore.proto.BeginRequest;
+import sandstore.proto.BeginResponse;
+import sandstore.proto.ChunkServiceGrpc;
+import sandstore.proto.ChunkServiceGrpc.ChunkServiceBlockingStub;
+import sandstore.proto.FaultServiceGrpc;
+import sandstore.proto.FileServiceGrpc;
+import sandstore.proto.FileServiceGrpc.FileServiceBlockingStub;
+import sandstore.proto.MemberServiceGrpc;
+import sandstore.proto.MetadataServiceGrpc;
+import sandstore.proto.MetricsRequest;
+import sandstore.proto.MetricsResponse;
+import sandstore.proto.ObserveServiceGrpc;
+import sandstore.proto.ObserveServiceGrpc.ObserveServiceBlockingStub;
+import sandstore.proto.RepairServiceGrpc;
+import sandstore.wire.Channels;
+import sandstore.wire.NodeId;
+import sandstore.wire.error.Failures;
+
+/**
+ * Stubs that call one node directly, leader or not. No link rule applies to them. Unless stated
+ * otherwise, a call fails with gRPC's status after 5 s.
+ */
+public final class NodeCalls {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /** Starting a repair may need a call to every node. */
+  private static final Duration REPAIR_TIMEOUT = Duration.ofSeconds(30);
+
+  private final Channels channels;
+
+  public NodeCalls(Channels channels) {
+    this.channels = channels;
+  }
+
+  /** The node's state and log. */
+  public ObserveServiceBlockingStub observe(NodeId node) {
+    return withTimeout(ObserveServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
+  }
+
+  /** The node's log level and metrics. */
+  public AdminServiceBlockingStub admin(NodeId node) {
+    return withTimeout(AdminServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
+  }
+
+  /** Asks for the node's metrics without waiting. The future fails after the timeout. */
+  public Future<MetricsResponse> metrics(NodeId node, Duration timeout) {
+    try {
+      return withTimeout(AdminServiceGrpc.newFutureStub(channels.free(node)), timeout)
+          .metrics(MetricsRequest.getDefaultInstance());
+    } catch (StatusRuntimeException noAddress) {
+      return CompletableFuture.failedFuture(noAddress);
+    }
+  }
+
+  /** Its chunk store. */
+  public ChunkServiceBlockingStub chunks(NodeId node) {
+    return withTimeout(ChunkServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
+  }
+
+  /** The node's names and folders. */
+  public MetadataServiceGrpc.MetadataServiceBlockingStub metadata(NodeId node, Duration timeout) {
+    return withTimeout(MetadataServiceGrpc.newBlockingStub(channels.free(node)), timeout);
+  }
+
+  /** The node's file metadata. */
+  public FileServiceBlockingStub files(NodeId node) {
+    return withTimeout(FileServiceGrpc.newBlockingStub(channels.free(node)), TIMEOUT);
+  }
+
+  /**
+   * Starts repair work on the node. Waits at most 30 s.
+   *
+   * @throws sandstore.wire.StoreException if the node refuses or does not answer
+   */
+  public BeginResponse startRepair(NodeId node, BeginRequest request) {
+    try {
+      return withTimeout(RepairServiceGrpc.newBlockingStub(channels.free(node)), REPAIR_TIMEOUT)
+          .begin(request);
+    } catch (StatusRuntimeException e) {
+      throw Failures.fromStatus(e, true);
+    }
+  }
+
+  public FaultServiceGrpc.FaultServiceBlockingStub faults(NodeId node, Duration timeout) {
+    return withTimeout(FaultServiceGrpc.newBlockingStub(channels.free(node)), timeout);
+  }
+
+  public MemberServiceGrpc.MemberServiceBlockingStub members(NodeId node, Duration timeout) {
+    return withTimeout(MemberServiceGrpc.newBlockingStub(channels.free(node)), timeout);
+  }
+
+  MemberServiceGrpc.MemberServiceFutureStub membersWithoutTimeout(NodeId node) {
+    return MemberServiceGrpc.newFutureStub(channels.free(node));
+  }
+
+  private static <S extends AbstractStub<S>> S withTimeout(S stub, Duration within) {
+    return stub.withDeadlineAfter(within.toMillis(), TimeUnit.MILLISECONDS);
+  }
+}

@@ -1,0 +1,67 @@
+package sandstore.lab.cluster.faults;
+
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import sandstore.lab.cluster.control.NodeCalls;
+import sandstore.lab.cluster.hosts.ProcessControl;
+import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.event.EventFeed;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.ElectRequest;
+import sandstore.proto.ElectResponse;
+import sandstore.wire.NodeId;
+
+/** Makes a node campaign before its election timeout expires. */
+public final class ForcedElection {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private final ClusterSpec spec;
+  private final ProcessControl control;
+  private final EventFeed feed;
+  private final NodeCalls calls;
+
+  public ForcedElection(ClusterSpec spec, ProcessControl control, EventFeed feed, NodeCalls calls) {
+    this.spec = spec;
+    this.control = control;
+    this.feed = feed;
+    this.calls = calls;
+  }
+
+  /**
+   * Starts the election, and waits about one election timeout for a leader.
+   *
+   * @return empty, or why the node did not campaign
+   * @throws UsageException if the topology is not Raft, or the node is not running
+   */
+  public String campaign(NodeId node) throws InterruptedException {
+    if (!spec.isRaft()) {
+      throw new UsageException(
+          "there are no elections in " + spec.topology(), "up raft has elections");
+    }
+    control.require(node);
+    // A node that has just started may not know the term, and would campaign in an old one.
+    var caughtUp = feed.await(view -> term(view, node) >= view.term(), spec.electionTimeout());
+    long own = term(feed.view(), node);
+    long before = feed.view().term();
+    ElectResponse answer;
+    try {
+      answer = calls.faults(node, TIMEOUT).elect(ElectRequest.getDefaultInstance());
+    } catch (StatusRuntimeException e) {
+      return "it does not answer (" + e.getStatus().getCode() + ")";
+    }
+    if (!answer.getCampaigned()) {
+      return answer.getReason();
+    }
+    String failure = node + " started an election, but no new term was seen";
+    feed.awaitOrFail(view -> term(view, node) > own, TIMEOUT, failure);
+    Duration wait = spec.manual() ? Duration.ZERO : spec.electionTimeout(); // votes may be held
+    var unused = feed.await(view -> view.leader().filter(l -> l.term() > before).isPresent(), wait);
+    return "";
+  }
+
+  private static long term(ClusterView view, NodeId node) {
+    return view.node(node).map(NodeView::term).orElse(0L);
+  }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.cluster.hosts;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.CommandLineParser;
+import sandstore.wire.NodeId;
+import sandstore.wire.TlsCredentials;
+
+/**
+ * When the certificates expire that the nodes and the lab have loaded. A process keeps the one that
+ * it started with, so the files do not tell. Thread-safe.
+ */
+public final class CertificateExpiries {
+  private static final Duration NOTICE = Duration.ofDays(30);
+
+  private final Optional<Path> folder;
+  private final boolean joined;
+  private final Map<NodeId, Instant> loaded = new ConcurrentHashMap<>();
+
+  /** Without a folder, there is no TLS and nothing expires. */
+  public CertificateExpiries(Optional<Path> folder) {
+    this(folder, false);
+  }
+
+  public CertificateExpiries(Optional<Path> folder, boolean joined) {
+    this.joined = joined;
+    this.folder = folder;
+  }
+
+  /** Records that this node, or the lab, loads its certificate now. */
+  public void load(NodeId owner) throws IOException {
+    if (folder.isPresent()) {
+      loaded.put(owner, TlsCredentials.in(folder.get(), owner).expiry());
+    }
+  }
+
+  /** Records what a node on another machine says about its certificate. */
+  public void put(NodeId owner, Instant expiry) {
+    loaded.put(owner, expiry);
+  }
+
+  /** Records that this node's process has ended. */
+  public void unload(NodeId owner) {
+    loaded.remove(owner);
+  }
+
+  /** The loaded certificates that expire within 30 days or have expired, sorted by name. */
+  public SortedMap<String, Instant> due(Instant now) {
+    SortedMap<String, Instant> due = new TreeMap<>();
+    loaded.forEach(
+        (owner, expiry) -> {
+          if (expiry.isBefore(now.plus(NOTICE))) {
+            due.put(owner.name(), expiry);
+          }
+        });
+    return due;
+  }
+
+  /** A warning about the certificates that are {@link #due}, and what to do; or no lines. */
+  public List<String> warning(Instant now) {
+    SortedMap<String, Instant> due = due(now);
+    if (due.isEmpty() || folder.isEmpty()) {
+      return List.of();
+    }
+    Instant first = Collections.min(due.values());
+    String when = (first.isBefore(now) ? "the first expired at " : "the first expires at ") + first;
+    String renew =
+        "certs "
+            + Style.sanitize(CommandLineParser.quoted(folder.get().toString()))
+            + " --renew "
+            + String.join(",", due.keySet());
+    String load = due.containsKey(NodeId.LAB.name()) ? "down and up" : "restart one node at a time";
+    if (joined) {
+      load = "deploy again, restart one node at a time, and join again";
+    }
+    return List.of(
+        Style.WARN.of("old certificates in use: ") + String.join(", ", due.keySet()) + "; " + when,
+        Style.DIM.of("  " + renew + ", then " + load));
+  }
+}

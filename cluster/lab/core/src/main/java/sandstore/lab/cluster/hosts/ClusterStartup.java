@@ -1,0 +1,266 @@
+package sandstore.lab.cluster.hosts;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.cluster.state.ClusterStateFile;
+import sandstore.lab.cluster.state.NodeList;
+import sandstore.lab.event.EventFeed;
+import sandstore.lab.process.NodeHandle;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.Failure;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+import sandstore.wire.error.FileErrors;
+import sandstore.wire.transport.DaemonThreads;
+import sandstore.wire.transport.TransportWarmUp;
+
+/**
+ * Starts all nodes and waits until they form a cluster: each has reported its state, and a leader
+ * has applied an entry of its own term and considers the others alive.
+ *
+ * <p>A Raft group needs only a majority. With few processors, a majority starts first, and the
+ * others start after its first entry is applied. So the election does not compete for processors.
+ * They start a few at a time, so that the leader keeps running.
+ */
+public final class ClusterStartup {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterStartup.class);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** If the majority has no leader after this time, the other nodes start too. */
+  private static final Duration MAJORITY_TIMEOUT = FirstElection.SLOW_START;
+
+  /** After this time, {@code up} reports nodes without a heartbeat and stops waiting for them. */
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Starting nodes make progress if they use this much processor time within the timeout. */
+  private static final Duration MIN_CPU_TIME = Duration.ofMillis(200);
+
+  /** A node that has used this much processor time without starting is stuck. */
+  private static final Duration MAX_CPU_TIME = Duration.ofMinutes(2);
+
+  /**
+   * One more than the processors, because a starting node also waits for its disk and its peers.
+   */
+  private static final int PARALLEL_STARTS = Runtime.getRuntime().availableProcessors() + 1;
+
+  private static final int REFUSED = 2;
+
+  private final ClusterSpec spec;
+  private final List<NodeId> nodes;
+  private final int quorum;
+  private final long intactVoters;
+  private final NodeProcesses processes;
+  private final EventFeed feed;
+  private final StartupListener progress;
+  private int spawned;
+
+  /** Wiped nodes do not start here: they must rejoin. */
+  public ClusterStartup(
+      ClusterStateFile stateFile,
+      NodeProcesses processes,
+      EventFeed feed,
+      StartupListener progress) {
+    NodeList nodeList = stateFile.nodeList();
+    this.spec = stateFile.spec();
+    this.nodes = votersFirst(nodeList);
+    this.intactVoters =
+        nodeList.voters().stream().filter(n -> !nodeList.wiped().contains(n)).count();
+    this.quorum = nodeList.voters().size() / 2 + 1;
+    this.processes = processes;
+    this.feed = feed;
+    this.progress = progress;
+  }
+
+  /**
+   * @throws sandstore.lab.syntax.UsageException if a node refuses to start, with its reason
+   * @throws DefiniteFailure if a node exits, or the start makes no progress for a minute
+   */
+  public void run(FirstElection election) throws IOException, InterruptedException {
+    if (spec.isRaft() && intactVoters < quorum) {
+      throw new UsageException(
+          "so many nodes were wiped that no majority has its data",
+          "up --survivors, then recover, saves what is left; reset removes it");
+    }
+    processes.reservePorts();
+    spawn(spec.isRaft() ? Math.min(nodes.size(), Math.max(quorum, PARALLEL_STARTS)) : nodes.size());
+    Thread electing = new DaemonThreads("first-election").newThread(() -> elect(election));
+    if (spec.isRaft()) {
+      electing.start();
+    }
+    try {
+      TransportWarmUp.runOnce(); // while the nodes start
+      awaitAll();
+      awaitHeartbeats();
+    } finally {
+      electing.interrupt();
+    }
+  }
+
+  private static List<NodeId> votersFirst(NodeList nodeList) {
+    return nodeList.nodes().stream()
+        .filter(node -> !nodeList.member(node).wiped())
+        .sorted(Comparator.comparing(node -> !nodeList.member(node).voter()))
+        .toList();
+  }
+
+  /** Starts nodes until {@code count} have been started. */
+  private void spawn(int count) throws IOException {
+    for (; spawned < count; spawned++) {
+      processes.spawn(nodes.get(spawned));
+    }
+  }
+
+  private static void elect(FirstElection election) {
+    try {
+      while (!election.run(TIMEOUT)) {
+        LOG.info("no node leads yet");
+      }
+    } catch (InterruptedException e) {
+      LOG.debug("the first election needs no more help");
+    }
+  }
+
+  private void awaitAll() throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    long restAt = System.nanoTime() + MAJORITY_TIMEOUT.toNanos();
+    int shown = -1;
+    boolean restMayStart = spawned == nodes.size();
+    while (true) {
+      ClusterView view = feed.view();
+      requireNoneExited(view);
+      int up = up(view);
+      boolean settled = FirstElection.settled(view);
+      if (settled || System.nanoTime() >= restAt) {
+        restMayStart = true;
+      }
+      if (restMayStart) {
+        spawn(Math.min(nodes.size(), Math.max(up, quorum) + PARALLEL_STARTS));
+      }
+      if (up != shown) {
+        shown = up;
+        deadline = System.nanoTime() + TIMEOUT.toNanos();
+        progress.onProgress(up, nodes.size(), waitingFor(view));
+      }
+      if (up == nodes.size() && settled) {
+        return;
+      }
+      Duration left = Duration.ofNanos((restMayStart ? deadline : restAt) - System.nanoTime());
+      boolean needsLeader = !restMayStart || up == nodes.size();
+      Predicate<ClusterView> changed =
+          v -> anyExited(v) || up(v) != up || (needsLeader && FirstElection.settled(v));
+      Duration used = startingCpuTime(view);
+      if (!feed.await(changed, left) && restMayStart) {
+        if (startingCpuTime(view).minus(used).compareTo(MIN_CPU_TIME) >= 0
+            && used.compareTo(MAX_CPU_TIME.multipliedBy(nodes.size() - up)) < 0) {
+          progress.onProgress(up, nodes.size(), waitingFor(view) + "; the machine is busy");
+          deadline = System.nanoTime() + TIMEOUT.toNanos();
+          continue;
+        }
+        String text =
+            "%s of %s nodes are up after %s s without progress"
+                .formatted(up, nodes.size(), TIMEOUT.toSeconds());
+        throw new DefiniteFailure(Failure.Code.TIMEOUT, text + (settled ? "" : ", and none leads"));
+      }
+    }
+  }
+
+  /** The processor time of the nodes that have not reported their state. */
+  private static Duration startingCpuTime(ClusterView view) {
+    return view.nodes().values().stream()
+        .filter(node -> !hasReported(node))
+        .flatMap(
+            node -> ProcessHandle.of(node.pid()).flatMap(p -> p.info().totalCpuDuration()).stream())
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  /**
+   * Placement, repair and counts depend on which nodes the leader considers alive. At the manual
+   * pace, heartbeats may be held for a long time, so the lab does not wait.
+   */
+  private void awaitHeartbeats() throws InterruptedException {
+    if (!spec.manual() && !feed.view().unheard().isEmpty()) {
+      progress.onProgress(nodes.size(), nodes.size(), "waiting for heartbeats from all nodes");
+      var all = feed.await(v -> anyExited(v) || v.unheard().isEmpty(), HEARTBEAT_TIMEOUT);
+      requireNoneExited(feed.view());
+      progress.onProgress(nodes.size(), nodes.size(), "all are up");
+    }
+  }
+
+  private String waitingFor(ClusterView view) {
+    List<String> missing =
+        nodes.stream()
+            .filter(node -> view.node(node).filter(ClusterStartup::hasReported).isEmpty())
+            .map(NodeId::name)
+            .toList();
+    return missing.isEmpty() ? "all are up" : "waiting for " + String.join(", ", missing);
+  }
+
+  /** The number of nodes that have reported their state. */
+  private static int up(ClusterView view) {
+    return (int) view.nodes().values().stream().filter(ClusterStartup::hasReported).count();
+  }
+
+  /** Whether the node runs and has reported its state, or why it does not serve. */
+  public static boolean hasReported(NodeView node) {
+    return node.process() == NodeView.Process.QUARANTINED
+        || (node.process() == NodeView.Process.RUNNING && node.known());
+  }
+
+  private static boolean anyExited(ClusterView view) {
+    return view.nodes().values().stream()
+        .anyMatch(node -> node.process() == NodeView.Process.EXITED);
+  }
+
+  private static void requireNoneExited(ClusterView view) {
+    for (NodeView node : view.nodes().values()) {
+      if (node.process() == NodeView.Process.EXITED) {
+        throw notStarted(node.id(), node.exitCause());
+      }
+    }
+  }
+
+  /**
+   * A node that refuses to start gives a reason, which is a usage error. Any other exit is a
+   * failure.
+   */
+  static RuntimeException notStarted(NodeId node, String cause) {
+    String refused = "exit status " + REFUSED + ": ";
+    if (cause.startsWith(refused)) {
+      return new UsageException(
+          node + " refuses to start: " + cause.substring(refused.length()),
+          FileErrors.mentionsNoSpace(cause)
+              ? FileErrors.NO_SPACE_HINT
+              : cause.contains("has lost its folder")
+                  ? "up --survivors starts the others; then wipe " + node + " and start it"
+                  : "");
+    }
+    return new DefiniteFailure(Failure.Code.UNREACHABLE, node + " did not start: " + cause);
+  }
+
+  /** Whether a starting process has reported its state or has exited. */
+  static boolean hasStartedOrExited(ClusterView view, NodeHandle process) {
+    return view.node(process.node())
+        .filter(node -> node.pid() == process.pid())
+        .filter(
+            node ->
+                hasReported(node)
+                    || node.process() == NodeView.Process.EXITED
+                    || waitsLong(node, view))
+        .isPresent();
+  }
+
+  /** Whether a node of a joined cluster has an empty folder, and no leader will admit it soon. */
+  private static boolean waitsLong(NodeView node, ClusterView view) {
+    return node.process() == NodeView.Process.STARTING
+        && (node.exitCause().contains("--force")
+            || (!node.exitCause().isEmpty() && view.leader().isEmpty()));
+  }
+}

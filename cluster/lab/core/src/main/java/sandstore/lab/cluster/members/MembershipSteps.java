@@ -1,0 +1,198 @@
+package sandstore.lab.cluster.members;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import sandstore.lab.cluster.control.LeaderCall;
+import sandstore.lab.cluster.hosts.NodeHosts;
+import sandstore.lab.cluster.state.ClusterStateFile;
+import sandstore.lab.event.EventFeed;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.proto.ConfigureRequest;
+import sandstore.proto.ConfigureRequest.Step;
+import sandstore.proto.Failure;
+import sandstore.proto.MemberServiceGrpc.MemberServiceBlockingStub;
+import sandstore.proto.Operation;
+import sandstore.proto.ProposeRequest;
+import sandstore.proto.ProposeResponse;
+import sandstore.proto.RemovalRequest;
+import sandstore.proto.RemovalResponse;
+import sandstore.proto.TableRequest;
+import sandstore.proto.TableResponse;
+import sandstore.proto.TransferRequest;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+import sandstore.wire.StoreException;
+import sandstore.wire.error.ErrorText;
+
+/**
+ * The steps of a membership change: calls to the leader, changes in the home, and waits for the
+ * view.
+ */
+record MembershipSteps(
+    ClusterStateFile stateFile, LabHome home, NodeHosts hosts, EventFeed feed, LeaderCall leader) {
+  private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Raft aborts a transfer after an election timeout, and the old leader continues. */
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final int TRANSFER_ATTEMPTS = 5;
+
+  void requireRaft() {
+    if (!stateFile.spec().isRaft()) {
+      throw new UsageException(
+          "the nodes of " + stateFile.spec().topology() + " are always the same ones",
+          "up raft has members that come and go");
+    }
+  }
+
+  TableResponse table() throws InterruptedException {
+    requireRaft();
+    try {
+      return readTable();
+    } catch (DefiniteFailure e) {
+      if (e.code() != Failure.Code.TIMEOUT) {
+        throw e;
+      }
+      return readTable(); // a new leader answers reads only after its first commit
+    }
+  }
+
+  private TableResponse readTable() throws InterruptedException {
+    return leader.read(
+        "the table of members", stub -> stub.table(TableRequest.getDefaultInstance()));
+  }
+
+  /**
+   * Lets the leader check what the removal of a node would cost. It changes nothing.
+   *
+   * @param readBytes whether the other nodes read their replicas of its chunks
+   * @param report receives the number of checked chunks after each page but the last
+   */
+  RemovalCost removalCost(NodeId node, boolean readBytes, LongConsumer report)
+      throws InterruptedException {
+    TableResponse table = table();
+    var request = RemovalRequest.newBuilder().setNode(node.name()).setReadBytes(readBytes);
+    RemovalCost cost = RemovalCost.NONE;
+    long checked = 0;
+    while (true) {
+      RemovalResponse page =
+          leader.read(
+              "the check of the chunks of " + node,
+              stub -> checkPage(stub, request.build(), table));
+      cost = cost.plus(page);
+      if (!page.hasNext()) {
+        return cost;
+      }
+      checked += page.getHolding().getChunks();
+      report.accept(checked);
+      request.setAfter(page.getNext()).setReadBytes(readBytes && !cost.needsForce());
+    }
+  }
+
+  /** A leader of release 1.0.0 has no such check, but its table counts the listed replicas. */
+  private static RemovalResponse checkPage(
+      MemberServiceBlockingStub stub, RemovalRequest request, TableResponse table) {
+    try {
+      return stub.checkRemoval(request);
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        throw e;
+      }
+      RemovalResponse.Builder listed = RemovalResponse.newBuilder();
+      table.getHoldingsList().stream()
+          .filter(holding -> holding.getNode().equals(request.getNode()))
+          .forEach(listed::setHolding);
+      return listed.build();
+    }
+  }
+
+  void configure(Step step, NodeId node, long generation) throws InterruptedException {
+    String what =
+        switch (step) {
+          case ADD_LEARNER -> "adding " + node + " as a learner";
+          case ADD_VOTER -> "making " + node + " a voter";
+          default -> "removing the vote of " + node;
+        };
+    var request =
+        ConfigureRequest.newBuilder().setStep(step).setNode(node.name()).setGeneration(generation);
+    leader.send(what, stub -> stub.configure(request.build()));
+  }
+
+  void propose(String what, Operation.Builder operation) throws InterruptedException {
+    ProposeRequest request = ProposeRequest.newBuilder().setOperation(operation).build();
+    ProposeResponse answer = leader.send(what, stub -> stub.decide(request));
+    if (answer.getResult().hasFailure()) {
+      throw StoreException.of(answer.getResult().getFailure());
+    }
+  }
+
+  void transfer(NodeId to) throws InterruptedException {
+    requireRaft();
+    if (leads(feed.view(), to)) {
+      return;
+    }
+    for (int i = 0; i < TRANSFER_ATTEMPTS; i++) {
+      leader.send(
+          "the transfer to " + to,
+          stub -> stub.transfer(TransferRequest.newBuilder().setTo(to.name()).build()));
+      if (feed.await(view -> leads(view, to), TRANSFER_TIMEOUT)) {
+        return;
+      }
+      // Retry only when a node leads. Until then the transfer may still succeed.
+      awaitView("the transfer to " + to + " is not over", view -> view.leader().isPresent());
+      if (leads(feed.view(), to)) {
+        return;
+      }
+    }
+    throw new DefiniteFailure(
+        Failure.Code.TIMEOUT,
+        to + " did not become leader: it may be unreachable, or lack entries");
+  }
+
+  static boolean leads(ClusterView view, NodeId node) {
+    return view.leader().filter(l -> l.id().equals(node)).isPresent();
+  }
+
+  static boolean isPeer(ClusterView view, NodeId node) {
+    return view.leader()
+        .filter(l -> l.learners().contains(node) || l.voters().contains(node))
+        .isPresent();
+  }
+
+  void awaitView(String otherwise, Predicate<ClusterView> condition) throws InterruptedException {
+    feed.awaitOrFail(condition, VIEW_TIMEOUT, otherwise);
+  }
+
+  String quorumText() {
+    int voters = feed.view().voters().size();
+    return "%s of %s %s must agree"
+        .formatted(voters / 2 + 1, voters, voters == 1 ? "voter" : "voters");
+  }
+
+  void archiveFolder(NodeId node) {
+    try {
+      home.archive(node);
+    } catch (IOException e) {
+      throw homeFailure("keep what " + node + " left behind", e);
+    }
+  }
+
+  void retireFolder(NodeId node, long generation) throws InterruptedException {
+    try {
+      hosts.retire(node, generation);
+    } catch (IOException e) {
+      throw homeFailure("mark the folder of " + node, e);
+    }
+  }
+
+  private static DefiniteFailure homeFailure(String what, IOException e) {
+    return new DefiniteFailure(
+        Failure.Code.INTERNAL, "the home cannot " + what + ": " + ErrorText.of(e), e);
+  }
+}

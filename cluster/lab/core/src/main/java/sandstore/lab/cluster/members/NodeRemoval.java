@@ -1,0 +1,136 @@
+package sandstore.lab.cluster.members;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import sandstore.lab.cluster.hosts.NodeControl;
+import sandstore.lab.cluster.state.ClusterStateFile;
+import sandstore.lab.cluster.state.NodeList;
+import sandstore.lab.event.EventFeed;
+import sandstore.lab.event.LocalEvents;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.ConfigureRequest.Step;
+import sandstore.proto.Event;
+import sandstore.proto.Failure;
+import sandstore.proto.NodeLeft;
+import sandstore.proto.Operation;
+import sandstore.proto.RetireNode;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.NodeId;
+
+/** Removes a node permanently: its vote, then its process, then its entry in the table. */
+record NodeRemoval(
+    NodeControl control,
+    ClusterStateFile stateFile,
+    EventFeed feed,
+    LocalEvents labEvents,
+    MembershipSteps steps) {
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(5);
+
+  /**
+   * Returns a warning if files survive less afterwards.
+   *
+   * @param progress receives the number of chunks that are checked so far
+   */
+  Optional<String> remove(
+      NodeId node, boolean force, Consumer<String> report, LongConsumer progress)
+      throws InterruptedException {
+    NodeList.Member member = stateFile.nodeList().member(node);
+    RemovalCost cost = cost(node, !force, progress);
+    if (cost.needsForce() && !force) {
+      throw new UsageException(cost.loss(node), advice(node));
+    }
+    requireEnoughNodes(node);
+    String loss = cost.needsForce() ? cost.loss(node) : "";
+    String unit = feed.view().failureUnit();
+    report.accept("now " + steps.quorumText() + (loss.isEmpty() ? "" : "; " + loss));
+    if (MembershipSteps.leads(feed.view(), node)) {
+      NodeId successor = successor(node);
+      steps.transfer(successor);
+      // The new leader refuses the removal until it has heard from a majority.
+      var unused = feed.await(view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT);
+      report.accept(successor + " leads now");
+    }
+    steps.configure(Step.REMOVE, node, member.generation());
+    stateFile.change(r -> r.changed(node, s -> s.withVote(false)));
+    steps.awaitView(
+        node + " is still seen in the configuration", view -> !MembershipSteps.isPeer(view, node));
+    report.accept(node + " has no vote any more: " + steps.quorumText());
+    if (control.hasProcess(node)) {
+      control.kill(node);
+    }
+    // A put may have placed replicas on the node since the first check.
+    RemovalCost last = cost(node, false, progress);
+    if (last.needsForce() && !force) {
+      throw new DefiniteFailure(
+          Failure.Code.INSUFFICIENT_REPLICAS,
+          "%s; it has no vote and is stopped, but is still a member; member add %s takes it back"
+              .formatted(last.loss(node), node));
+    }
+    var retire = RetireNode.newBuilder().setNode(node.name()).setGeneration(member.generation());
+    steps.propose("retiring " + node, Operation.newBuilder().setRetireNode(retire));
+    steps.retireFolder(node, member.generation());
+    stateFile.change(r -> r.without(node));
+    var left = NodeLeft.newBuilder().setNode(node.name()).setGeneration(member.generation());
+    if (feed.view().node(node).isPresent()) { // in a joined cluster, the leader has reported it
+      labEvents.report(Event.newBuilder().setNodeLeft(left));
+    }
+    steps.awaitView(node + " is still seen", view -> view.node(node).isEmpty());
+    report.accept(node + " is stopped and left the cluster; its folder stays");
+    return last.warning(unit);
+  }
+
+  /**
+   * The leader counts no replica on a node that it has not heard from, such as one that has just
+   * started.
+   */
+  private RemovalCost cost(NodeId node, boolean readBytes, LongConsumer progress)
+      throws InterruptedException {
+    var unused = feed.await(view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT);
+    return steps.removalCost(node, readBytes, progress);
+  }
+
+  private String advice(NodeId node) {
+    String force = "member remove " + node + " --force loses them";
+    return feed.view().repairState().draining().contains(node)
+        ? "status shows what holds the drain up; " + force
+        : "drain " + node + " has them copied; " + force;
+  }
+
+  private void requireEnoughNodes(NodeId node) {
+    int left = stateFile.nodeList().nodes().size() - 1;
+    int copies = stateFile.spec().minReplicas();
+    if (left < copies) {
+      String why = " no file could be stored: each chunk needs copies on " + copies;
+      String nodes = left == 1 ? "1 node" : left + " nodes";
+      throw new UsageException("with " + nodes + why, "member add first");
+    }
+    ClusterView view = feed.view();
+    Set<NodeId> rest =
+        view.voters().stream().filter(v -> !v.equals(node)).collect(Collectors.toSet());
+    long able = view.running().stream().filter(n -> rest.contains(n.id())).count();
+    int needed = rest.size() / 2 + 1;
+    if (view.voters().contains(node) && able < needed) {
+      throw new UsageException(
+          "without %s, %s of %s voters must agree, and only %s run"
+              .formatted(node, needed, rest.size(), able),
+          "start the others first");
+    }
+  }
+
+  private NodeId successor(NodeId leaving) {
+    ClusterView view = feed.view();
+    return view.running().stream()
+        .filter(n -> !n.id().equals(leaving) && view.voters().contains(n.id()))
+        .max(Comparator.comparingLong(NodeView::lastIndex))
+        .map(NodeView::id)
+        .orElseThrow(
+            () -> new UsageException("no other voter is running, to lead after " + leaving));
+  }
+}

@@ -1,0 +1,208 @@
+package sandstore.lab.cluster.state;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import sandstore.lab.process.LabHome;
+import sandstore.lab.syntax.UsageException;
+import sandstore.lab.text.BadTextException;
+import sandstore.lab.text.TextFile;
+import sandstore.proto.CopyCounts;
+import sandstore.wire.NodeId;
+import sandstore.wire.chunk.PlacementName;
+import sandstore.wire.chunk.Redundancy;
+import sandstore.wire.object.ObjectKeys;
+import sandstore.wire.settings.NodeSettings;
+import sandstore.wire.settings.TopologyKind;
+import sandstore.wire.standalone.ClusterFile;
+
+/**
+ * The content of {@code cluster.properties}: the cluster that the folders of a home belong to. It
+ * is a properties file, because a JSON library takes longer to load than a node takes to spawn.
+ *
+ * @param cluster the id, which is also in every node's folder; JRaft requires a letter first
+ * @param spec what {@code up} must ask for to use the data
+ * @param format 1 until the log may hold an operation that the first release does not know
+ * @param copies the cluster's number of copies. Only {@link #withCopies} changes it. The
+ *     specification has fewer while there are fewer nodes
+ */
+public record StoredCluster(
+    String cluster, ClusterSpec spec, NodeList nodeList, int format, int copies) {
+
+  private static final int MAX_BYTES = 1 << 20;
+
+  /** The newest format that this version can open. */
+  public static final int NEWEST_FORMAT = NodeSettings.NEWEST_FORMAT;
+
+  public static StoredCluster fresh(ClusterSpec spec) {
+    byte[] id = new byte[8];
+    new SecureRandom().nextBytes(id);
+    return new StoredCluster(
+        "c" + HexFormat.of().formatHex(id),
+        spec,
+        NodeList.of(spec),
+        spec.sites().isEmpty() ? 1 : NEWEST_FORMAT,
+        spec.replicas());
+  }
+
+  /** The cluster that a cluster file describes. Its nodes decide the format. */
+  public static StoredCluster of(ClusterFile file) {
+    TreeMap<NodeId, NodeList.Member> members = new TreeMap<>();
+    file.nodes()
+        .forEach(
+            node -> members.put(node.id(), new NodeList.Member(node.zone(), 1, true, true, false)));
+    NodeList nodes = new NodeList(members);
+    ClusterFile.Settings settings = file.settings();
+    long timeout = settings.electionTimeout().toMillis();
+    ClusterSpec spec =
+        new ClusterSpec(
+            TopologyKind.RAFT,
+            members.size(),
+            nodes.zones().size(),
+            Math.min(settings.replicas(), members.size()),
+            settings.placement(),
+            settings.chunkSize(),
+            timeout < 1000 ? "fast" : timeout < 3000 ? "real" : "slow");
+    return new StoredCluster(file.cluster(), spec, nodes, NEWEST_FORMAT, settings.replicas());
+  }
+
+  /**
+   * @throws IOException if the file cannot be read
+   * @throws UsageException if the file is damaged
+   */
+  public static Optional<StoredCluster> read(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    Properties p = new Properties();
+    try {
+      p.load(new StringReader(TextFile.read(file, MAX_BYTES).text()));
+      int format = number(p, "format");
+      if (format < 1 || format > NEWEST_FORMAT) {
+        throw new IllegalArgumentException(
+            "format " + format + ", which this version does not know");
+      }
+      ClusterSpec spec =
+          new ClusterSpec(
+              ClusterSpec.parseTopology(p.getProperty("topology", "")),
+              number(p, "nodes"),
+              number(p, "zones"),
+              number(p, "replicas"),
+              p.getProperty("placement", PlacementName.DEFAULT),
+              number(p, "chunkSizeBytes"),
+              p.getProperty("pace", ""),
+              SiteLayout.read(p));
+      int copies = p.containsKey("copies") ? number(p, "copies") : spec.replicas();
+      if (copies < 1 || copies > Redundancy.MAX_COPIES) {
+        throw new IllegalArgumentException(
+            "the number of copies must be 1 to " + Redundancy.MAX_COPIES + ", not " + copies);
+      }
+      return Optional.of(
+          new StoredCluster(
+              p.getProperty("cluster", ""),
+              spec,
+              NodeList.read(p, spec),
+              format,
+              Math.max(copies, spec.replicas())));
+    } catch (IllegalArgumentException | BadTextException | UsageException e) {
+      throw new UsageException(
+          file + " is damaged: " + e.getMessage(),
+          "put its copy back, or start with another home: lab --home DIR");
+    }
+  }
+
+  /**
+   * @throws UsageException if the requested cluster cannot use this data; the hint names one that
+   *     can
+   */
+  public void requireCompatible(ClusterSpec asked, Path home) {
+    if (asked.fits(spec)) {
+      return;
+    }
+    if (!spec.sites().isEmpty()) {
+      throw new UsageException(
+          home
+              + " holds the data of another cluster: "
+              + spec.describe()
+              + ", begun with "
+              + spec.sites().options(),
+          spec.restartLine() + " goes on with it; reset removes it");
+    }
+    boolean usual = spec.placement().equals(PlacementName.DEFAULT);
+    throw new UsageException(
+        (home + " holds the data of another cluster: " + spec.describe())
+            + (" in " + spec.zones() + (spec.zones() == 1 ? " zone, " : " zones, "))
+            + (spec.replicas() + (spec.replicas() == 1 ? " replica" : " replicas"))
+            + (usual ? "" : ", " + spec.placement() + " placement"),
+        ("up " + spec.topology() + " --nodes " + spec.nodes())
+            + (" --zones " + spec.zones() + " --replicas " + spec.replicas())
+            + (usual ? "" : " --placement " + spec.placement())
+            + " goes on with it; reset removes it");
+  }
+
+  private static int number(Properties p, String key) {
+    return Integer.parseInt(p.getProperty(key, ""));
+  }
+
+  public void write(Path file) throws IOException {
+    Properties p = new Properties();
+    p.setProperty("format", Integer.toString(format));
+    p.setProperty("cluster", cluster);
+    p.setProperty("topology", spec.topology().toString());
+    p.setProperty("nodes", Integer.toString(spec.nodes()));
+    p.setProperty("zones", Integer.toString(spec.zones()));
+    p.setProperty("replicas", Integer.toString(spec.replicas()));
+    if (copies != spec.replicas()) {
+      p.setProperty("copies", Integer.toString(copies));
+    }
+    p.setProperty("placement", spec.placement());
+    p.setProperty("chunkSizeBytes", Integer.toString(spec.chunkSize()));
+    p.setProperty("pace", spec.pace());
+    nodeList.write(p);
+    spec.sites().write(p);
+    StringWriter text = new StringWriter();
+    p.store(text, "the cluster whose data is in the folders beside");
+    LabHome.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Gives a home that can hold versions the newest rules, because those of format 3 can lose
+   * versions. Formats 1 and 2 stay.
+   */
+  public StoredCluster upgraded() {
+    return format > ObjectKeys.FORMAT && format < NEWEST_FORMAT
+        ? new StoredCluster(cluster, spec, nodeList, NEWEST_FORMAT, copies)
+        : this;
+  }
+
+  public StoredCluster withSpec(ClusterSpec newSpec) {
+    return new StoredCluster(cluster, newSpec, nodeList, format, copies);
+  }
+
+  /** Replaces the members, and adjusts the specification to them. */
+  StoredCluster with(NodeList members) {
+    return new StoredCluster(
+        cluster,
+        spec.resized(members.members().size(), members.zones().size(), copies),
+        members,
+        format,
+        copies);
+  }
+
+  StoredCluster withCopies(int number) {
+    return new StoredCluster(cluster, spec, nodeList, format, number).with(nodeList);
+  }
+
+  /** What the nodes get as the number of copies, and as the minimum for a commit. */
+  CopyCounts copyCounts() {
+    return CopyCounts.newBuilder().setWanted(copies).setMinimum(spec.minReplicas()).build();
+  }
+}

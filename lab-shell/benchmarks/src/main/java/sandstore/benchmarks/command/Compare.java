@@ -1,0 +1,64 @@
+package sandstore.benchmarks.command;
+
+import com.google.auto.service.AutoService;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import sandstore.benchmarks.compare.Comparison;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.Rights;
+import sandstore.lab.command.shared.Quantities;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
+@Command(
+    name = "compare",
+    headerHeading = "Scripts",
+    description = "Runs the same tasks on this store and on HDFS, and shows the ratios.",
+    footer = {
+      "It uses a cluster of its own. Maven downloads and starts HDFS, and then runs this command:",
+      "mvn -q -Phdfs -pl lab-shell/benchmarks/hdfs verify",
+      "",
+      "  compare --hdfs lab-shell/benchmarks/hdfs/target",
+      "  compare --hdfs lab-shell/benchmarks/hdfs/target --times 9 put create"
+    })
+public final class Compare implements LabCommand {
+  @Option(
+      names = "--hdfs",
+      paramLabel = "FOLDER",
+      required = true,
+      description = "where Maven has built the driver of HDFS")
+  private String hdfs = "";
+
+  @Option(
+      names = "--times",
+      paramLabel = "N",
+      converter = Quantities.AsCount.class,
+      description = "pairs of runs for each task (${DEFAULT-VALUE})")
+  private int times = 5;
+
+  @Option(
+      names = "--coded",
+      description = "instead: five nodes each with the code 3+2, also with two of them dead")
+  private boolean coded;
+
+  @Parameters(
+      paramLabel = "WORD",
+      arity = "0..*",
+      description = "only tasks with one of these words in their names: put, get, create, stat")
+  private List<String> words = List.of();
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    Comparison.Table table =
+        new Comparison(
+                Figures.settings(context, "compare"), context.local(hdfs), times, context::note)
+            .run(words, coded);
+    context.result(
+        "compare", Map.of("promise", table.guarantees(), "tasks", table.rows()), table.text());
+  }
+}

@@ -1,0 +1,96 @@
+package sandstore.benchmarks.command;
+
+import com.google.auto.service.AutoService;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import sandstore.benchmarks.figures.BenchmarkSuite;
+import sandstore.benchmarks.figures.MeasuredFigure;
+import sandstore.benchmarks.figures.TestBed;
+import sandstore.lab.CommandContext;
+import sandstore.lab.LabCommand;
+import sandstore.lab.LabSettings;
+import sandstore.lab.Rights;
+import sandstore.lab.reply.Style;
+import sandstore.lab.syntax.UsageException;
+
+@AutoService(LabCommand.class)
+@Rights(remote = Rights.Remote.REFUSED)
+@Command(
+    name = "figures",
+    headerHeading = "Scripts",
+    description = "Measures the lab on this machine: start, memory, failover, rates, views.",
+    footer = {
+      "It takes some minutes, on clusters of its own. A cluster that is up would slow it down, so",
+      "use down first.",
+      "",
+      "  lab -c figures",
+      "  lab -c 'figures --times 3 --json'",
+      "  lab -c 'figures --only failover'",
+      "  lab -c 'figures --only memory'      (by itself: three copies of 4 GiB, 12 GiB of disk)"
+    })
+public final class Figures implements LabCommand {
+  @Option(
+      names = "--times",
+      paramLabel = "N",
+      description = "how often it repeats each start and transfer (${DEFAULT-VALUE})")
+  private int times = 5;
+
+  @Option(
+      names = "--only",
+      paramLabel = "SUITE",
+      completionCandidates = SuiteNames.class,
+      description = "only this one of: ${COMPLETION-CANDIDATES}")
+  private @Nullable String only;
+
+  /** For completion. */
+  static final class SuiteNames implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return BenchmarkSuite.all().stream().map(BenchmarkSuite::name).iterator();
+    }
+  }
+
+  @Override
+  public void run(CommandContext context) throws InterruptedException, IOException {
+    List<BenchmarkSuite> suites =
+        BenchmarkSuite.all().stream()
+            .filter(s -> only == null ? s.runsByDefault() : s.name().equals(only))
+            .toList();
+    if (suites.isEmpty()) {
+      throw new UsageException(
+          "there is no suite " + Style.sanitize(String.valueOf(only)),
+          "one of " + String.join(", ", new SuiteNames()));
+    }
+    LabSettings settings = settings(context, "figures");
+    TestBed bed = new TestBed(settings, Math.max(1, times), context::note);
+    List<MeasuredFigure> figures = new ArrayList<>();
+    for (BenchmarkSuite suite : suites) {
+      try {
+        figures.addAll(suite.measure(bed));
+      } finally {
+        bed.deleteCluster();
+      }
+    }
+    context.result(
+        "figures",
+        Map.of("figures", figures.stream().map(MeasuredFigure::fields).toList()),
+        figures.stream().map(MeasuredFigure::describe).toList());
+  }
+
+  /** Settings of a second lab, whose home is a folder in the home of this one. */
+  static LabSettings settings(CommandContext context, String folder) {
+    LabSettings own = context.lab().settings();
+    return new LabSettings(
+        own.home().resolve(folder),
+        own.java(),
+        own.classPath(),
+        own.nodeFlags(),
+        own.workingFolder());
+  }
+}

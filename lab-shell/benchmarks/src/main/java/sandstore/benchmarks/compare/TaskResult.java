@@ -1,0 +1,88 @@
+package sandstore.benchmarks.compare;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import sandstore.benchmarks.compare.ComparisonRound.Trial;
+
+/** The result of one task. Passes with the same index ran one after the other. */
+record TaskResult(ComparisonTask task, List<Trial> ours, List<Trial> theirs) {
+  static final String HEADER =
+      "%-26s %10s %10s %13s (lowest .. highest pair) wanted | processor: ours, HDFS, ratio"
+          .formatted("", "ours", "HDFS", "ratio");
+
+  private static double median(List<Trial> of, ToDoubleFunction<Trial> what) {
+    return middle(of.stream().mapToDouble(what).sorted().toArray());
+  }
+
+  private static double middle(double[] sorted) {
+    int n = sorted.length;
+    return n == 0 ? Double.NaN : (sorted[(n - 1) / 2] + sorted[n / 2]) / 2;
+  }
+
+  private double[] ratios(ToDoubleFunction<Trial> what) {
+    return IntStream.range(0, ours.size())
+        .mapToDouble(i -> what.applyAsDouble(ours.get(i)) / what.applyAsDouble(theirs.get(i)))
+        .sorted()
+        .toArray();
+  }
+
+  /** The median over the pairs. */
+  double ratio() {
+    return middle(ratios(Trial::rate));
+  }
+
+  double cpuRatio() {
+    return middle(ratios(Trial::cpu));
+  }
+
+  String describe() {
+    double[] ratios = ratios(Trial::rate);
+    double scale = task.movesBytes() ? 1e6 : 1;
+    return String.format(
+        Locale.ROOT,
+        "%-26s %10.1f %10.1f %-6s %6.2f (%.2f .. %.2f) %6s | %s",
+        task.name(),
+        median(ours, Trial::rate) / scale,
+        median(theirs, Trial::rate) / scale,
+        task.movesBytes() ? "MB/s" : "ops/s",
+        ratio(),
+        ratios.length == 0 ? Double.NaN : ratios[0],
+        ratios.length == 0 ? Double.NaN : ratios[ratios.length - 1],
+        Double.isNaN(task.wanted()) ? "" : String.format(Locale.ROOT, "%.2f", task.wanted()),
+        describeCpu());
+  }
+
+  private String describeCpu() {
+    if (Double.isNaN(cpuRatio())) {
+      return "not reported by this system";
+    }
+    return String.format(
+        Locale.ROOT,
+        "%.2f, %.2f s per %s, %.2f",
+        median(ours, Trial::cpu),
+        median(theirs, Trial::cpu),
+        task.movesBytes() ? "GB" : "1000",
+        cpuRatio());
+  }
+
+  Map<String, Object> fields() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("task", task.name());
+    fields.put("clients", task.clients());
+    fields.put("unit", task.movesBytes() ? "bytes/s" : "operations/s");
+    fields.put("ours", ours.stream().map(Trial::rate).toList());
+    fields.put("hdfs", theirs.stream().map(Trial::rate).toList());
+    fields.put("ratio", ratio());
+    fields.put("wanted", task.wanted());
+    if (!Double.isNaN(cpuRatio())) {
+      fields.put("oursCpuSeconds", ours.stream().map(Trial::cpu).toList());
+      fields.put("hdfsCpuSeconds", theirs.stream().map(Trial::cpu).toList());
+      fields.put("cpuRatio", cpuRatio());
+    }
+    return fields;
+  }
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.benchmarks.figures;
+
+import com.google.auto.service.AutoService;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import sandstore.client.Call;
+import sandstore.client.Progress;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.Policy;
+
+/** Stores thirty equal files of 50 MiB, and asks the nodes what their disks hold. */
+@AutoService(BenchmarkSuite.class)
+public final class DedupSuite implements BenchmarkSuite {
+  private static final int FILES = 30;
+  private static final long BYTES = 50L << 20;
+  private static final Call CALL = new Call(Optional.empty(), Duration.ofMinutes(5), false);
+
+  @Override
+  public String name() {
+    return "dedup";
+  }
+
+  @Override
+  public int order() {
+    return 60;
+  }
+
+  @Override
+  public boolean runsByDefault() {
+    return false;
+  }
+
+  @Override
+  public List<MeasuredFigure> measure(TestBed bed) throws IOException, InterruptedException {
+    return List.of(measure(bed, "one after the other", 1), measure(bed, "all at once", FILES));
+  }
+
+  private static MeasuredFigure measure(TestBed bed, String how, int clients)
+      throws IOException, InterruptedException {
+    bed.progress().accept("thirty files, " + how);
+    return bed.onRaftCluster(
+        3,
+        (lab, cluster) -> {
+          TestBed.run(lab, "policy / --dedup");
+          byte[] bytes = new byte[(int) BYTES];
+          new SplittableRandom(1).nextBytes(bytes);
+          ExecutorService threads = Executors.newFixedThreadPool(clients);
+          try {
+            for (var put :
+                IntStream.range(0, FILES)
+                    .mapToObj(
+                        i ->
+                            threads.submit(
+                                () ->
+                                    cluster
+                                        .client()
+                                        .putRepeatable(
+                                            () -> new ByteArrayInputStream(bytes),
+                                            BYTES,
+                                            "/f" + i,
+                                            null,
+                                            Policy.getDefaultInstance(),
+                                            CALL,
+                                            Progress.NONE)))
+                    .toList()) {
+              put.get();
+            }
+          } catch (ExecutionException e) {
+            throw new IOException("a put failed: " + e.getMessage(), e);
+          } finally {
+            threads.shutdownNow();
+          }
+          TestBed.run(
+              lab,
+              "gc now --older 1ms; wait underReplicated == 0 && nodes.all(n, n.chunks == chunks) within 60s");
+          return MeasuredFigure.of(
+              "disk of 30 : 1, " + how,
+              "x",
+              1.05,
+              lab.view().running().stream().mapToLong(NodeView::chunkBytes).sum() / (3.0 * BYTES));
+        });
+  }
+}

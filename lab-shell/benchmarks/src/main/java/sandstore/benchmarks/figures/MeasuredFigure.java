@@ -1,0 +1,79 @@
+package sandstore.benchmarks.figures;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * One measured quantity.
+ *
+ * @param samples NaN stands for a value that the system does not report, and is left out
+ * @param unit of all numbers, e.g. {@code s}
+ * @param goal what it should not exceed (or, for a rate, not fall below); NaN = none
+ */
+public record MeasuredFigure(String name, List<Double> samples, String unit, double goal) {
+  public MeasuredFigure {
+    samples = samples.stream().filter(sample -> !sample.isNaN()).toList();
+  }
+
+  double median() {
+    return quantile(0.5);
+  }
+
+  double max() {
+    return quantile(1);
+  }
+
+  double min() {
+    return quantile(0);
+  }
+
+  /** The nearest-rank quantile, from 0 to 1: always one of the samples. NaN if there are none. */
+  double quantile(double part) {
+    if (samples.isEmpty()) {
+      return Double.NaN;
+    }
+    double[] sorted = samples.stream().mapToDouble(Double::doubleValue).sorted().toArray();
+    int at = (int) Math.ceil(part * sorted.length) - 1;
+    return sorted[Math.max(0, Math.min(sorted.length - 1, at))];
+  }
+
+  public Map<String, Object> fields() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("name", name);
+    fields.put("unit", unit);
+    fields.put("samples", samples.size());
+    if (!samples.isEmpty()) {
+      fields.put("min", min());
+      fields.put("median", median());
+      fields.put("p99", quantile(0.99));
+      fields.put("max", max());
+    }
+    if (!Double.isNaN(goal)) {
+      fields.put("goal", goal);
+    }
+    return fields;
+  }
+
+  /** {@code up raft, 3 nodes median 1.21 s (1.10 .. 1.40, 5 samples, goal 1.50 s)}. */
+  public String describe() {
+    if (samples.isEmpty()) {
+      return String.format(Locale.ROOT, "%-44s not measured: this system does not report it", name);
+    }
+    String wanted = Double.isNaN(goal) ? "" : ", goal " + number(goal) + " " + unit;
+    String spread =
+        "%s .. %s, p99 %s".formatted(number(min()), number(max()), number(quantile(0.99)));
+    return "%-44s median %8s %-6s (%s, %s samples%s)"
+        .formatted(name, number(median()), unit, spread, samples.size(), wanted);
+  }
+
+  private static String number(double value) {
+    return String.format(Locale.ROOT, value >= 100 ? "%.0f" : "%.2f", value);
+  }
+
+  static MeasuredFigure of(String name, String unit, double goal, double... samples) {
+    return new MeasuredFigure(name, Arrays.stream(samples).boxed().toList(), unit, goal);
+  }
+}

@@ -1,0 +1,93 @@
+package sandstore.benchmarks.figures;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import sandstore.lab.Lab;
+import sandstore.lab.LabSettings;
+import sandstore.lab.LocalLab;
+import sandstore.lab.cluster.Cluster;
+import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.event.LabEvent;
+import sandstore.lab.figures.ProcessMeter;
+import sandstore.lab.reply.CommandResult;
+import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.NodeView;
+import sandstore.proto.Failure;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.settings.TopologyKind;
+
+/**
+ * Creates the clusters on which a suite measures.
+ *
+ * @param settings their home must hold nothing else, because its cluster is removed
+ * @param times how often a suite repeats a measurement
+ * @param progress receives a line for each step
+ */
+public record TestBed(LabSettings settings, int times, Consumer<String> progress) {
+  /** Code that runs on a cluster. */
+  public interface Body<T> {
+    T on(Lab lab, Cluster cluster) throws IOException, InterruptedException;
+  }
+
+  /** Code that runs during a measurement. */
+  public interface Action<T> {
+    T run() throws IOException, InterruptedException;
+  }
+
+  /** Runs the body on a new Raft cluster, and stops the cluster afterwards. */
+  public <T> T onRaftCluster(int nodes, Body<T> body) throws IOException, InterruptedException {
+    try (Lab lab = new LocalLab(settings)) {
+      lab.lifecycle().reset();
+      return body.on(
+          lab,
+          lab.lifecycle()
+              .up(ClusterSpec.withDefaults(TopologyKind.RAFT, nodes), (done, total, what) -> {}));
+    }
+  }
+
+  /** Deletes the data of the last cluster, which can take gigabytes. */
+  public void deleteCluster() throws IOException, InterruptedException {
+    try (Lab lab = new LocalLab(settings)) {
+      lab.lifecycle().reset();
+    }
+  }
+
+  /** Runs the body, and passes each event to the listener until the body returns. */
+  public static <T> T withListener(
+      Lab lab, BiConsumer<LabEvent, ClusterView> listener, Action<T> body)
+      throws IOException, InterruptedException {
+    try (AutoCloseable subscription = lab.listen(listener)) {
+      return body.run();
+    } catch (IOException | InterruptedException | RuntimeException e) {
+      throw e;
+    } catch (Exception e) {
+      throw new IOException(e);
+    }
+  }
+
+  /** Processor time of this process and of all nodes, in seconds. */
+  public static double cpuSeconds(Cluster cluster) {
+    return ProcessMeter.cpuSeconds(pids(cluster));
+  }
+
+  /** The process ids of this process and of all running nodes. */
+  static List<Long> pids(Cluster cluster) {
+    Stream<Long> nodes = cluster.view().running().stream().map(NodeView::pid);
+    return Stream.concat(Stream.of(ProcessHandle.current().pid()), nodes).toList();
+  }
+
+  /** Runs a line, which must succeed. */
+  static void run(Lab lab, String line) {
+    CommandResult result = lab.run(line, reply -> {});
+    if (result.status() != 0) {
+      throw new DefiniteFailure(Failure.Code.INTERNAL, line + ": " + result.message());
+    }
+  }
+
+  static double secondsSince(long nanos) {
+    return (System.nanoTime() - nanos) / 1e9;
+  }
+}

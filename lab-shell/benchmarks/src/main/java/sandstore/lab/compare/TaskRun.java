@@ -1,4 +1,0 @@
-package sandstore.lab.compare;
-
-/** The number of operations in one pass, and its duration. */
-record TaskRun(long operations, double seconds) {}
