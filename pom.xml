@@ -95,7 +95,9 @@
     <test.forks>1</test.forks>
     <!-- By JUnit's tags. The profiles of these names run the others. -->
     <test.groups/>
-    <test.excluded.groups>slow,prove,faces</test.excluded.groups>
+    <test.excluded.groups>slow,prove,faces,lint</test.excluded.groups>
+    <!-- Where the nodes of tests run: embedded in the JVM of the test, or as processes. -->
+    <test.nodes>embedded</test.nodes>
     <!-- The folder with logback-test.xml. -->
     <test.log.settings>${maven.multiModuleProjectDirectory}/cluster/src/test/resources</test.log.settings>
     <!-- A test that hangs must end. -->
@@ -667,7 +669,7 @@
           <groups>${test.groups}</groups>
           <excludedGroups>${test.excluded.groups}</excludedGroups>
           <forkCount>${test.forks}</forkCount>
-          <argLine>-XX:+UseSerialGC ${test.compilers} -Xmx512m -Dcom.google.protobuf.use_unsafe_pre22_gencode ${test.jvm.flags}</argLine>
+          <argLine>-XX:+UseSerialGC ${test.compilers} -Xmx1g -Dcom.google.protobuf.use_unsafe_pre22_gencode ${test.jvm.flags}</argLine>
           <environmentVariables>
             <!-- Tests use file names that are not ASCII. A container often has no locale. -->
             <LC_ALL>C.UTF-8</LC_ALL>
@@ -676,6 +678,7 @@
             <additionalClasspathElement>${test.log.settings}</additionalClasspathElement>
           </additionalClasspathElements>
           <systemPropertyVariables>
+            <test.nodes>${test.nodes}</test.nodes>
             <!-- What a red test leaves behind says why it was red. -->
             <junit.jupiter.tempdir.cleanup.mode.default>ON_SUCCESS</junit.jupiter.tempdir.cleanup.mode.default>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
@@ -838,7 +841,7 @@
       </properties>
     </profile>
 
-    <!-- Only the tests that take seconds each, most on real processes: mvn -Pslow test -->
+    <!-- Only the tests that take seconds each, most with nodes: mvn -Pslow test -->
     <profile>
       <id>slow</id>
       <properties>
@@ -847,11 +850,24 @@
       </properties>
     </profile>
 
-    <!-- Only the long tests; an hour: mvn -Pprove verify -->
+    <!-- Runs tests on the classes of an earlier build and changes none of them, so that several runs can overlap. -->
+    <profile>
+      <id>built</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <maven.resources.skip>true</maven.resources.skip>
+        <mdep.skip>true</mdep.skip>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+    </profile>
+
+    <!-- Only the long tests, all on processes; over two hours: mvn -Pprove verify -->
     <profile>
       <id>prove</id>
       <properties>
         <test.groups>prove</test.groups>
+        <test.nodes>processes</test.nodes>
         <test.excluded.groups/>
         <test.timeout>2h</test.timeout>
         <surefire.timeout>0</surefire.timeout>

@@ -85,8 +85,8 @@
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.default = same_thread
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 8
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 8
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 16
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 16
             </configurationParameters>
           </properties>
         </configuration>

@@ -33,7 +33,7 @@ jobs:
     container:
       image: node:22-bookworm
       options: --init
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps
       - uses: actions/checkout@v4

@@ -16,7 +16,7 @@
 
   <properties>
     <!-- These tests wait much of the time, for timeouts and elections. -->
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
     <!-- The nodes need the processors, so the tests run without C2. -->
     <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
   </properties>

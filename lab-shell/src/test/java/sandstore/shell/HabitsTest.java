@@ -39,7 +39,7 @@ class HabitsTest {
         List.of("a.txt", "b.txt", ".hidden.txt", "x[1].bin", "tree/a.txt", "tree/sub/ä b")) {
       Files.writeString(folder.resolve(name), name);
     }
-    lab = new LocalLab(TestNodes.settings(folder));
+    lab = new LocalLab(TestNodes.withoutElections(folder));
     ok("up raft");
   }
 

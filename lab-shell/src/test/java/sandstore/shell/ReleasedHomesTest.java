@@ -20,12 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.OnProcesses;
 
 /**
  * What the released versions wrote can be opened, and what programs read of its answers is there.
  * The files in {@code released/} were written by those versions and are never edited.
  */
 @Tag("slow")
+@OnProcesses
 class ReleasedHomesTest {
   /** Of each type in conditions. */
   private static final Map<String, String> VALUES =

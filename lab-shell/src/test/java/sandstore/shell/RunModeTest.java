@@ -11,10 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.RequiredTool;
 
 /** {@code lab run} with real programs. */
 @Tag("slow")
+@OnProcesses
 class RunModeTest {
   @TempDir private Path folder;
 

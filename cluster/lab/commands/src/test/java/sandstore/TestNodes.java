@@ -3,6 +3,7 @@ package sandstore;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import com.google.common.collect.Lists;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,12 +26,14 @@ import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.process.NodeFlags;
 import sandstore.lab.reply.CommandResult;
+import sandstore.node.EmbeddedNodeLauncher;
 import sandstore.node.NodeMain;
 import sandstore.wire.NodeId;
+import sandstore.wire.settings.NodeSettings;
 
 /**
- * Starts the nodes of tests as the launcher does: from the boot class path, with an archive of
- * loaded classes. Without both, starting nodes would take most of the time of the tests.
+ * Starts the nodes of tests: inside this JVM, or as the launcher does, from the boot class path and
+ * with an archive of loaded classes.
  *
  * <p>The first test that needs the archive makes it in {@code
  * cluster/store/node/target/test-nodes}. All modules share it. An archive needs jars, so folders of
@@ -60,14 +63,39 @@ public final class TestNodes {
 
   private TestNodes() {}
 
-  /** Of a lab that keeps its cluster in {@code folder/home} and works in {@code folder}. */
+  /**
+   * The settings of a lab that keeps its cluster in {@code folder/home} and works in {@code
+   * folder}. Its nodes run inside this JVM, unless the test has {@link OnProcesses}, or the system
+   * property {@code test.nodes} is {@code processes}.
+   */
   public static LabSettings settings(Path folder) {
-    return settings(archive().jars(), archive().file().toString(), List.of(), folder);
+    return settings(folder, List.of());
   }
 
-  /** The JVM flags that make the program {@code lab} start its nodes from the archive. */
+  /**
+   * The same for a test that never loses its leader. The nodes have no election timers, so only a
+   * command changes the leader.
+   */
+  public static LabSettings withoutElections(Path folder) {
+    return settings(folder, List.of("-D" + NodeSettings.NO_ELECTION_TIMERS + "=true"));
+  }
+
+  private static LabSettings settings(Path folder, List<String> flags) {
+    return usesProcesses()
+        ? settings(archive().jars(), archive().file().toString(), flags, folder)
+        : settings(
+            "", "", Lists.asList(EmbeddedNodeLauncher.FLAG, flags.toArray(String[]::new)), folder);
+  }
+
+  private static boolean usesProcesses() {
+    return ProcessTurn.isTaken() || "processes".equals(System.getProperty("test.nodes"));
+  }
+
+  /** The JVM flags that make the program {@code lab} start its nodes as {@link #settings} does. */
   public static List<String> labFlags() {
-    return List.of("-Dlab.jar=" + archive().jars(), "-Dlab.nodes=" + archive().file());
+    return usesProcesses()
+        ? List.of("-Dlab.jar=" + archive().jars(), "-Dlab.nodes=" + archive().file())
+        : List.of(EmbeddedNodeLauncher.FLAG, "-Xmx512m");
   }
 
   private static LabSettings settings(String jars, String archive, List<String> more, Path folder) {

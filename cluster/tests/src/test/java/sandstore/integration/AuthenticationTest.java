@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.OnProcesses;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.BackupServiceGrpc;
 import sandstore.proto.ChunkServiceGrpc;
@@ -52,9 +53,10 @@ final class AuthenticationTest {
   }
 
   @Test
+  @OnProcesses
   void listensOnLoopbackOnly() throws Exception {
     assumeTrue(Files.isReadable(Path.of("/proc/self/net/tcp")), "only Linux has /proc/PID/net/tcp");
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft");
       for (NodeView node : lab.view().nodes().values()) {
         List<ListeningSockets.At> sockets = ListeningSockets.of(node.pid());
@@ -72,7 +74,7 @@ final class AuthenticationTest {
   @ParameterizedTest
   @ValueSource(strings = {"raft", "replicated"})
   void refusesEveryCallWithoutTheTokenOrMeantForAnother(String topology) throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up " + topology);
       Path tokenFile = folder.resolve("home/token");
       assertThat(Files.getPosixFilePermissions(tokenFile))

@@ -12,6 +12,7 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.client.Call;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.view.NodeView;
@@ -19,8 +20,9 @@ import sandstore.lab.view.NodeView;
 @Tag("slow")
 final class BenchTest {
   @Test
+  @OnProcesses
   void reportsItsOperationsAndLeavesNoFile(@TempDir Path home) throws Exception {
-    try (TestLab lab = new TestLab(home)) {
+    try (TestLab lab = TestLab.withoutElections(home)) {
       lab.ok("up basic");
       lab.ok("bench mixed --size 64KiB --threads 3 --seconds 3 --warm-up 0 --csv figures.csv");
       Map<String, ?> fields = lab.result("bench").fields();
@@ -53,8 +55,9 @@ final class BenchTest {
   }
 
   @Test
+  @OnProcesses
   void ctrlCEndsItAndItsFolderGoesToo(@TempDir Path home) throws Exception {
-    try (TestLab lab = new TestLab(home)) {
+    try (TestLab lab = TestLab.withoutElections(home)) {
       lab.ok("up basic");
       AtomicReference<CommandResult> ending = new AtomicReference<>();
       Thread typed = new Thread(() -> ending.set(lab.run("bench creates --seconds 1h")));
@@ -72,8 +75,9 @@ final class BenchTest {
   }
 
   @Test
+  @OnProcesses
   void badOptionsAreRefusedBeforeTheRun(@TempDir Path home) throws Exception {
-    try (TestLab lab = new TestLab(home)) {
+    try (TestLab lab = TestLab.withoutElections(home)) {
       assertThat(lab.run("bench puts").message()).contains("up");
       assertThat(lab.run("bench parts").status()).isEqualTo(2);
       assertThat(lab.run("bench puts --threads 0").status()).isEqualTo(2);

@@ -28,7 +28,7 @@ final class BitRotTest {
 
   @Test
   void aNodeWithCorruptMetadataRejoinsAsANewPeer() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1; put --text good /good");
       NodeId victim = NodeId.of(3);
       for (String what : List.of("log", "meta", "snapshot")) {
@@ -56,7 +56,7 @@ final class BitRotTest {
 
   @Test
   void aChunkWithoutAnIntactReplicaReportsTheLostBytes() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       List<LabEvent> events = new CopyOnWriteArrayList<>();
       try (AutoCloseable listening = lab.lab().listen((event, view) -> events.add(event))) {
         lab.ok("up raft --chunk-size 64KiB");

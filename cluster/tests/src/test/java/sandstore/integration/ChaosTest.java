@@ -11,6 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.lab.chaos.soak.SoakTrial;
 import sandstore.lab.chaos.soak.TrialPlan;
 import sandstore.lab.chaos.soak.TrialResult;
@@ -22,6 +23,7 @@ import sandstore.wire.settings.TopologyKind;
  * consensus, the check finds a lost write.
  */
 @Tag("slow")
+@OnProcesses
 final class ChaosTest {
   private static final double SECONDS = 15;
   private static final double RATE = 60;

@@ -19,6 +19,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.proto.Address;
@@ -37,6 +38,7 @@ import sandstore.wire.error.Failures;
 
 /** Each of the examples, and what the namespace promises, against three real nodes. */
 @Tag("slow")
+@OnProcesses
 final class ClientExamplesTest {
   private static final long BYTES = 40L << 20;
 
@@ -44,7 +46,7 @@ final class ClientExamplesTest {
 
   @Test
   void theExamplesWork() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft --nodes 3 --chunk-size 64KiB");
       Token token = new Token(Files.readString(folder.resolve("home").resolve("token")).strip());
       try (Channels channels = ClientExamples.connect(addresses(lab), token);

@@ -17,7 +17,7 @@ final class DrainTest {
 
   @Test
   void nothingDependsOnADrainedNodeAndItIsTakenBackIn() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft --nodes 4 --chunk-size 64KiB");
       Path file = lab.bigFile("FILE", 300_000);
       lab.ok("put " + file + " /before");
@@ -40,7 +40,8 @@ final class DrainTest {
                   assertThat(Copies.of(lab, List.of("/before")))
                       .allSatisfy(c -> assertThat(c).hasSize(3)));
       lab.ok("rebalance now");
-      assertThat(lab.view().nodes().values()).allSatisfy(n -> assertThat(n.chunks()).isPositive());
+      assertThat(lab.awaitQuiet().nodes().values())
+          .allSatisfy(n -> assertThat(n.chunks()).isPositive());
     }
   }
 }

@@ -15,6 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.client.Call;
 import sandstore.client.Progress;
 import sandstore.client.Range;
@@ -26,6 +27,7 @@ import sandstore.wire.chunk.ChunkRefs;
 
 /** A folder of 3+2 on real nodes, which die, lie, leave and join. */
 @Tag("slow")
+@OnProcesses
 final class ErasureCodingTest {
   private static final int CHUNK = 256 << 10;
 

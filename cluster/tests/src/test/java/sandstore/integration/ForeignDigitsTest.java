@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
@@ -20,6 +21,7 @@ import sandstore.node.disk.ForeignDigits;
 
 /** A lab and its node on a machine that writes numbers in Persian digits. */
 @Tag("slow")
+@OnProcesses
 final class ForeignDigitsTest {
   @TempDir Path folder;
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.fuzz.Anything;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.BackupServiceGrpc;
@@ -35,6 +36,7 @@ import sandstore.proto.StandaloneServiceGrpc;
  * running.
  */
 @Tag("slow")
+@OnProcesses
 final class FuzzedRequestsTest {
   private static final int EACH = 120;
   private static final int AT_ONCE = 40;

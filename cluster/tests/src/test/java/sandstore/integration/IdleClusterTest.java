@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.figures.ProcessMeter;
@@ -30,6 +31,7 @@ import sandstore.wire.events.IdleEvents;
 
 /** Counts what an idle cluster does during 100 of Raft's heartbeats. */
 @Tag("slow")
+@OnProcesses
 final class IdleClusterTest {
   private static final int HEARTBEATS = 100;
   private static final int MAX_MESSAGES = 3 * HEARTBEATS;

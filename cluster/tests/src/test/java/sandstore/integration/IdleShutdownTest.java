@@ -22,7 +22,7 @@ final class IdleShutdownTest {
   @Test
   void theyGoDownAndTheDataStays() throws Exception {
     List<Reply> heard = new CopyOnWriteArrayList<>();
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up basic --pace fast --chunk-size 64KiB; put --text kept /kept");
       try (AutoCloseable hearing = lab.lab().addReplyListener(heard::add);
           IdleShutdown guard = new IdleShutdown(lab.lab(), Duration.ofMillis(500))) {

@@ -14,9 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 
 /** The lab itself dies by kill -9, in the middle of everything. */
 @Tag("slow")
+@OnProcesses
 final class KillTheLabTest {
   @TempDir Path folder;
 

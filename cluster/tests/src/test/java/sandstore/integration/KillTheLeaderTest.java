@@ -8,10 +8,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.lab.reply.CommandResult;
 
 /** The leader dies during or after the put of a large file. */
 @Tag("slow")
+@OnProcesses
 final class KillTheLeaderTest {
   private static final long BYTES = 300_000_000;
 

@@ -12,6 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 
 /**
  * Nodes are killed at moments and in an order drawn by chance, under overwrites and appends: what
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * comes back to its three copies.
  */
 @Tag("slow")
+@OnProcesses
 final class KillsUnderLoadTest {
 
   private static final Duration BOUND = Duration.ofSeconds(60);

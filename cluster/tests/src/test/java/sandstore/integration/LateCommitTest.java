@@ -12,7 +12,7 @@ final class LateCommitTest {
 
   @Test
   void aCommitOfCollectedChunksIsRefusedAtOnce() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft");
       lab.awaitHeartbeats();
       lab.ok("hold CommitFile client -> leader; put --text late /late &");

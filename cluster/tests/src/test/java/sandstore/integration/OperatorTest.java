@@ -20,9 +20,8 @@ final class OperatorTest {
 
   @Test
   void aRemovalKeepsTheLastSoundCopyAndTheNumberOfCopies() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
-      lab.ok(
-          "up raft --pace slow; put --text only /f; wait nodes.all(n, n.chunks == 1) within 60s");
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      lab.ok("up raft; put --text only /f; wait nodes.all(n, n.chunks == 1) within 60s");
       lab.ok("corrupt node1 /f; corrupt node2 /f; disk node1,node2 full");
 
       CommandResult refused = lab.run("member remove node3"); // no node has noticed the damage yet
@@ -45,7 +44,7 @@ final class OperatorTest {
       lab.ok("heal; wait 'node3' in drained within 60s; member remove node3");
       assertThat(lab.result("member").fields().get("warnings").toString())
           .contains("less safe now", "any one node", "only 2 nodes");
-      lab.ok("member add; down; up --pace slow; put --text new /new; status");
+      lab.ok("member add; down; up; put --text new /new; status");
       assertThat(lab.result("status").fields().get("copies")).isEqualTo(3);
       lab.ok("wait nodes.all(n, n.chunks == 2) within 60s");
     }
@@ -53,9 +52,9 @@ final class OperatorTest {
 
   @Test
   void theNumberOfCopiesRisesOnlyIfAskedAndNoWeakerFileReplacesAnother() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok(
-          "up raft --replicas 2 --pace slow; put --text safe /f; mkdir /one; policy /one --copies 1; put --text weak /one/f");
+          "up raft --replicas 2; put --text safe /f; mkdir /one; policy /one --copies 1; put --text weak /one/f");
       assertThat(lab.run("copies 1").status()).isEqualTo(2);
       assertThat(lab.run("copies 4").status()).isEqualTo(2);
       lab.ok("copies 3; wait underReplicated == 0 && nodes.all(n, n.chunks >= 1) within 60s");

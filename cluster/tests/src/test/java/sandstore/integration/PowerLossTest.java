@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.lab.view.NodeView;
 
 /**
@@ -16,6 +17,7 @@ import sandstore.lab.view.NodeView;
  * switched off the same loses some, so that the test is known to be able to fail.
  */
 @Tag("slow")
+@OnProcesses
 final class PowerLossTest {
   @TempDir Path folder;
 

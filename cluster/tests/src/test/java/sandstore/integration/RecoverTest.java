@@ -15,6 +15,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.client.Call;
 import sandstore.proto.BeginRequest;
 import sandstore.proto.Collect;
@@ -105,6 +106,7 @@ class RecoverTest {
    */
   @RepeatedTest(5)
   @Tag("prove")
+  @OnProcesses
   void aSurvivorOfEachCommitKeepsTheHistoryLinearizable() {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft; transfer node1; kill node2; workload start registers; workload start names");

@@ -59,7 +59,7 @@ final class RepairTest {
   /** A put with enough replicas succeeds, and reports that some are still missing. */
   @Test
   void aPutReportsMissingReplicasAndRepairMakesThem() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1; kill node3; put --text x /x");
       assertThat(lab.result("put").fields().get("copies")).isEqualTo(2);
       assertThat(Style.strip(lab.result("put").text().get(1)))
@@ -104,13 +104,13 @@ final class RepairTest {
 
   @Test
   void aShortAbsenceMovesNothing() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft --nodes 4 --chunk-size 64KiB; repair --grace 2m");
       lab.awaitHeartbeats();
       lab.ok("put " + lab.bigFile("FILE", 400_000) + " /f");
       assertThat(lab.cluster().await(v -> chunks(v) == 7 * 3, BOUND)).isTrue();
       String away = lab.leader().equals("node2") ? "node3" : "node2";
-      long before = lab.view().node(new NodeId(away)).orElseThrow().chunks();
+      long before = lab.awaitQuiet().node(new NodeId(away)).orElseThrow().chunks();
       lab.ok("kill " + away);
       lab.ok("wait '" + away + "' in awaited within 60s; status");
       assertThat(lab.result("status").text())
@@ -122,7 +122,7 @@ final class RepairTest {
       lab.ok("start " + away);
       lab.ok("wait underReplicated == 0 && size(awaited) == 0 within 60s");
 
-      assertThat(lab.view().node(new NodeId(away)).orElseThrow().chunks()).isEqualTo(before);
+      assertThat(lab.awaitQuiet().node(new NodeId(away)).orElseThrow().chunks()).isEqualTo(before);
       assertThat(chunks(lab.view())).isEqualTo(7 * 3);
       assertThat(lab.view().repairState().ended("repair")).isZero();
     }

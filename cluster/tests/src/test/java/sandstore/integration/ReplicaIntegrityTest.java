@@ -36,7 +36,7 @@ final class ReplicaIntegrityTest {
 
   @Test
   void corruptAndMissingReplicasAreRepairedAndOrphansCollected() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft --chunk-size 64KiB");
       Path file = lab.bigFile("FILE", 300_000);
       lab.ok("put " + file + " /f");

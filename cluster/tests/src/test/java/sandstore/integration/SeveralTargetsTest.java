@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.HeldMessagesView.Held;
@@ -20,6 +21,7 @@ import sandstore.wire.NodeId;
  * target that is fit comes before one that is not.
  */
 @Tag("slow")
+@OnProcesses
 final class SeveralTargetsTest {
   @TempDir Path folder;
 

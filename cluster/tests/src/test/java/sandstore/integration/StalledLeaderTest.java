@@ -8,10 +8,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.wire.NodeId;
 
 /** A leader that does not run loses its leadership, and the lab names the cause. */
 @Tag("slow")
+@OnProcesses
 final class StalledLeaderTest {
   @TempDir Path folder;
 

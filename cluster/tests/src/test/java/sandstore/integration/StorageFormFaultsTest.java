@@ -34,7 +34,7 @@ final class StorageFormFaultsTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    lab = new TestLab(folder);
+    lab = TestLab.withoutElections(folder);
     lab.ok("up raft --pace slow --chunk-size 256KiB; transfer node1; sample 2MiB small; mkdir /d");
     lab.awaitHeartbeats();
     Files.writeString(lab.path("tail"), "tail");

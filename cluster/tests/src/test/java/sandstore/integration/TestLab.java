@@ -13,6 +13,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
+import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
@@ -21,7 +22,7 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.proto.Health;
 
-/** A lab as a person has it, without the terminal: lines in, replies out, real node processes. */
+/** A lab as a person has it, without the terminal: lines in, replies out, real nodes. */
 final class TestLab implements AutoCloseable {
   static {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
@@ -32,8 +33,17 @@ final class TestLab implements AutoCloseable {
   private final List<Reply> replies = Collections.synchronizedList(new ArrayList<>());
 
   TestLab(Path home) {
-    this.home = home;
-    this.lab = new LocalLab(TestNodes.settings(home));
+    this(TestNodes.settings(home));
+  }
+
+  private TestLab(LabSettings settings) {
+    this.home = settings.workingFolder();
+    this.lab = new LocalLab(settings);
+  }
+
+  /** For a test that never loses its leader; see {@link TestNodes#withoutElections}. */
+  static TestLab withoutElections(Path home) {
+    return new TestLab(TestNodes.withoutElections(home));
   }
 
   Lab lab() {
@@ -57,6 +67,28 @@ final class TestLab implements AutoCloseable {
   /** Waits until each running node knows that all other running nodes are alive. */
   void awaitHeartbeats() throws InterruptedException {
     assertThat(cluster().await(TestLab::allHaveHeardAll, Duration.ofSeconds(30))).isTrue();
+  }
+
+  /**
+   * Waits until no background work can change a count: all running nodes have heard each other and
+   * applied the leader's whole log, and repair is idle. Call it before a test reads counts.
+   */
+  ClusterView awaitQuiet() {
+    Awaitility.await("the cluster is quiet")
+        .until(
+            () -> {
+              cluster().settle();
+              return isQuiet(view());
+            });
+    return view();
+  }
+
+  private static boolean isQuiet(ClusterView view) {
+    long last = view.leader().map(NodeView::lastIndex).orElse(Long.MAX_VALUE);
+    return allHaveHeardAll(view)
+        && view.running().stream().allMatch(node -> node.appliedIndex() >= last)
+        && view.underReplicated().orElse(0) == 0
+        && view.repairState().underWay().isEmpty();
   }
 
   private static boolean allHaveHeardAll(ClusterView view) {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.lab.certificates.CertificateAuthority;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
@@ -38,7 +39,7 @@ final class TlsTest {
 
   @Test
   void bothEndsProveWhoTheyAre() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("certs keys --nodes 3 --client alice; certs others --nodes 3");
       keysAreTheOwnersAlone(lab.path("keys"));
       lab.ok("up raft --tls keys; put --text secret /f; get /f COPY");
@@ -53,7 +54,7 @@ final class TlsTest {
 
   @Test
   void certificatesAreRenewedNodeByNode() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("certs keys --nodes 3 --days 5; certs keys --renew lab");
       CertificateAuthority.open(lab.path("keys"))
           .renew(List.of(NodeId.of(3)), Duration.ofMinutes(-1));
@@ -82,7 +83,7 @@ final class TlsTest {
 
   @Test
   void theRecommendedLinesWorkInAFolderWithABlank() {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("certs 'my keys' --nodes 1 --days 5");
       assertThat(Style.strip(lab.result("certs").text().get(1))).startsWith("up raft --tls ");
       lab.ok(Style.strip(lab.result("certs").text().get(1)) + " --nodes 1");
@@ -206,9 +207,10 @@ final class TlsTest {
   }
 
   @Test
+  @OnProcesses
   void beyondLoopbackNothingStartsUnprotected() throws Exception {
     assumeTrue(Files.isReadable(Path.of("/proc/self/net/tcp")), "only Linux has /proc/PID/net/tcp");
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       CommandResult bare = lab.run("up basic --bind 0.0.0.0");
       assertThat(bare.status()).isEqualTo(2);
       assertThat(bare.message()).contains("needs certificates");

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 
 /** After each thing that can be done to a cluster, the view tells the truth again. */
 @Tag("slow")
@@ -11,6 +12,7 @@ final class ViewIsTrueTest {
   @TempDir Path folder;
 
   @Test
+  @OnProcesses
   void inRaft() throws Exception {
     try (TestLab lab = new TestLab(folder)) {
       lab.ok("up raft --chunk-size 64KiB");

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.lab.explain.UploadTimeText;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
@@ -22,6 +23,7 @@ class WhyTest {
   }
 
   @Test
+  @OnProcesses
   void aLostMajorityIsExplainedNowAndLater() {
     try (TestLab lab = new TestLab(home)) {
       lab.ok("up raft --nodes 4; isolate 4; wait leader != '' && !('node4' in leaders) within 60s");

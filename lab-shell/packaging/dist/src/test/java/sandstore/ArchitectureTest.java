@@ -27,7 +27,7 @@ import java.util.List;
 @AnalyzeClasses(
     packages = "sandstore",
     importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
-@ArchTag("slow")
+@ArchTag("lint")
 final class ArchitectureTest {
   private static final String RAFT = "sandstore.node.raft..";
   private static final String DISK = "sandstore.node.disk..";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.OnProcesses;
 import sandstore.RequiredTool;
 
 /**
@@ -23,6 +24,7 @@ import sandstore.RequiredTool;
  * mcp}.
  */
 @Tag("faces")
+@OnProcesses
 final class OfficialClientsTest {
   private static final Path CLIENTS = Path.of("target/mcp-clients").toAbsolutePath();
   private static final String LAUNCHER = Path.of("lab").toAbsolutePath().toString();

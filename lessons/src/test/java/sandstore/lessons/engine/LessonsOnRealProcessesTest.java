@@ -1,51 +1,53 @@
 package sandstore.lessons.engine;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicContainer;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
+import sandstore.OnProcesses;
 import sandstore.TestNodes;
-import sandstore.lessons.script.Lesson;
 
 /**
- * Each lesson's solutions lead to its goals, and each wrong path does not, on clusters of real
- * processes. Every build plays the solutions, {@code -Pprove} all. {@code lesson test --all --times
- * 20} is the same, more often.
+ * Plays the lessons that {@link LessonPathsTest} cannot play inside this JVM. {@code lesson test
+ * --all --times 20} plays all lessons on processes, more often.
  */
-@Execution(ExecutionMode.CONCURRENT) // most of the time of a wrong path it waits
+@Isolated
 @Tag("slow")
+@OnProcesses
 class LessonsOnRealProcessesTest {
+
   private static final int NODES_AT_ONCE = 9;
 
   @TempDir static Path scratch;
 
-  /** The solutions of each lesson. */
   @TestFactory
-  Stream<DynamicContainer> goesAsItSays() {
-    return played(walks -> walks.stream().filter(w -> w.name().equals("solutions")).toList());
+  Stream<DynamicContainer> solutionsReachTheGoals() {
+    return LessonPathsTest.play(
+        new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE),
+        LessonPathsTest::needsProcesses,
+        false);
   }
 
   @TestFactory
   @Tag("prove")
+  @Execution(ExecutionMode.CONCURRENT) // a wrong path mostly waits
   Stream<DynamicContainer> everyPathGoesAsItSays() {
-    return played(walks -> walks);
+    return LessonPathsTest.play(
+        new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE), lesson -> true, true);
   }
 
   /** These lessons depend most on timers. Each run of a puzzle has another seed. */
   @TestFactory
   @Tag("prove")
+  @Execution(ExecutionMode.CONCURRENT)
   Stream<DynamicContainer> solutionsPassTenTimes() {
     Set<String> timed =
         Set.of(
@@ -64,31 +66,15 @@ class LessonsOnRealProcessesTest {
             lesson ->
                 DynamicContainer.dynamicContainer(
                     lesson.id(),
-                    tests(
+                    LessonPathsTest.tests(
                         IntStream.rangeClosed(1, 10)
                             .mapToObj(seed -> trial.walks(lesson.withSeed(seed), false).get(0))
                             .toList())));
   }
 
-  /** One short lesson. Its resets also start the S3 server again. */
-  @Test
-  void hintsHelpAfterWrongMoves() throws Exception {
-    Lesson lock =
-        LessonCatalog.lessons().stream()
-            .filter(l -> l.id().equals("lock"))
-            .findFirst()
-            .orElseThrow();
-    assertThat(
-            new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE)
-                .detours(lock, 1)
-                .play()
-                .call()
-                .problem())
-        .isEmpty();
-  }
-
   @TestFactory
   @Tag("prove")
+  @Execution(ExecutionMode.CONCURRENT)
   Stream<DynamicContainer> hintsHelpInEveryLesson() {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
     return LessonCatalog.lessons().stream()
@@ -96,24 +82,7 @@ class LessonsOnRealProcessesTest {
             lesson ->
                 DynamicContainer.dynamicContainer(
                     lesson.id(),
-                    tests(List.of(trial.detours(lesson, 1), trial.detours(lesson, 2)))));
-  }
-
-  private static Stream<DynamicContainer> played(UnaryOperator<List<LessonTrial.Walk>> chosen) {
-    LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
-    return LessonCatalog.graded().stream()
-        .filter(lesson -> !LessonTrial.needsIdleProcessors(lesson))
-        .map(
-            lesson ->
-                DynamicContainer.dynamicContainer(
-                    lesson.id(), tests(chosen.apply(trial.walks(lesson.withSeed(1), true)))));
-  }
-
-  private static Stream<DynamicTest> tests(List<LessonTrial.Walk> walks) {
-    return walks.stream()
-        .map(
-            walk ->
-                DynamicTest.dynamicTest(
-                    walk.name(), () -> assertThat(walk.play().call().problem()).isEmpty()));
+                    LessonPathsTest.tests(
+                        List.of(trial.detours(lesson, 1), trial.detours(lesson, 2)))));
   }
 }

@@ -10,11 +10,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import sandstore.OnProcesses;
 import sandstore.TestNodes;
 
 /** Plays the lessons whose load must be the only one on the machine. */
 @Isolated
 @Tag("slow")
+@Tag("alone")
+@OnProcesses
 class LessonsWithLoadTest {
   @TempDir private Path scratch;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.OnProcesses;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
@@ -31,6 +32,7 @@ import sandstore.lessons.Learner;
 /** Nodes run the learner's rule. They start without an archive, so no lesson runs beside them. */
 @Isolated
 @Tag("slow")
+@OnProcesses
 @Execution(ExecutionMode.CONCURRENT)
 class ExerciseRunTest {
   @TempDir private Path home;

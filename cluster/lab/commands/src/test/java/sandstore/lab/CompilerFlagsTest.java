@@ -10,10 +10,12 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.TestNodes;
 
 /** The compiler flags of a node. If two flags conflict, the later one counts. */
 @Tag("slow")
+@OnProcesses
 class CompilerFlagsTest {
   @TempDir Path folder;
 

@@ -14,6 +14,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 @Tag("slow")
+@Tag("processes")
 @WithSandstore
 class UploadersTest {
   private static final String LOSE_ONE_ANSWER =

@@ -13,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.node.chunk.ChunkStore;
 import sandstore.node.disk.RingFile;
+import sandstore.node.disk.SystemDisk;
 import sandstore.node.fault.ActiveFaultConfig;
 import sandstore.node.fault.NodeClock;
 import sandstore.node.journal.Journal;
@@ -64,6 +65,7 @@ public final class Node implements AutoCloseable {
 
   private final NodeSettings settings;
   private final Operator operator;
+  private final long pid;
   private final OpenParts parts;
   private final NodeDisk nodeDisk;
   private final NodeClock clock = new NodeClock();
@@ -92,9 +94,14 @@ public final class Node implements AutoCloseable {
   /** Like {@link #start(NodeSettings, Runnable)}, also for a node without a lab. */
   public static Node start(NodeSettings settings, Runnable fatal, Operator operator)
       throws IOException {
-    OpenParts parts = new OpenParts();
+    var runtime = new NodeRuntime(new SystemDisk(), ProcessHandle.current().pid(), fatal);
+    return start(settings, runtime, operator, new OpenParts());
+  }
+
+  static Node start(NodeSettings settings, NodeRuntime runtime, Operator operator, OpenParts parts)
+      throws IOException {
     try {
-      Node node = new Node(settings, fatal, operator, parts);
+      Node node = new Node(settings, runtime, operator, parts);
       node.start();
       return node;
     } catch (IOException | RuntimeException e) {
@@ -103,17 +110,20 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private Node(NodeSettings settings, Runnable fatal, Operator operator, OpenParts parts)
+  private Node(NodeSettings settings, NodeRuntime runtime, Operator operator, OpenParts parts)
       throws IOException {
+    this.pid = runtime.pid();
     this.operator = operator;
     this.settings = settings;
     this.parts = parts;
     settings.listenAddress().check(); // refuses an unprotected address before any file is touched
     Tls tls = Tls.of(settings.listenAddress().credentials());
-    nodeDisk = NodeDisk.open(settings, parts);
+    nodeDisk = NodeDisk.open(settings, runtime.disk(), parts);
     RingFile ring =
-        parts.add(RingFile.open(settings.folder().resolve("events.log"), RingFile.DEFAULT_BYTES));
-    publisher = parts.add(new EventPublisher(settings.node(), nodeDisk.incarnation(), ring, clock));
+        parts.addOutput(
+            RingFile.open(settings.folder().resolve("events.log"), RingFile.DEFAULT_BYTES));
+    publisher =
+        parts.addOutput(new EventPublisher(settings.node(), nodeDisk.incarnation(), ring, clock));
     EventReporter reporter = new EventTextLog(publisher);
     network = NodeNetwork.open(settings, tls, reporter, parts);
     faults =
@@ -136,7 +146,7 @@ public final class Node implements AutoCloseable {
             network,
             storageReporter,
             new ApplySideEffects(settings.node(), reporter, chunks, differences),
-            fatal,
+            runtime.fatal(),
             parts);
     slowWriters = new SlowNodeTracker(reporter, network.channels()::sites);
     placement = PlacementPolicy.named(settings.placement());
@@ -158,11 +168,11 @@ public final class Node implements AutoCloseable {
   private void start() throws IOException {
     Journal journal = metadata.journal();
     ExecutorService handlers = Executors.newCachedThreadPool(new DaemonThreads("handler"));
-    parts.add(handlers::shutdownNow);
+    parts.addOutput(handlers::shutdownNow);
     DataConnectionListener dataListener =
         network.tls().isEnabled() // then all data is sent in gRPC frames
             ? null
-            : parts.add(DataConnectionListener.open(settings.node(), network.token()));
+            : parts.addOutput(DataConnectionListener.open(settings.node(), network.token()));
     port =
         new NodeServer(settings, network, handlers, dataListener, operator.allowsOtherPort())
             .start(journal, operator.services(services(dataListener)), parts);
@@ -247,7 +257,7 @@ public final class Node implements AutoCloseable {
             .setTopology(settings.topology())
             .setZone(settings.zoneOf(settings.node()))
             .setElectionTimeoutMillis(settings.manual() ? 0 : settings.electionTimeout().toMillis())
-            .setPid(ProcessHandle.current().pid())
+            .setPid(pid)
             .setPort(port)
             .setOrdersVersion(faults.version())
             .addAllHeld(linkGate.holds().list().stream().map(HeldRpc::toProto).toList())

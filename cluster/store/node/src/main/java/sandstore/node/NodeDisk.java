@@ -7,7 +7,6 @@ import sandstore.node.disk.FaultyDisk;
 import sandstore.node.disk.FolderLock;
 import sandstore.node.disk.NoFsyncDisk;
 import sandstore.node.disk.PowerLossDisk;
-import sandstore.node.disk.SystemDisk;
 import sandstore.node.fault.ActiveFaultConfig;
 import sandstore.node.metrics.TimedDisk;
 import sandstore.proto.NodeRule;
@@ -29,10 +28,10 @@ record NodeDisk(
     Orders faultConfig,
     long incarnation) {
   /** Locks the folder, applies the disk's faults, and checks whose folder it is. */
-  static NodeDisk open(NodeSettings settings, OpenParts parts) throws IOException {
+  static NodeDisk open(NodeSettings settings, Disk systemDisk, OpenParts parts) throws IOException {
     Path folder = settings.folder();
     parts.add(FolderLock.take(folder));
-    Disk systemDisk = new SystemDisk();
+
     Orders faultConfig =
         Orders.parseFrom(systemDisk.readAll(folder.resolve(NodeSettings.FAULT_CONFIG_FILE)));
     NodeRule rule = ActiveFaultConfig.ruleFor(faultConfig, settings.node());

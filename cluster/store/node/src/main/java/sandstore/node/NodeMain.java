@@ -39,15 +39,19 @@ public final class NodeMain {
       Node node = Node.start(settings, () -> Runtime.getRuntime().halt(FAIL_STOP));
       Runtime.getRuntime().addShutdownHook(new Thread(node::close, "stop"));
       print("LISTENING " + node.port() + " " + node.incarnation());
-    } catch (IOException e) {
+    } catch (IOException | IllegalArgumentException e) {
       LoggerFactory.getLogger(NodeMain.class).error("refused to start", e);
-      IOException named = FileErrors.isNoSpace(e) ? FileErrors.at(file.resolveSibling(""), e) : e;
-      refuse(FileErrors.describe(named));
-    } catch (IllegalArgumentException e) {
-      LoggerFactory.getLogger(NodeMain.class).error("refused to start", e);
-      refuse(ErrorText.of(e));
+      refuse(reason(e, file));
     }
     haltAtEndOf(System.in);
+  }
+
+  /** Why the node with this settings file cannot start. */
+  static String reason(Exception cause, Path file) {
+    return cause instanceof IOException e
+        ? FileErrors.describe(
+            FileErrors.isNoSpace(e) ? FileErrors.at(file.resolveSibling(""), e) : e)
+        : ErrorText.of(cause);
   }
 
   /** Opens the node's log, {@code logs/nodeN.log}. */

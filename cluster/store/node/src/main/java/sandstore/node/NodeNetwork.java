@@ -38,7 +38,8 @@ record NodeNetwork(
     RpcReporter rpcReporter =
         parts.add(new RpcReporter(reporter, new RaftRpcDescriber().or(new BackupRpcDescriber())));
     RpcTap rpcTap = rpcReporter.and(peerActivity);
-    Channels channels = parts.add(new Channels(settings.node(), token, linkGate, rpcTap, tls));
+    Channels channels =
+        parts.addOutput(new Channels(settings.node(), token, linkGate, rpcTap, tls));
     return new NodeNetwork(tls, token, linkGate, peerActivity, rpcTap, channels);
   }
 }

@@ -57,6 +57,7 @@ record NodeServer(
     List<ServerServiceDefinition> all = new ArrayList<>(services);
     all.add(multiplex.definition());
     Server server = listen(nonBlocking, all);
+    parts.addOutput(server::shutdownNow);
     parts.add(() -> GrpcServers.close(server, DRAIN_MILLIS));
     parts.add(multiplex);
     return server.getPort();

@@ -2,6 +2,7 @@ package sandstore.node;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,16 +12,32 @@ final class OpenParts implements AutoCloseable {
 
   private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
+  private final Deque<AutoCloseable> outputs = new ConcurrentLinkedDeque<>();
+
   <T extends AutoCloseable> T add(T part) {
     parts.push(part);
     return part;
   }
 
+  /** Adds a part through which others see the node: a socket or its events. It may close twice. */
+  <T extends AutoCloseable> T addOutput(T part) {
+    outputs.add(part);
+    return add(part);
+  }
+
+  /** Closes only the outputs, the events first. To others, the node then looks as if killed. */
+  void closeOutputs() {
+    closeAll(outputs);
+  }
+
   /** Closes all parts, also if some of them fail. */
   @Override
   public void close() {
-    while (!parts.isEmpty()) {
-      AutoCloseable part = parts.pop();
+    closeAll(parts);
+  }
+
+  private static void closeAll(Deque<AutoCloseable> open) {
+    for (AutoCloseable part = open.poll(); part != null; part = open.poll()) {
       try {
         part.close();
       } catch (Exception e) {

@@ -25,6 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import sandstore.OnProcesses;
 import sandstore.client.Call;
 import sandstore.client.Sandstore;
 import sandstore.gateway.auth.AccessKey;
@@ -49,6 +50,7 @@ import sandstore.wire.standalone.ClusterFile;
 /** Nodes that {@code lab node} runs on loopback, and labs, programs and a gateway that use them. */
 @Tag("slow")
 @Isolated
+@OnProcesses
 final class JoinedClusterTest extends JoinedLab {
   @Test
   void aFileOutlivesAKilledLeaderAndAnEmptiedFolder() throws Exception {

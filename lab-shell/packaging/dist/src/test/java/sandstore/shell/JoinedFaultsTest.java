@@ -13,12 +13,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import sandstore.OnProcesses;
 import sandstore.client.Call;
 import sandstore.lab.IdleShutdown;
 
 /** Faults of disks, lost copies and members, on nodes that {@code lab node} runs. */
 @Tag("slow")
 @Isolated
+@OnProcesses
 final class JoinedFaultsTest extends JoinedLab {
   @Test
   void disksFailAndMembersLeaveAndOnlyTheUserGivesUpACopy() throws Exception {

@@ -35,8 +35,8 @@ abstract class JoinedLab {
   Lab lab;
 
   @BeforeAll
-  static void packageLab(@TempDir Path folder) throws IOException, InterruptedException {
-    launcher = LoopbackNodes.packageLab(folder.resolve("my lab"));
+  static void packageLab() throws IOException, InterruptedException {
+    launcher = LoopbackNodes.sharedLab();
   }
 
   @BeforeEach

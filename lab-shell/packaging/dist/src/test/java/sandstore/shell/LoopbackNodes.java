@@ -4,6 +4,8 @@ package sandstore.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,6 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import sandstore.lab.process.LabHome;
 import sandstore.shell.warmup.OneJar;
 import sandstore.wire.standalone.ClusterFile;
@@ -37,6 +40,8 @@ final class LoopbackNodes implements AutoCloseable {
    */
   static final String FOR_LABS = "loopback.cluster";
 
+  private static @Nullable Path sharedLauncher;
+
   final Path folder;
   private final Path launcher;
   private final int port = freePorts();
@@ -50,10 +55,24 @@ final class LoopbackNodes implements AutoCloseable {
     this.folder = folder;
   }
 
-  /** Makes a packaged lab in this folder, and returns its launcher. */
-  static Path packageLab(Path lab) throws IOException, InterruptedException {
+  /**
+   * The launcher of a packaged lab, which all tests of this JVM share. Its first start makes the
+   * archive of loaded classes.
+   */
+  static synchronized Path sharedLab() throws IOException, InterruptedException {
+    if (sharedLauncher == null) {
+      Path folder = Path.of("target", "packaged lab").toAbsolutePath();
+      if (Files.exists(folder)) {
+        MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+      }
+      sharedLauncher = packageLab(folder);
+    }
+    return sharedLauncher;
+  }
+
+  private static Path packageLab(Path lab) throws IOException, InterruptedException {
     Path scripts = Files.createDirectories(lab.resolve("lab-shell"));
-    for (String name : List.of("lab", "node.sh")) {
+    for (String name : List.of("lab", "build.sh", "node.sh")) {
       Files.copy(Path.of("../..", name), scripts.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
     }
     String classPath =
@@ -68,6 +87,12 @@ final class LoopbackNodes implements AutoCloseable {
             .redirectOutput(lab.resolve("jar.out").toFile())
             .start();
     assertThat(jar.waitFor()).isZero();
+    ProcessBuilder first =
+        new ProcessBuilder(scripts.resolve("lab").toString(), "--version")
+            .redirectErrorStream(true)
+            .redirectOutput(lab.resolve("first.out").toFile());
+    first.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    assertThat(first.start().waitFor()).isZero();
     return scripts.resolve("lab");
   }
 

@@ -9,11 +9,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import sandstore.OnProcesses;
 import sandstore.wire.standalone.ClusterFile;
 
 /** The folder of a node without a lab is copied, and then emptied. */
 @Tag("slow")
 @Isolated
+@OnProcesses
 final class NodeFolderTest extends JoinedLab {
   @Test
   void aCopyLeavesTheOriginalAloneAndAnEmptiedClusterIsNotFoundedAgain() throws Exception {

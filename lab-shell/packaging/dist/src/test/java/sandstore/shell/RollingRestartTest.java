@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import sandstore.OnProcesses;
 import sandstore.client.Call;
 import sandstore.client.ObjectChange;
 import sandstore.client.ObjectClient;
@@ -39,6 +40,7 @@ import sandstore.wire.DefiniteFailure;
  */
 @Tag("slow")
 @Isolated
+@OnProcesses
 final class RollingRestartTest extends JoinedLab {
   private static final Duration TIMEOUT =
       Duration.ofSeconds(Long.getLong("roll.timeout", BOUND.toSeconds()));

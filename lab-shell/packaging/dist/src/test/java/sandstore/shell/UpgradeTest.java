@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import sandstore.OnProcesses;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
 import sandstore.wire.settings.NodeSettings;
@@ -20,6 +21,7 @@ import sandstore.wire.settings.NodeSettings;
 /** Nodes of the last release and of this build run side by side, and are upgraded one by one. */
 @Tag("prove")
 @Isolated
+@OnProcesses
 final class UpgradeTest extends JoinedLab {
   private static final String RELEASE = "393613fe";
   private static final int RELEASED_FORMAT = 6;

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
@@ -39,6 +40,7 @@ import sandstore.proto.NodeRule;
  * answer ends it.
  */
 @Tag("slow")
+@OnProcesses
 class IncidentTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
@@ -105,6 +106,7 @@ class ClusterTest {
 
   @Test
   @Order(2)
+  @OnProcesses
   void faultsArePendingUntilAPausedNodeResumes() throws InterruptedException {
     NodeId paused = follower();
     cluster.processes().pause(paused);

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
 import sandstore.wire.NodeId;
 
 /**
@@ -16,6 +18,8 @@ import sandstore.wire.NodeId;
 public record NodeSpawner(
     LabHome home, List<String> command, Watchdog watchdog, OrphanReaper reaper) {
   static final String MAIN = "sandstore.node.NodeMain";
+  private static final Optional<NodeLauncher> LAUNCHER =
+      ServiceLoader.load(NodeLauncher.class, NodeLauncher.class.getClassLoader()).findFirst();
 
   public NodeSpawner {
     command = List.copyOf(command);
@@ -34,6 +38,15 @@ public record NodeSpawner(
   public NodeProcess start(NodeId node) throws IOException {
     Path errors = home.errorFile(node);
     Files.createDirectories(errors.getParent());
+    Optional<Process> other =
+        LAUNCHER.flatMap(launcher -> launcher.start(command, home.settingsFile(node)));
+    NodeProcess started =
+        new NodeProcess(node, other.isPresent() ? other.get() : startChild(node, errors), errors);
+    started.listen();
+    return started;
+  }
+
+  private Process startChild(NodeId node, Path errors) throws IOException {
     List<String> whole = DetachedCommand.of(command);
     whole.add(home.settingsFile(node).toString());
     ProcessBuilder builder = new ProcessBuilder(whole);
@@ -50,9 +63,7 @@ public record NodeSpawner(
       process.destroyForcibly(); // an unwatched process could outlive the lab
       throw e;
     }
-    NodeProcess started = new NodeProcess(node, process, errors);
-    started.listen();
-    return started;
+    return process;
   }
 
   /**

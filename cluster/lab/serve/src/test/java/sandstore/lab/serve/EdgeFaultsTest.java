@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sandstore.OnProcesses;
 import sandstore.gateway.auth.SignedClient;
 
 /** What a program sees under each fault, what the store has, and what the lab says about it. */
@@ -92,6 +93,7 @@ class EdgeFaultsTest {
   }
 
   @Test
+  @OnProcesses
   void aStuckStoreIsNotReadyAndGives503() throws IOException {
     assertThat(lab.send("GET", "/ready", Map.of(), "").status()).isEqualTo(200);
     lab.ok("inject timeout 300ms; pause node1");

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.gateway.http.UriText;
 
 @Tag("slow")
@@ -47,6 +48,7 @@ final class PrometheusTest {
   }
 
   @Test
+  @OnProcesses
   void aPausedNodeIsDownAndTheDashboardStillHasItsMetrics() throws IOException {
     List<String> names =
         Pattern.compile("sandstore_\\w+")

@@ -193,13 +193,13 @@ public final class RaftJournal implements Journal {
     RaftNodeOptions options = RaftNodeOptions.of(settings, connections);
     options.setFsm(machine);
     options.setServiceFactory(files);
+    // JRaft only checks that the address is known. It stays, because clusters in one JVM share it.
     NodeManager.getInstance().addAddress(self.getEndpoint());
     boolean joined = false;
     try {
       joined = node.init(options);
     } finally {
       if (!joined) {
-        NodeManager.getInstance().removeAddress(self.getEndpoint());
         files.log().close();
       }
     }
@@ -435,7 +435,6 @@ public final class RaftJournal implements Journal {
     batcher.close();
     if (m != null) {
       m.shutDown();
-      NodeManager.getInstance().removeAddress(self.getEndpoint());
     }
     history.close();
     // The executor stays open for late replies. Its threads end when they are idle.

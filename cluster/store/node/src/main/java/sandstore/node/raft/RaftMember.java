@@ -70,6 +70,7 @@ final class RaftMember {
   private final long startedAt = System.nanoTime();
   private final ElectionTimer electionTimer;
   private final long pollMillis;
+  private final boolean hasTimers = !Boolean.getBoolean(NodeSettings.NO_ELECTION_TIMERS);
   private volatile List<String> learners = List.of();
   private volatile long grantedAt; // of the newest pre-vote
 
@@ -100,6 +101,9 @@ final class RaftMember {
             electionTimeout, () -> ThreadLocalRandom.current().nextDouble(), Utils.monotonicMs());
     this.pollMillis = Math.min(MAX_POLL_MILLIS, electionTimeout.toMillis());
     internals.disableElectionTimer();
+    if (!hasTimers) {
+      internals.disableStepDownTimer();
+    }
   }
 
   Node node() {
@@ -202,6 +206,7 @@ final class RaftMember {
     electionTimer.onPreVoteGranted(grantedAt);
     if (electionTimer.hasExpired(
             Utils.monotonicMs(), internals.lastContactMillis(), node.getLeaderId() != null)
+        && hasTimers
         && (internals.view().term() > 0 || !Boolean.getBoolean(NodeSettings.LAB_ELECTS_FIRST))
         && internals.view().configuration().getPeers().contains(self)) {
       if (skipsPreVote) {
@@ -394,8 +399,11 @@ final class RaftMember {
   /** Waits until JRaft has closed all files. */
   void shutDown() {
     stopped = true;
-    reportCommit();
-    node.shutdown();
+    try {
+      reportCommit();
+    } finally {
+      node.shutdown(); // also if the disk has failed
+    }
     try {
       node.join();
     } catch (InterruptedException e) {

@@ -73,6 +73,12 @@ public record NodeSettings(
    */
   public static final String LAB_ELECTS_FIRST = "sandstore.labElectsFirst";
 
+  /**
+   * A system property for tests. If it is true, a follower starts no election by itself and a
+   * leader does not step down, so a busy machine cannot change the leader.
+   */
+  public static final String NO_ELECTION_TIMERS = "sandstore.noElectionTimers";
+
   /** The file in the node's folder with the fault configuration at start, as binary protobuf. */
   public static final String FAULT_CONFIG_FILE = "orders";
 

@@ -1,5 +1,6 @@
 package com.alipay.sofa.jraft.core;
 
+
 import static com.alipay.sofa.jraft.core.PrivateMembers.field;
 import static com.alipay.sofa.jraft.core.PrivateMembers.invoke;
 import static com.alipay.sofa.jraft.core.PrivateMembers.method;
@@ -40,6 +41,7 @@ public final class NodeInternals {
   private static final Field LEADER = field(NodeImpl.class, "leaderId");
   private static final Field CONFIGURATION = field(NodeImpl.class, "conf");
   private static final Field ELECTION_TIMER = field(NodeImpl.class, "electionTimer");
+  private static final Field STEP_DOWN_TIMER = field(NodeImpl.class, "stepDownTimer");
   private static final Field LAST_CONTACT = field(NodeImpl.class, "lastLeaderTimestamp");
   private static final Field CHANGE = field(NodeImpl.class, "confCtx");
   private static final Method CHANGE_START =
@@ -233,6 +235,11 @@ public final class NodeInternals {
   /** Disables JRaft's election timer. The caller must call {@link #electionTimeout} instead. */
   public void disableElectionTimer() {
     ((RepeatedTimer) get(ELECTION_TIMER)).reset(NEVER_MILLIS);
+  }
+
+  /** Lets this node stay the leader, also if no majority answers it. */
+  public void disableStepDownTimer() {
+    ((RepeatedTimer) get(STEP_DOWN_TIMER)).reset(NEVER_MILLIS);
   }
 
   /** Handles an election timeout: a follower without a valid leader starts a pre-vote. */

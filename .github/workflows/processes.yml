@@ -1,0 +1,23 @@
+# Each night, runs all slow tests with every node in a process of its own.
+name: processes
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  all-checks:
+    runs-on: ubuntu-latest
+    container:
+      image: node:22-bookworm
+      options: --init
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk maven procps
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run --processes

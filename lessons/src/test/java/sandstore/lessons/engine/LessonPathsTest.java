@@ -1,0 +1,96 @@
+package sandstore.lessons.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.collect.Streams;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import sandstore.TestNodes;
+import sandstore.lessons.script.Lesson;
+import sandstore.lessons.script.ScreenPart;
+
+/**
+ * Each lesson's solutions reach its goals, and its wrong paths do not. So a check that is always
+ * true fails here. The nodes run inside this JVM.
+ */
+@Execution(ExecutionMode.CONCURRENT) // a wrong path mostly waits
+@Tag("slow")
+class LessonPathsTest {
+  private static final int NODES_AT_ONCE = 18;
+  private static final Pattern NEEDS_A_PROCESS =
+      Pattern.compile("(^|; *)(pause|powerloss|logs|loglevel)\\b");
+
+  @TempDir static Path scratch;
+
+  @TestFactory
+  Stream<DynamicContainer> solutionsPassAndWrongPathsFail() {
+    return play(
+        new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE),
+        lesson -> !needsProcesses(lesson),
+        true);
+  }
+
+  /** One short lesson. Its resets also start the S3 server again. */
+  @Test
+  void hintsHelpAfterWrongMoves() throws Exception {
+    Lesson lock =
+        LessonCatalog.lessons().stream()
+            .filter(l -> l.id().equals("lock"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(
+            new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE)
+                .detours(lock, 1)
+                .play()
+                .call()
+                .problem())
+        .isEmpty();
+  }
+
+  /** Whether a line of the lesson pauses a node, cuts its power, or uses its log file. */
+  static boolean needsProcesses(Lesson lesson) {
+    return Streams.concat(
+            lesson.ways().stream().flatMap(way -> way.lines().stream()),
+            lesson.puzzle().stream().flatMap(puzzle -> puzzle.setup().stream()),
+            lesson.screens().stream()
+                .flatMap(screen -> screen.parts(ScreenPart.Typing.class))
+                .flatMap(typing -> typing.lines().stream()))
+        .anyMatch(line -> NEEDS_A_PROCESS.matcher(line.text()).find());
+  }
+
+  /** One test for each path of the chosen lessons, except those of {@link LessonsWithLoadTest}. */
+  static Stream<DynamicContainer> play(
+      LessonTrial trial, Predicate<Lesson> chosen, boolean wrongPaths) {
+    return LessonCatalog.graded().stream()
+        .filter(chosen.and(lesson -> !LessonTrial.needsIdleProcessors(lesson)))
+        .map(
+            lesson ->
+                DynamicContainer.dynamicContainer(
+                    lesson.id(), tests(trial.walks(lesson.withSeed(1), wrongPaths))));
+  }
+
+  static Stream<DynamicTest> tests(List<LessonTrial.Walk> walks) {
+    return walks.stream()
+        .map(
+            walk ->
+                DynamicTest.dynamicTest(
+                    walk.name(),
+                    () -> {
+                      LessonTrial.Result result = walk.play().call();
+                      assertThat(result.problem())
+                          .as("%s, %s", result.lesson(), result.path())
+                          .isEmpty();
+                    }));
+  }
+}
