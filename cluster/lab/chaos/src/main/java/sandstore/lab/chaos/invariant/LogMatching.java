@@ -15,8 +15,9 @@ import sandstore.proto.EntriesAppended;
  * equal up to that entry.
  *
  * <p>For the terms of entries, that means: in all logs, a term begins at the same index, and after
- * an entry of the same term. The check also compares the operations that events name. I5 compares
- * the effects of the others.
+ * an entry of the same term. The check also compares the operations whose checksums are in events.
+ * I5 compares the effects of the others. An older node reports only descriptions, which are
+ * compared with those of other such nodes.
  */
 @AutoService(Invariant.class)
 public final class LogMatching extends Invariant {
@@ -27,9 +28,9 @@ public final class LogMatching extends Invariant {
 
   private record Earliest(long index, LogSegment log) {}
 
-  private record EntryId(long index, long term) {}
+  private record EntryId(long index, long term, boolean hasChecksum) {}
 
-  private record Content(String operation, String node, long order) {}
+  private record Content(int checksum, String operation, String node, long order) {}
 
   private final Map<Long, Start> starts = new HashMap<>();
   private final Map<Long, Earliest> earliest = new HashMap<>();
@@ -98,13 +99,17 @@ public final class LogMatching extends Invariant {
     EntriesAppended appended = event.event().getEntriesAppended();
     for (int i = 0; i < appended.getOperationsCount(); i++) {
       long index = appended.getFirst() + i;
-      EntryId id = new EntryId(index, LogTerms.termAt(appended.getTermsList(), index));
-      Content now = new Content(appended.getOperations(i), event.event().getNode(), event.order());
+      boolean hasChecksum = i < appended.getChecksumsCount();
+      EntryId id = new EntryId(index, LogTerms.termAt(appended.getTermsList(), index), hasChecksum);
+      String operation = appended.getOperations(i);
+      int checksum = hasChecksum ? appended.getChecksums(i) : operation.hashCode();
+      Content now = new Content(checksum, operation, event.event().getNode(), event.order());
       Content other = contents.putIfAbsent(id, now);
-      if (other != null && !other.operation.equals(now.operation)) {
+      if (other != null && other.checksum != checksum) {
+        String differing = operation.equals(other.operation) ? "another " + operation : operation;
         findings.broken(
             "entry %s of term %s is %s on %s, but %s on %s"
-                .formatted(index, id.term, other.operation, other.node, now.operation, now.node),
+                .formatted(index, id.term, other.operation, other.node, differing, now.node),
             other.order,
             now.order);
       }

@@ -138,6 +138,21 @@ final class EventChecksTest {
   }
 
   @Test
+  void checksumsDecideWhetherOperationsDiffer() {
+    report("node1", withChecksum(entry(6, 3, "a"), 1));
+    report("node2", withChecksum(entry(6, 3, "reworded"), 1));
+    report("node3", entry(6, 3, "of an older node"));
+    report("node4", withChecksum(entry(6, 3, "a"), 2));
+    assertThat(matching.report().sentences())
+        .containsExactly("entry 6 of term 3 is a on node1, but another a on node4");
+  }
+
+  private static Event.Builder withChecksum(Event.Builder entry, int checksum) {
+    entry.getEntriesAppendedBuilder().addChecksums(checksum);
+    return entry;
+  }
+
+  @Test
   void snapshotsWipesAndReplayedEventsAreNoViolations() {
     state("node1", 1, 5, 1, 1);
     commit("node1", 5);
