@@ -10,6 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import sandstore.lab.cluster.joined.HostCommandException;
 import sandstore.lab.explain.MissingQuorum;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Style;
@@ -89,11 +90,10 @@ final class CommandOutcomes {
       return withMissingQuorum(ofFailure(e), e);
     }
     if (thrown instanceof UnknownOutcome e) {
-      String more = message.contains("may have happened") ? "" : " (it may have happened)";
-      if (message.contains(" may have happened on node")) { // an action on its host
+      if (e.getCause() instanceof HostCommandException) {
         return new CommandResult(3, message, "status shows it when the host answers again");
       }
-      return withMissingQuorum(new CommandResult(3, message + more, LOOK_AT_IT), e);
+      return withMissingQuorum(new CommandResult(3, withUncertainty(message), LOOK_AT_IT), e);
     }
     if (thrown instanceof StatusRuntimeException e) {
       // From a query of the lab. Calls that change the store throw StoreException.
@@ -136,32 +136,28 @@ final class CommandOutcomes {
 
   /** A path that does not fit the stored files is a usage error, although a node reports it. */
   private static CommandResult ofFailure(DefiniteFailure e) {
-    String message = plainRefusal(String.valueOf(e.getMessage()));
+    StoreRefusal refusal = StoreRefusal.of(e.failure().getMessage());
+    String message = refusal.reword(e.failure().getMessage());
     return switch (e.code()) {
       case BAD_PATH -> new CommandResult(2, message, "a remote path looks like /folder/file");
       case NOT_FOUND, NOT_A_FOLDER ->
           new CommandResult(
-              2, message, message.endsWith(" makes it)") ? "" : "ls / shows what there is");
+              2, message, refusal == StoreRefusal.MISSING_FOLDER ? "" : "ls / shows what there is");
       case IS_A_FOLDER -> new CommandResult(2, message, "name a file in it, or see ls");
       case NO_SPACE ->
           new CommandResult(
               2,
               message,
-              message.matches(
-                      "folder .* is full: it has [0-9]+ entries") // a folder's, not a disk's
+              refusal == StoreRefusal.FULL_FOLDER
                   ? "several folders hold more than one"
                   : "free some space on the nodes' disk, then try again");
       default -> new CommandResult(1, message, "");
     };
   }
 
-  /** The state machine stores and hashes its refusals, so only the lab can reword them. */
-  private static String plainRefusal(String message) {
-    return message
-        .replaceFirst("^the root folder stays$", "the root folder cannot be removed")
-        .replaceFirst("^the root folder keeps its name$", "the root folder cannot be renamed")
-        .replaceFirst("^there is no (/.*) any more$", "$1 does not exist")
-        .replaceFirst("^(the copies of .*) are gone with their nodes", "$1 were on removed nodes");
+  /** Says once that the operation may have happened. Some messages of nodes say so already. */
+  private static String withUncertainty(String message) {
+    return message.contains("may have happened") ? message : message + " (it may have happened)";
   }
 
   /** A missing or unusable local file is a usage error. A full disk is a failure. */

@@ -20,7 +20,7 @@ public final class NodeProcess implements NodeHandle {
   private static final String REFUSED = "REFUSED ";
   private static final Pattern JVM_NOTICE =
       Pattern.compile("(NOTE: )?Picked up |OpenJDK |WARNING: |SLF4J|Error occurred during init");
-  private static final int SIGNALLED = 128;
+
   private static final int SIGKILL = 9;
 
   /**
@@ -208,10 +208,9 @@ public final class NodeProcess implements NodeHandle {
     if (!causeByLab.isEmpty()) {
       return causeByLab;
     }
-    String how =
-        status > SIGNALLED ? "ended by signal " + (status - SIGNALLED) : "exit status " + status;
+    String how = ExitCause.describe(status);
     return errorMessage()
-        .or(() -> status == SIGNALLED + SIGKILL ? memoryLimit() : Optional.empty())
+        .or(() -> status == ExitCause.SIGNALLED + SIGKILL ? memoryLimit() : Optional.empty())
         .map(message -> how + ": " + message)
         .orElse(how);
   }

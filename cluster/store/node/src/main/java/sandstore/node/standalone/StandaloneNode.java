@@ -39,6 +39,7 @@ import sandstore.wire.RpcTap;
 import sandstore.wire.Tls;
 import sandstore.wire.Token;
 import sandstore.wire.file.DurableFiles;
+import sandstore.wire.member.JoinProtocol;
 import sandstore.wire.server.ClientRights;
 import sandstore.wire.server.GrpcServers;
 import sandstore.wire.settings.NodeSettings;
@@ -69,7 +70,7 @@ public final class StandaloneNode implements AutoCloseable {
   private final Channels channels;
   private final NodeConfiguration configuration;
   private final PeerBook peers;
-  private final Admission admission;
+
   private final HelloResponse identity;
   private volatile @Nullable Node node;
   private volatile int format;
@@ -95,7 +96,7 @@ public final class StandaloneNode implements AutoCloseable {
     configuration =
         new NodeConfiguration(data, folder.resolve("run"), file.settings().repairGrace());
     channels = new Channels(name, token, new LinkGate(), RpcTap.SILENT, tls);
-    admission = new Admission(channels, self);
+
     peers =
         new PeerBook(
             file,
@@ -156,7 +157,7 @@ public final class StandaloneNode implements AutoCloseable {
   }
 
   private Seat awaitSeat() throws IOException, InterruptedException {
-    EmptyFolder empty = new EmptyFolder(data, file, admission);
+    EmptyFolder empty = new EmptyFolder(data, file, self, channels);
     var endpoint =
         new HelloEndpoint(
             () -> identity.toBuilder().setWaits(empty.waits()).setOrders(configuration.orders()),
@@ -246,9 +247,16 @@ public final class StandaloneNode implements AutoCloseable {
     }
   }
 
-  private boolean join(NodeId leader, Seat seat, boolean caughtUp) {
+  /** Asks for the log, or for a vote once the node has caught up. Returns whether it has joined. */
+  private boolean join(NodeId leader, Seat seat, boolean caughtUp) throws InterruptedException {
+    var protocol = new JoinProtocol(self.id(), new DirectLeaderCall(channels.free(leader)));
     try {
-      return admission.advance(leader, seat.generation(), caughtUp);
+      if (caughtUp) {
+        protocol.promote(seat.generation());
+      } else {
+        protocol.addLearner(seat.generation());
+      }
+      return caughtUp;
     } catch (StatusRuntimeException e) {
       LOG.info("the join goes on in the next round: {}", e.getStatus());
       return false;

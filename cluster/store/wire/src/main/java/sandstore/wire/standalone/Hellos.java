@@ -24,15 +24,12 @@ import sandstore.wire.NodeId;
 
 /** Asks nodes without a lab who they are, and reads their answers. */
 public final class Hellos {
-  /** What an empty node waits for if it knows that its cluster was founded. */
-  public static final String WAITS_FOR_LEADER =
-      "its folder is empty; it waits for a leader that admits it";
 
   private Hellos() {}
 
   /** Whether the node has seen an election, or knows of one although its folder is empty. */
   public static boolean showsFounding(HelloResponse answer) {
-    return answer.getTerm() > 0 || answer.getWaits().equals(WAITS_FOR_LEADER);
+    return answer.getTerm() > 0 || EmptyFolderWait.of(answer.getWaits()) == EmptyFolderWait.LEADER;
   }
 
   /** Asks the nodes at once. The result has those that answer within the timeout. */

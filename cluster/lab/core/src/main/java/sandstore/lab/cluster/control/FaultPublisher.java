@@ -309,7 +309,7 @@ public final class FaultPublisher {
 
   /** The caller must not hold this object's lock, because the answers of the nodes need it. */
   private Collection<NodeId> awaitApplied(long version) throws InterruptedException {
-    var unused = feed.await(allApplied(version), TIMEOUT);
+    OptionalWait.await(feed, allApplied(version), TIMEOUT, "the result omits the late nodes");
     return feed.view().running().stream()
         .filter(node -> node.faultVersion() >= version)
         .map(NodeView::id)

@@ -12,12 +12,13 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.StoreException;
 import sandstore.wire.UnknownOutcome;
 import sandstore.wire.error.Failures;
+import sandstore.wire.member.JoinProtocol;
 
 /**
  * Sends one step of a membership change to the current leader. Steps are idempotent, so a retry
  * resolves an unknown outcome. The outcome stays unknown only if no leader answers in time.
  */
-public record LeaderCall(EventFeed feed, NodeCalls calls) {
+public record LeaderCall(EventFeed feed, NodeCalls calls) implements JoinProtocol.Leader {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration RETRY_DELAY = Duration.ofMillis(200);
@@ -27,6 +28,7 @@ public record LeaderCall(EventFeed feed, NodeCalls calls) {
    * @throws DefiniteFailure if the leader refused, or there was none
    * @throws UnknownOutcome if the step may have happened
    */
+  @Override
   public <T> T send(String what, Function<MemberServiceBlockingStub, T> call)
       throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -48,7 +50,8 @@ public record LeaderCall(EventFeed feed, NodeCalls calls) {
         begun |= last instanceof UnknownOutcome;
       }
       long term = leader.term();
-      var changed = feed.await(view -> view.term() > term, RETRY_DELAY);
+      OptionalWait.await(
+          feed, view -> view.term() > term, RETRY_DELAY, "the same leader is asked again");
     }
   }
 

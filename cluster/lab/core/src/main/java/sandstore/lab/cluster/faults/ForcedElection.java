@@ -3,6 +3,7 @@ package sandstore.lab.cluster.faults;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import sandstore.lab.cluster.control.NodeCalls;
+import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.event.EventFeed;
@@ -42,7 +43,11 @@ public final class ForcedElection {
     }
     control.require(node);
     // A node that has just started may not know the term, and would campaign in an old one.
-    var caughtUp = feed.await(view -> term(view, node) >= view.term(), spec.electionTimeout());
+    OptionalWait.await(
+        feed,
+        view -> term(view, node) >= view.term(),
+        spec.electionTimeout(),
+        "a node that is cut off may start an election too");
     long own = term(feed.view(), node);
     long before = feed.view().term();
     ElectResponse answer;
@@ -57,7 +62,11 @@ public final class ForcedElection {
     String failure = node + " started an election, but no new term was seen";
     feed.awaitOrFail(view -> term(view, node) > own, TIMEOUT, failure);
     Duration wait = spec.manual() ? Duration.ZERO : spec.electionTimeout(); // votes may be held
-    var unused = feed.await(view -> view.leader().filter(l -> l.term() > before).isPresent(), wait);
+    OptionalWait.await(
+        feed,
+        view -> view.leader().filter(l -> l.term() > before).isPresent(),
+        wait,
+        "an election need not have a winner");
     return "";
   }
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.control.FaultPublisher;
+import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.hosts.NodeHosts;
 import sandstore.lab.cluster.hosts.ProcessControl;
 import sandstore.lab.event.EventFeed;
@@ -122,8 +123,11 @@ public final class HiddenFaults {
       NodeId node = process.node();
       labEvents.report(
           Event.newBuilder().setNodePaused(NodePaused.newBuilder().setNode(node.name())));
-      var unused =
-          feed.await(view -> ProcessControl.state(view, node) != NodeView.Process.RUNNING, TIMEOUT);
+      OptionalWait.await(
+          feed,
+          view -> ProcessControl.state(view, node) != NodeView.Process.RUNNING,
+          TIMEOUT,
+          "the pause is reported, and the view shows it later");
     }
   }
 }

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.event.EventFeed;
+import sandstore.lab.process.ExitCause;
 import sandstore.lab.process.NodeHandle;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -19,6 +21,7 @@ import sandstore.proto.Failure;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.error.FileErrors;
+import sandstore.wire.standalone.EmptyFolderWait;
 import sandstore.wire.transport.DaemonThreads;
 import sandstore.wire.transport.TransportWarmUp;
 
@@ -50,8 +53,6 @@ public final class ClusterStartup {
    * One more than the processors, because a starting node also waits for its disk and its peers.
    */
   private static final int PARALLEL_STARTS = Runtime.getRuntime().availableProcessors() + 1;
-
-  private static final int REFUSED = 2;
 
   private final ClusterSpec spec;
   private final List<NodeId> nodes;
@@ -188,7 +189,11 @@ public final class ClusterStartup {
   private void awaitHeartbeats() throws InterruptedException {
     if (!spec.manual() && !feed.view().unheard().isEmpty()) {
       progress.onProgress(nodes.size(), nodes.size(), "waiting for heartbeats from all nodes");
-      var all = feed.await(v -> anyExited(v) || v.unheard().isEmpty(), HEARTBEAT_TIMEOUT);
+      OptionalWait.await(
+          feed,
+          v -> anyExited(v) || v.unheard().isEmpty(),
+          HEARTBEAT_TIMEOUT,
+          "up reports the nodes without a heartbeat");
       requireNoneExited(feed.view());
       progress.onProgress(nodes.size(), nodes.size(), "all are up");
     }
@@ -232,17 +237,18 @@ public final class ClusterStartup {
    * failure.
    */
   static RuntimeException notStarted(NodeId node, String cause) {
-    String refused = "exit status " + REFUSED + ": ";
-    if (cause.startsWith(refused)) {
-      return new UsageException(
-          node + " refuses to start: " + cause.substring(refused.length()),
-          FileErrors.mentionsNoSpace(cause)
-              ? FileErrors.NO_SPACE_HINT
-              : cause.contains("has lost its folder")
-                  ? "up --survivors starts the others; then wipe " + node + " and start it"
-                  : "");
+    ExitCause.StartRefusal refusal = ExitCause.refusal(cause).orElse(null);
+    if (refusal == null) {
+      return new DefiniteFailure(Failure.Code.UNREACHABLE, node + " did not start: " + cause);
     }
-    return new DefiniteFailure(Failure.Code.UNREACHABLE, node + " did not start: " + cause);
+    return new UsageException(
+        node + " refuses to start: " + refusal.message(),
+        switch (refusal.kind()) {
+          case NO_SPACE -> FileErrors.NO_SPACE_HINT;
+          case LOST_FOLDER ->
+              "up --survivors starts the others; then wipe " + node + " and start it";
+          case OTHER -> "";
+        });
   }
 
   /** Whether a starting process has reported its state or has exited. */
@@ -260,7 +266,7 @@ public final class ClusterStartup {
   /** Whether a node of a joined cluster has an empty folder, and no leader will admit it soon. */
   private static boolean waitsLong(NodeView node, ClusterView view) {
     return node.process() == NodeView.Process.STARTING
-        && (node.exitCause().contains("--force")
+        && (EmptyFolderWait.of(node.exitCause()) == EmptyFolderWait.OPERATOR
             || (!node.exitCause().isEmpty() && view.leader().isEmpty()));
   }
 }

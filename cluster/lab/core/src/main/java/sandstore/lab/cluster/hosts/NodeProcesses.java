@@ -27,6 +27,7 @@ import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.event.NodeSubscription;
 import sandstore.lab.process.DiskDamage;
+import sandstore.lab.process.ExitCause;
 import sandstore.lab.process.FreePorts;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.process.NodeHandle;
@@ -275,18 +276,13 @@ public final class NodeProcesses implements NodeHosts {
     String reason = "";
     for (Event event : EventLogFile.read(home.eventsFile(node))) {
       if (event.getIncarnation() == incarnation) {
-        reason = event.hasDiskFailed() ? ": the disk failed, " + problem(event) : reason;
+        reason = event.hasDiskFailed() ? ": " + ExitCause.describe(event.getDiskFailed()) : reason;
         if (event.getSequence() > received) {
           feed.submit(event);
         }
       }
     }
     return reason;
-  }
-
-  private static String problem(Event event) {
-    String problem = event.getDiskFailed().getProblem();
-    return problem.substring(problem.lastIndexOf(": ") < 0 ? 0 : problem.lastIndexOf(": ") + 2);
   }
 
   @Override

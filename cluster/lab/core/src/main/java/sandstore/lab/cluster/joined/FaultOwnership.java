@@ -87,7 +87,7 @@ public final class FaultOwnership {
     Orders none = withoutFaults(faults.config());
     Optional<String> refusal = sendAndWait(none, wanted);
     if (refusal.isPresent()) {
-      var unused = sendAndWait(none, wanted.toBuilder().setMillis(0).build());
+      releaseOrLetExpire(wanted);
       throw new UsageException(
           Style.sanitize(refusal.get()) + "; nothing was changed",
           "you can look; it gives them up when its faults have ended, or "
@@ -222,8 +222,12 @@ public final class FaultOwnership {
     Lease own = lease;
     lease = null;
     if (own != null) {
-      var unused =
-          sendAndWait(withoutFaults(faults.config()), own.toBuilder().setMillis(0).build());
+      releaseOrLetExpire(own);
     }
+  }
+
+  /** Returns when the nodes have answered. On a node that is silent, the lease expires. */
+  private void releaseOrLetExpire(Lease own) {
+    sendAndWait(withoutFaults(faults.config()), own.toBuilder().setMillis(0).build());
   }
 }

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.cluster.joined;
 
-import com.google.common.base.Strings;
 import com.google.common.base.Throwables;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.netty.channel.ConnectTimeoutException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
@@ -27,15 +28,13 @@ record HelloProblem(String text, boolean lasting) {
     String place = ClusterFile.hostAndPort(address);
     Status status = failure.getStatus();
     List<Throwable> causes = Throwables.getCausalChain(failure);
-    String description = Strings.nullToEmpty(status.getDescription());
+
     if (!resolved) {
       return new HelloProblem("there is no host " + address.getHost(), true);
     }
     // A paused node, or a forwarded port that hangs, accepts a connection and then says nothing.
     boolean silent = causes.stream().anyMatch(SslHandshakeTimeoutException.class::isInstance);
-    if (!silent
-        && (causes.stream().anyMatch(SSLException.class::isInstance)
-            || description.contains("ssl exception"))) {
+    if (!silent && causes.stream().anyMatch(SSLException.class::isInstance)) {
       return new HelloProblem(
           place
               + " and the lab do not accept each other's certificates: one is expired, has another name, or is from another authority",
@@ -48,7 +47,8 @@ record HelloProblem(String text, boolean lasting) {
       return new HelloProblem(place + " was not started by lab node", true);
     }
     boolean refused =
-        causes.stream().anyMatch(cause -> String.valueOf(cause.getMessage()).contains("refused"));
+        causes.stream().anyMatch(ConnectException.class::isInstance)
+            && causes.stream().noneMatch(ConnectTimeoutException.class::isInstance);
     return new HelloProblem(
         place + (refused ? " refuses the connection" : " does not answer"), false);
   }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.LoggerFactory;
+import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.hosts.ClusterStartup;
 import sandstore.lab.cluster.hosts.StartupListener;
 import sandstore.lab.event.EventFeed;
@@ -61,22 +62,22 @@ public final class JoinedCluster {
   public void open(StartupListener progress) throws InterruptedException {
     nodes.start();
     boolean forwarded = file().nodes().stream().anyMatch(node -> !node.forward().isEmpty());
-    var unused =
-        await(
-            () -> hopeless() || (silent().size() < nodes.all().size() && !anyPending()),
-            forwarded ? START_TIMEOUT : FIRST_ANSWER_TIMEOUT,
-            progress);
+    pollAtMost(
+        () -> hopeless() || (silent().size() < nodes.all().size() && !anyPending()),
+        forwarded ? START_TIMEOUT : FIRST_ANSWER_TIMEOUT,
+        progress);
     if (silent().size() == nodes.all().size()) {
       throw new UsageException(
           "no node of " + file().file() + " answers; " + firstProblem(),
           "the lab has joined nothing");
     }
-    var unusedKnown =
-        feed.await(
-            view ->
-                view.nodes().size() >= nodes.all().size()
-                    && nodes.all().stream().allMatch(node -> isShown(node, view)),
-            STATE_TIMEOUT);
+    OptionalWait.await(
+        feed,
+        view ->
+            view.nodes().size() >= nodes.all().size()
+                && nodes.all().stream().allMatch(node -> isShown(node, view)),
+        STATE_TIMEOUT,
+        "the view shows a late node when it reports");
     nodes.ownership().tick();
     recordFounding();
   }
@@ -132,13 +133,13 @@ public final class JoinedCluster {
         || view.hasNode(node.entry().id(), ClusterStartup::hasReported);
   }
 
-  private boolean await(BooleanSupplier done, Duration within, StartupListener progress)
+  /**
+   * Reports progress until the condition holds or the time is over. Callers then read the state.
+   */
+  private void pollAtMost(BooleanSupplier done, Duration within, StartupListener progress)
       throws InterruptedException {
     long deadline = System.nanoTime() + within.toNanos();
-    while (!done.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        return false;
-      }
+    while (!done.getAsBoolean() && System.nanoTime() - deadline <= 0) {
       String silence = firstProblem();
       progress.onProgress(
           silence.isEmpty() ? ready().size() : answers().size(),
@@ -146,7 +147,10 @@ public final class JoinedCluster {
           silence.isEmpty() ? "waiting for a leader" : silence);
       Thread.sleep(POLL_MILLIS);
     }
-    return true;
+  }
+
+  private boolean knowsWhetherFounded() {
+    return wasFounded() || answers().size() == nodes.all().size();
   }
 
   private SortedMap<NodeId, HelloResponse> answers() {
@@ -176,8 +180,8 @@ public final class JoinedCluster {
    */
   public void init(StartupListener progress) throws InterruptedException {
 
-    if (!await(
-        () -> wasFounded() || answers().size() == nodes.all().size(), START_TIMEOUT, progress)) {
+    pollAtMost(this::knowsWhetherFounded, START_TIMEOUT, progress);
+    if (!knowsWhetherFounded()) {
       throw new UsageException(
           "init needs an answer from every node; " + firstProblem(), "nothing was changed");
     }
@@ -211,24 +215,26 @@ public final class JoinedCluster {
       throw new UsageException(
           "the cluster exists already, on nodes that the file lacks; nothing was changed");
     }
-    boolean allReady = await(() -> ready().size() == nodes.all().size(), START_TIMEOUT, progress);
+    pollAtMost(() -> ready().size() == nodes.all().size(), START_TIMEOUT, progress);
+    int ready = ready().size();
     recordFounding();
-    if (!allReady) {
+    if (ready < nodes.all().size()) {
       throw new UnknownOutcome(
           Failure.Code.TIMEOUT,
           "the cluster is founded, but only "
-              + ready().size()
+              + ready
               + " nodes are ready; they may not reach each other, and logs says why");
     }
-    var unused =
-        feed.await(view -> view.leader().isPresent() && view.unheard().isEmpty(), STATE_TIMEOUT);
+    OptionalWait.await(
+        feed,
+        view -> view.leader().isPresent() && view.unheard().isEmpty(),
+        STATE_TIMEOUT,
+        "all nodes are ready, and only the view is behind");
   }
 
   /** Like {@link #init}, but a cluster that exists is no error. */
   public void initIfNew(StartupListener progress) throws InterruptedException {
-    var unused =
-        await(
-            () -> wasFounded() || answers().size() == nodes.all().size(), START_TIMEOUT, progress);
+    pollAtMost(this::knowsWhetherFounded, START_TIMEOUT, progress);
     if (wasFounded()) {
       awaitStarted(Set.of(), progress);
     } else {
@@ -243,21 +249,20 @@ public final class JoinedCluster {
    */
   public void awaitStarted(Set<NodeId> missing, StartupListener progress)
       throws InterruptedException {
-    var unused =
-        await(
-            () -> {
-              List<Optional<HelloResponse>> started =
-                  nodes.all().stream()
-                      .filter(node -> !missing.contains(node.entry().id()))
-                      .map(RemoteNode::answer)
-                      .toList();
-              return started.stream()
-                      .allMatch(answer -> answer.filter(HelloResponse::getReady).isPresent())
-                  || started.stream()
-                      .allMatch(answer -> answer.filter(JoinedCluster::waitsEmpty).isPresent());
-            },
-            START_TIMEOUT,
-            progress);
+    pollAtMost(
+        () -> {
+          List<Optional<HelloResponse>> started =
+              nodes.all().stream()
+                  .filter(node -> !missing.contains(node.entry().id()))
+                  .map(RemoteNode::answer)
+                  .toList();
+          return started.stream()
+                  .allMatch(answer -> answer.filter(HelloResponse::getReady).isPresent())
+              || started.stream()
+                  .allMatch(answer -> answer.filter(JoinedCluster::waitsEmpty).isPresent());
+        },
+        START_TIMEOUT,
+        progress);
     recordFounding();
   }
 
@@ -294,19 +299,18 @@ public final class JoinedCluster {
 
   /** Waits until a started node is ready, as long as a leader and no fault promise that. */
   public void awaitReady(NodeId node) throws InterruptedException {
-    var unused =
-        await(
-            () -> {
-              ClusterView view = feed.view();
-              boolean hindered =
-                  view.leader().isEmpty()
-                      || !view.faults().isEmpty()
-                      || !view.heldMessages().rules().isEmpty()
-                      || !view.hasNode(node, NodeView::alive);
-              return hindered || ready().contains(node);
-            },
-            FIRST_ANSWER_TIMEOUT,
-            (done, total, what) -> {});
+    pollAtMost(
+        () -> {
+          ClusterView view = feed.view();
+          boolean hindered =
+              view.leader().isEmpty()
+                  || !view.faults().isEmpty()
+                  || !view.heldMessages().rules().isEmpty()
+                  || !view.hasNode(node, NodeView::alive);
+          return hindered || ready().contains(node);
+        },
+        FIRST_ANSWER_TIMEOUT,
+        (done, total, what) -> {});
   }
 
   public ClusterFile file() {

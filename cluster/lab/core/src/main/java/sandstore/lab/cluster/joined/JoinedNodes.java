@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.cluster.control.ClusterParts;
 import sandstore.lab.cluster.control.FaultPublisher;
+import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.hosts.CertificateExpiries;
 import sandstore.lab.cluster.hosts.NodeHosts;
 import sandstore.lab.cluster.state.ClusterStateFile;
@@ -297,7 +298,11 @@ public final class JoinedNodes implements NodeHosts {
   public void retire(NodeId id, long generation) throws InterruptedException {
     ClusterFile.Entry entry = file.entry(id).orElseThrow();
     var unused = new NodeCommand(entry, file.file().resolveSibling("")).lines(List.of(), "retire");
-    var unusedLeft = context.feed().await(view -> view.node(id).isEmpty(), LEFT_TIMEOUT);
+    OptionalWait.await(
+        context.feed(),
+        view -> view.node(id).isEmpty(),
+        LEFT_TIMEOUT,
+        "the lab itself reports that the node has left");
   }
 
   @Override

@@ -15,7 +15,9 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import sandstore.lab.process.ExitCause;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Event;
@@ -54,10 +56,7 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
       if (held) {
         return "ended by another lab, or by hand";
       }
-      String how =
-          pid == 0
-              ? "it does not run"
-              : status > 128 ? "ended by signal " + (status - 128) : "exit status " + status;
+      String how = pid == 0 ? "it does not run" : ExitCause.describe(status);
       return message.isEmpty() ? how : how + ": " + message;
     }
   }
@@ -150,32 +149,36 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
   /** Returns the output of a command that succeeds. */
   private byte[] await(CommandProcess process, byte[] input, String verb)
       throws InterruptedException {
-    String unknown = verb + " may have happened on " + node.id() + ": ";
+
     OptionalInt status = process.finish(input, TIMEOUT);
     if (status.isEmpty()) {
-      throw new UnknownOutcome(
-          Failure.Code.TIMEOUT,
-          unknown + "its host did not answer in " + TIMEOUT.toSeconds() + " s");
+      String problem = "its host did not answer in " + TIMEOUT.toSeconds() + " s";
+      throw unknown(Failure.Code.TIMEOUT, verb, problem, null);
     }
     try {
       if (status.getAsInt() == 0) {
         return process.output();
       }
-      throw failure(status.getAsInt(), process.errors(), unknown);
+      throw failure(status.getAsInt(), process.errors(), verb);
     } catch (IOException e) {
-      throw new UnknownOutcome(Failure.Code.INTERNAL, unknown + ErrorText.of(e), e);
+      throw unknown(Failure.Code.INTERNAL, verb, ErrorText.of(e), e);
     }
   }
 
-  private RuntimeException failure(int status, String errors, String unknown) {
+  private RuntimeException failure(int status, String errors, String verb) {
     List<String> lines =
         errors.lines().filter(line -> !line.isBlank()).map(Style::sanitize).toList();
     Optional<String> refusal = lines.stream().filter(line -> line.startsWith("lab: ")).findFirst();
     if (status == REFUSED && refusal.isPresent()) {
       return new UsageException(node.id() + ": " + refusal.get().substring("lab: ".length()));
     }
-    return new UnknownOutcome(
-        Failure.Code.UNREACHABLE,
-        unknown + Iterables.getLast(lines, "its command ended with status " + status));
+    String problem = Iterables.getLast(lines, "its command ended with status " + status);
+    return unknown(Failure.Code.UNREACHABLE, verb, problem, null);
+  }
+
+  private UnknownOutcome unknown(
+      Failure.Code code, String verb, String problem, @Nullable Throwable cause) {
+    String message = verb + " may have happened on " + node.id() + ": " + problem;
+    return new UnknownOutcome(code, message, new HostCommandException(problem, cause));
   }
 }

@@ -13,8 +13,6 @@ import sandstore.lab.event.EventFeed;
 import sandstore.lab.process.LabHome;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
-import sandstore.proto.ConfigureRequest;
-import sandstore.proto.ConfigureRequest.Step;
 import sandstore.proto.Failure;
 import sandstore.proto.MemberServiceGrpc.MemberServiceBlockingStub;
 import sandstore.proto.Operation;
@@ -29,6 +27,7 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.StoreException;
 import sandstore.wire.error.ErrorText;
+import sandstore.wire.member.JoinProtocol;
 
 /**
  * The steps of a membership change: calls to the leader, changes in the home, and waits for the
@@ -112,16 +111,8 @@ record MembershipSteps(
     }
   }
 
-  void configure(Step step, NodeId node, long generation) throws InterruptedException {
-    String what =
-        switch (step) {
-          case ADD_LEARNER -> "adding " + node + " as a learner";
-          case ADD_VOTER -> "making " + node + " a voter";
-          default -> "removing the vote of " + node;
-        };
-    var request =
-        ConfigureRequest.newBuilder().setStep(step).setNode(node.name()).setGeneration(generation);
-    leader.send(what, stub -> stub.configure(request.build()));
+  JoinProtocol protocol(NodeId node) {
+    return new JoinProtocol(node, leader);
   }
 
   void propose(String what, Operation.Builder operation) throws InterruptedException {

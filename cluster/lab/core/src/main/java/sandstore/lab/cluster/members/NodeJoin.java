@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.control.FaultPublisher;
 import sandstore.lab.cluster.hosts.NodeControl;
-import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
 import sandstore.lab.cluster.state.SiteLayout;
@@ -20,20 +19,18 @@ import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SafetySetting;
-import sandstore.proto.AdmitNode;
-import sandstore.proto.ConfigureRequest.Step;
 import sandstore.proto.Failure;
 import sandstore.proto.MemberEntry;
 import sandstore.proto.NodeRule;
-import sandstore.proto.Operation;
 import sandstore.proto.TableResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
+import sandstore.wire.member.Voters;
 
 /**
- * Adds a node: it enters the table of members, gets the log as a learner, and then gets a vote. An
- * interrupted join continues where it stopped.
+ * Runs the {@link JoinProtocol} for a node of the lab. Between its steps, it updates the home,
+ * starts the process, and reports the progress. An interrupted join continues where it stopped.
  */
 record NodeJoin(
     NodeControl control,
@@ -61,7 +58,8 @@ record NodeJoin(
     stateFile.spec().resized(stateFile.nodeList().nodes().size() + 1, 1, 1); // refuses too many
     control.requireCertificate(node);
     report.accept("now " + steps.quorumText());
-    join(node, chosenZone, generation(table, node, 0), !learner, report);
+    long generation = steps.protocol(node).admit(table, chosenZone, false);
+    start(node, chosenZone, generation, !learner, report);
     return node;
   }
 
@@ -108,18 +106,6 @@ record NodeJoin(
     return NodeId.of(highest + 1);
   }
 
-  /** The generation that the node was admitted to but never started, or else the next one. */
-  private static long generation(TableResponse table, NodeId node, long last) {
-    for (MemberEntry entry : table.getMembersList()) {
-      if (entry.getNode().equals(node.name())) {
-        boolean begun =
-            entry.getState() != MemberEntry.State.JOINING || entry.getGeneration() <= last;
-        return entry.getGeneration() + (begun ? 1 : 0);
-      }
-    }
-    return Math.min(last, 1) + 1; // a forced recovery may have lost later admissions
-  }
-
   /** Removes the old generation of a wiped node, and adds the next one. */
   void rejoin(NodeId node, Consumer<String> report) throws InterruptedException {
     NodeList.Member member = stateFile.nodeList().member(node);
@@ -128,17 +114,12 @@ record NodeJoin(
     if (member.evicted()) {
       steps.retireFolder(node, member.generation()); // it may be an unmarked copy from a backup
     }
-    steps.configure(Step.REMOVE, node, member.generation());
+    long generation = steps.protocol(node).admit(table, member.zone(), true);
     steps.awaitView(node + " still votes", view -> !view.voters().contains(node));
     report.accept(
         "%s, generation %s, has no vote any more: %s"
             .formatted(node, member.generation(), steps.quorumText()));
-    join(
-        node,
-        member.zone(),
-        generation(table, node, member.generation()),
-        member.voter() || member.evicted(),
-        report);
+    start(node, member.zone(), generation, member.voter() || member.evicted(), report);
   }
 
   /** Fails at once, if no leader can come. */
@@ -154,11 +135,10 @@ record NodeJoin(
     }
   }
 
-  private void join(
+  /** Records an admitted generation in the home, and starts it on an empty folder. */
+  private void start(
       NodeId node, String zone, long generation, boolean vote, Consumer<String> report)
       throws InterruptedException {
-    var admit = AdmitNode.newBuilder().setNode(node.name()).setZone(zone).setGeneration(generation);
-    steps.propose("admitting " + node, Operation.newBuilder().setAdmitNode(admit));
     steps.archiveFolder(node);
     stateFile.change(r -> r.with(node, new NodeList.Member(zone, generation, false, false, false)));
     faults.publishLayout();
@@ -189,7 +169,7 @@ record NodeJoin(
   private void addPeer(NodeId node, boolean vote, Consumer<String> report)
       throws InterruptedException {
     long generation = stateFile.nodeList().member(node).generation();
-    steps.configure(Step.ADD_LEARNER, node, generation);
+    steps.protocol(node).addLearner(generation);
     steps.awaitView(node + " is not seen learning", view -> MembershipSteps.isPeer(view, node));
     long target = feed.view().leader().map(NodeView::commitIndex).orElse(0L);
     report.accept(node + " is a learner, and needs the log up to entry " + target);
@@ -204,11 +184,10 @@ record NodeJoin(
     if (!vote) {
       return;
     }
-    if (feed.view().voters().size() >= ClusterSpec.maxVoters()) {
-      report.accept(node + " stays a learner: " + ClusterSpec.maxVoters() + " voters are enough");
+    if (!steps.protocol(node).promote(generation)) {
+      report.accept(node + " stays a learner: " + Voters.MAX_VOTERS + " voters are enough");
       return;
     }
-    steps.configure(Step.ADD_VOTER, node, generation);
     stateFile.change(r -> r.changed(node, member -> member.withVote(true)));
     steps.awaitView(node + " is not seen voting", view -> view.voters().contains(node));
     report.accept(node + " has a vote: " + steps.quorumText());

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.hosts.NodeControl;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeList;
@@ -15,7 +16,6 @@ import sandstore.lab.event.LocalEvents;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
-import sandstore.proto.ConfigureRequest.Step;
 import sandstore.proto.Event;
 import sandstore.proto.Failure;
 import sandstore.proto.NodeLeft;
@@ -53,11 +53,10 @@ record NodeRemoval(
     if (MembershipSteps.leads(feed.view(), node)) {
       NodeId successor = successor(node);
       steps.transfer(successor);
-      // The new leader refuses the removal until it has heard from a majority.
-      var unused = feed.await(view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT);
+      awaitHeartbeats("the new leader refuses the removal unless it has heard from a majority");
       report.accept(successor + " leads now");
     }
-    steps.configure(Step.REMOVE, node, member.generation());
+    steps.protocol(node).remove(member.generation());
     stateFile.change(r -> r.changed(node, s -> s.withVote(false)));
     steps.awaitView(
         node + " is still seen in the configuration", view -> !MembershipSteps.isPeer(view, node));
@@ -92,8 +91,12 @@ record NodeRemoval(
    */
   private RemovalCost cost(NodeId node, boolean readBytes, LongConsumer progress)
       throws InterruptedException {
-    var unused = feed.await(view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT);
+    awaitHeartbeats("the leader counts fewer replicas, which errs on the safe side");
     return steps.removalCost(node, readBytes, progress);
+  }
+
+  private void awaitHeartbeats(String otherwise) throws InterruptedException {
+    OptionalWait.await(feed, view -> view.unheard().isEmpty(), HEARTBEAT_TIMEOUT, otherwise);
   }
 
   private String advice(NodeId node) {

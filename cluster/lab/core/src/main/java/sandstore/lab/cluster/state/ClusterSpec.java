@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.NodeId;
 import sandstore.wire.chunk.PlacementName;
+import sandstore.wire.member.Voters;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -36,7 +37,6 @@ public record ClusterSpec(
   /** The default first. */
   public static final List<String> PLACEMENTS = PlacementName.all();
 
-  private static final int MAX_VOTERS = 5;
   private static final int MAX_HEARTBEAT_MILLIS = 300;
   private static final int MIN_CHUNK_SIZE = 64 << 10;
   private static final int MAX_CHUNK_SIZE = 64 << 20;
@@ -121,7 +121,7 @@ public record ClusterSpec(
 
   /** The largest number of Raft voters. More would slow every commit and add little safety. */
   public static int maxVoters() {
-    return MAX_VOTERS;
+    return Voters.MAX_VOTERS;
   }
 
   /**
@@ -166,7 +166,7 @@ public record ClusterSpec(
 
   /** The initial Raft voters. The other nodes are learners. */
   public List<NodeId> voters() {
-    return nodeIds().subList(0, Math.min(nodes, MAX_VOTERS));
+    return nodeIds().subList(0, Math.min(nodes, Voters.MAX_VOTERS));
   }
 
   /** The size of a majority of the initial voters. */

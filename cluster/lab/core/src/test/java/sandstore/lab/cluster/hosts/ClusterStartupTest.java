@@ -25,6 +25,14 @@ class ClusterStartupTest {
   }
 
   @Test
+  void aLostFolderIsReportedWithTheWayBack() {
+    String cause = "exit status 2: node1 has lost its folder's identity";
+    assertThat(ClusterStartup.notStarted(NodeId.of(1), cause))
+        .isInstanceOfSatisfying(
+            UsageException.class, e -> assertThat(e.hint()).contains("wipe node1"));
+  }
+
+  @Test
   void aNodeThatEndsOtherwiseFailed() {
     assertThat(ClusterStartup.notStarted(NodeId.of(2), "ended by signal 9"))
         .isInstanceOf(DefiniteFailure.class)
