@@ -297,7 +297,10 @@ public final class JoinedCluster {
     }
   }
 
-  /** Waits until a started node is ready, as long as a leader and no fault promise that. */
+  /**
+   * Waits until a started node is ready, as long as a leader and no fault promise that. A timeout
+   * is no error: the node runs, and catches up later.
+   */
   public void awaitReady(NodeId node) throws InterruptedException {
     pollAtMost(
         () -> {

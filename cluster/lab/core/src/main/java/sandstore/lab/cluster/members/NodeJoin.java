@@ -29,7 +29,7 @@ import sandstore.wire.SiteMap;
 import sandstore.wire.member.Voters;
 
 /**
- * Runs the {@link JoinProtocol} for a node of the lab. Between its steps, it updates the home,
+ * Runs the {@code JoinProtocol} for a node of the lab. Between its steps, it updates the home,
  * starts the process, and reports the progress. An interrupted join continues where it stopped.
  */
 record NodeJoin(
