@@ -63,12 +63,16 @@ public record JournalEvents(EventReporter reporter) {
     report(event);
   }
 
+  /** Reports appended entries without their operations. */
+  public void appended(RecordLog log, long first, long last) {
+    appended(log, first, last, EntriesAppended.newBuilder());
+  }
+
   /**
-   * @param operations a {@link LogItemFormat#summary} of each entry, or empty
+   * Reports appended entries. The builder has the descriptions and checksums of their operations.
    */
-  public void appended(RecordLog log, long first, long last, List<String> operations) {
-    var appended = EntriesAppended.newBuilder().setFirst(first).setLast(last);
-    appended.addAllTerms(log.terms(first, last)).addAllOperations(operations);
+  public void appended(RecordLog log, long first, long last, EntriesAppended.Builder appended) {
+    appended.setFirst(first).setLast(last).addAllTerms(log.terms(first, last));
     report(Event.newBuilder().setEntriesAppended(appended));
   }
 

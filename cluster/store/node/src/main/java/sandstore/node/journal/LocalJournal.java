@@ -160,7 +160,7 @@ public final class LocalJournal implements Journal {
       entries.add(new RecordLog.Entry(first + entries.size(), TERM, p.operation().toByteArray()));
     }
     log().append(entries);
-    events.appended(log(), first, log().lastIndex(), List.of());
+    events.appended(log(), first, log().lastIndex());
   }
 
   /** All of the batch is visible before any of it is answered. */

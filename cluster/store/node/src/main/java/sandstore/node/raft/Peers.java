@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.Voters;
 
 /**
  * Converts between nodes and Raft peers. A peer is written {@code node2:1}: the node's name in
@@ -15,8 +16,6 @@ import sandstore.wire.NodeId;
  * entries, so it rejoins with the next generation.
  */
 final class Peers {
-  /** More than five voters make every commit slower and hardly anything safer. */
-  static final int MAX_VOTERS = 5;
 
   private Peers() {}
 
@@ -56,7 +55,7 @@ final class Peers {
   static Configuration initial(List<NodeId> nodes) {
     Configuration conf = new Configuration();
     for (NodeId node : nodes) {
-      if (conf.size() < MAX_VOTERS) {
+      if (conf.size() < Voters.MAX_VOTERS) {
         conf.addPeer(of(node));
       } else {
         conf.addLearner(of(node));

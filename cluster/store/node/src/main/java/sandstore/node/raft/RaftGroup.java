@@ -20,6 +20,7 @@ import sandstore.proto.VouchRequest;
 import sandstore.proto.VouchResponse;
 import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.Voters;
 
 /**
  * Changes Raft's configuration, one peer at a time, so that the old and the new majority always
@@ -70,8 +71,8 @@ record RaftGroup(
     if (now.getPeers().contains(peer)) {
       return CompletableFuture.completedFuture(null);
     }
-    if (now.getPeers().size() >= Peers.MAX_VOTERS) {
-      return refused("there are " + Peers.MAX_VOTERS + " voters already");
+    if (now.getPeers().size() >= Voters.MAX_VOTERS) {
+      return refused("there are " + Voters.MAX_VOTERS + " voters already");
     }
     return now.getLearners().contains(peer)
         ? change(done -> m.promote(peer, done))

@@ -25,8 +25,10 @@ import sandstore.node.journal.LogItemFormat;
 import sandstore.node.journal.QuarantinedException;
 import sandstore.node.journal.RecordLog;
 import sandstore.node.observe.EventReporter;
+import sandstore.proto.EntriesAppended;
 import sandstore.proto.LogItem;
 import sandstore.proto.TermRun;
+import sandstore.wire.checksum.Crc32c;
 
 /**
  * Stores Raft's log in a {@link RecordLog}, and reports each change once it is durable. One JRaft
@@ -165,16 +167,22 @@ final class RaftLogStorage implements LogStorage {
     history.onAppend(entries);
     bytesAppended.addAndGet(bytes);
     long first = records.get(0).index();
-    events.appended(log, first, first + records.size() - 1, summaries(entries, bytes));
+    // A large batch is not described, to save time under load.
+    boolean large = entries.size() > MAX_NAMED_APPENDED || bytes > MAX_NAMED_BYTES;
+    events.appended(log, first, first + records.size() - 1, describe(large ? List.of() : entries));
     entries.forEach(this::reportConfiguration);
     return entries.size();
   }
 
-  /** Empty for a large batch, to save time under load. */
-  private static List<String> summaries(List<LogEntry> entries, long bytes) {
-    return entries.size() > MAX_NAMED_APPENDED || bytes > MAX_NAMED_BYTES
-        ? List.of()
-        : entries.stream().map(entry -> LogItemFormat.summary(item(entry))).toList();
+  private static EntriesAppended.Builder describe(List<LogEntry> entries) {
+    EntriesAppended.Builder described = EntriesAppended.newBuilder();
+    for (LogEntry entry : entries) {
+      boolean hasData = entry.getType() == EntryType.ENTRY_TYPE_DATA;
+      described
+          .addOperations(LogItemFormat.summary(item(entry)))
+          .addChecksums(hasData ? Crc32c.of(entry.getData()) : 0);
+    }
+    return described;
   }
 
   /** Decodes an entry for display. */

@@ -8,6 +8,7 @@ import sandstore.lab.chaos.operator.OperatorPlan;
 import sandstore.proto.CopyCounts;
 import sandstore.wire.NodeId;
 import sandstore.wire.SiteMap;
+import sandstore.wire.member.Voters;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -55,7 +56,7 @@ public final class MemoryHome {
 
   /** Adds a member, or a new generation of one. It votes if there is room. */
   public void add(NodeId node, String zone) {
-    boolean votes = voters().contains(node) || voters().size() < ClusterSpec.maxVoters();
+    boolean votes = voters().contains(node) || voters().size() < Voters.MAX_VOTERS;
     stored =
         stored.with(
             stored.nodeList().with(node, new NodeList.Member(zone, 1, votes, false, false)));

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import sandstore.wire.member.Voters;
 
 /**
  * The input from which a nemesis draws one fault.
@@ -18,7 +19,7 @@ record FaultDraw(
     Random random, String nemesis, int nodes, double at, double left, double election) {
   /** How many voters can fail while a majority remains; at least 1. */
   int minority() {
-    return Math.max(1, (Math.min(nodes, 5) - 1) / 2);
+    return Math.max(1, (Math.min(nodes, Voters.MAX_VOTERS) - 1) / 2);
   }
 
   /** All nodes, in random order. */

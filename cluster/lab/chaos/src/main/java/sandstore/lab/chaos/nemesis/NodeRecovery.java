@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import sandstore.lab.Lab;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.wire.member.Voters;
 
 /**
  * Brings all nodes back with ordinary commands. It also adds a node to Raft's group again if its
@@ -51,8 +51,7 @@ public final class NodeRecovery {
     if (leader == null || leader.voters().isEmpty() || leader.voters().contains(node.id())) {
       return false;
     }
-    return !leader.learners().contains(node.id())
-        || leader.voters().size() < ClusterSpec.maxVoters();
+    return !leader.learners().contains(node.id()) || leader.voters().size() < Voters.MAX_VOTERS;
   }
 
   private static boolean recovered(ClusterView view) {

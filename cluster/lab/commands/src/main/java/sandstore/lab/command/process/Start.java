@@ -7,11 +7,11 @@ import picocli.CommandLine.Mixin;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.wire.NodeId;
+import sandstore.wire.member.Voters;
 import sandstore.wire.settings.TopologyKind;
 
 @AutoService(LabCommand.class)
@@ -58,7 +58,7 @@ public final class Start implements LabCommand {
 
   /** Whether a running node is no voter, although the Raft group has room for one more. */
   private static boolean lacksVote(ClusterView view, NodeId node) {
-    int maxVoters = Math.min(ClusterSpec.maxVoters(), view.nodes().size());
+    int maxVoters = Math.min(Voters.MAX_VOTERS, view.nodes().size());
     return view.runs(TopologyKind.RAFT)
         && view.hasNode(node, NodeView::alive)
         && !view.voters().isEmpty()

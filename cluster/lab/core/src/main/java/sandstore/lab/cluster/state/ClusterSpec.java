@@ -119,11 +119,6 @@ public record ClusterSpec(
         sites);
   }
 
-  /** The largest number of Raft voters. More would slow every commit and add little safety. */
-  public static int maxVoters() {
-    return Voters.MAX_VOTERS;
-  }
-
   /**
    * The topology that a user has named.
    *
