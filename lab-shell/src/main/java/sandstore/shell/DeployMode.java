@@ -23,9 +23,10 @@ import sandstore.lab.syntax.CommandLineParser;
     sortOptions = false,
     footer = {
       "",
-      "Run it again to add nodes, raise --replicas, change the image, or copy renewed",
-      "certificates. The cluster keeps its id, its keys, and each option that you leave",
-      "out. Each node keeps its host, in any order of --on; node2=HOST moves one.",
+      "Run the command again to add nodes, raise --replicas, change the image, or copy",
+      "renewed certificates. The cluster's id, its keys and the options that you omit",
+      "are unchanged. Each node stays on its host, whatever the order of --on. To move",
+      "a node, write node2=HOST.",
       "",
       "  lab deploy ssh class --on host1,host2,host3",
       "  lab deploy compose demo",
@@ -41,7 +42,7 @@ final class DeployMode implements MachineMode {
   @Parameters(
       index = "1",
       paramLabel = "DIR",
-      description = "For the files; it will hold secret keys.")
+      description = "The output folder; it will contain secret keys.")
   private Path folder = Path.of("");
 
   @Option(
@@ -51,49 +52,59 @@ final class DeployMode implements MachineMode {
       description = "ssh, systemd: [NODE=][USER@]HOST of each node.")
   private List<String> hosts = List.of();
 
-  @Option(names = "--nodes", paramLabel = "N", description = "compose, kubernetes: 1 to 15 (3).")
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "compose, kubernetes: the number of nodes, 1 to 15 (default: 3).")
   private @Nullable Integer nodes;
 
-  @Option(names = "--replicas", paramLabel = "N", description = "Copies of each chunk (3).")
+  @Option(
+      names = "--replicas",
+      paramLabel = "N",
+      description = "The number of copies of each chunk (default: 3).")
   private @Nullable Integer replicas;
 
   @Option(
       names = "--port",
       paramLabel = "N",
-      description = "Of the nodes (7400); forwarded ports follow it.")
+      description = "The port of the nodes (default: 7400). Forwarded ports get the next numbers.")
   private @Nullable Integer port;
 
   @Option(
       names = "--image",
       paramLabel = "NAME",
-      description = "compose, kubernetes: the image of the lab.")
+      description = "compose, kubernetes: the container image of the lab.")
   private @Nullable String image;
 
-  @Option(names = "--namespace", paramLabel = "NAME", description = "kubernetes: (sandstore).")
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description = "kubernetes: the namespace (default: sandstore).")
   private @Nullable String namespace;
 
   @Option(
       names = "--disk",
       paramLabel = "SIZE",
-      description = "kubernetes: the claim of each node (10Gi).")
+      description = "kubernetes: the size of each node's volume claim (default: 10Gi).")
   private @Nullable String disk;
 
   @Option(
       names = "--gateway-host",
       paramLabel = "NAME",
       split = ",",
-      description = "Further names in the gateway's certificate.")
+      description = "Additional host names for the gateway's certificate.")
   private List<String> gatewayHosts = List.of();
 
   @Option(
       names = "--force",
-      description = "Allow fewer nodes (drain and remove them first), and nodes that move.")
+      description =
+          "Allow fewer nodes (drain and remove them first), and allow nodes to change hosts.")
   private boolean force;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Print this.")
+      description = "Print this help.")
   boolean help;
 
   @Override

@@ -21,23 +21,30 @@ import sandstore.wire.standalone.ResolvedAddresses;
     description = "Serves S3, /metrics and /ready for a cluster, without a lab.",
     footer = {
       "",
-      "Its keys are in keys/gateway.secrets. On loopback it speaks HTTP, elsewhere",
-      "HTTPS. Run one gateway for a cluster: it knows retries only from its own memory."
+      "The gateway's keys are in keys/gateway.secrets. It serves HTTP on loopback, and",
+      "HTTPS on other addresses. Run only one gateway for a cluster, because a gateway",
+      "recognizes a retry only if it handled the first attempt itself."
     })
 final class GatewayMode implements MachineMode {
   @Parameters(index = "0", paramLabel = "FILE", description = "A cluster file, or its folder.")
   private Path file = Path.of("");
 
-  @Option(names = "--bind", paramLabel = "ADDRESS", description = "Where it listens (127.0.0.1).")
+  @Option(
+      names = "--bind",
+      paramLabel = "ADDRESS",
+      description = "The address to listen on (default: 127.0.0.1).")
   private String bind = "127.0.0.1";
 
-  @Option(names = "--port", paramLabel = "N", description = "0 takes a free one (9000).")
+  @Option(
+      names = "--port",
+      paramLabel = "N",
+      description = "The port to listen on; 0 picks a free port (default: 9000).")
   private int port = Deployment.GATEWAY_PORT;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Print this.")
+      description = "Print this help.")
   boolean help;
 
   @Override

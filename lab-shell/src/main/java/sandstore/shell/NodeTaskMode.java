@@ -23,12 +23,14 @@ import sandstore.wire.standalone.ClusterFile;
     footer = {
       "",
       "Verbs:",
-      "  start, quit    run it in the background; end it",
-      "  status, ready  say whether it runs; exit with 0 if it has caught up",
-      "  check          test its certificate, its port and its folder",
-      "  log [N]        print the last lines of its log",
-      "A joined lab also uses kill, stop, pause, resume, renew, release, wipe, retire,",
-      "powerloss, corrupt and next."
+      "  start          run the node in the background",
+      "  quit           shut the node down",
+      "  status         print whether the node is running",
+      "  ready          exit with status 0 if the node is running and has caught up",
+      "  check          test the node's certificate, port and folder",
+      "  log [N]        print the last N lines of the node's text log",
+      "A lab that has joined the cluster also uses the verbs kill, stop, pause, resume,",
+      "renew, release, wipe, retire, powerloss, corrupt and next."
     })
 final class NodeTaskMode implements MachineMode {
   private static final int MAX_INPUT_BYTES = 16 << 20;
@@ -39,30 +41,34 @@ final class NodeTaskMode implements MachineMode {
   @Parameters(
       index = "1",
       paramLabel = "FOLDER",
-      description = "For its data; made if it is missing.")
+      description = "The folder for the node's data; created if it is missing.")
   private Path folder = Path.of("");
 
   @Option(
       names = "--cluster",
       paramLabel = "FILE",
-      description = "The cluster file (sandstore.cluster beside FOLDER).")
+      description = "The cluster file (default: sandstore.cluster beside FOLDER).")
   private @Nullable Path cluster;
 
   @Option(
       names = "--name",
       paramLabel = "NODE",
-      description = "Such as node2, or a pod's name node-2 (the name of FOLDER).")
+      description =
+          "The node's name, such as node2, or a pod's name, such as node-2 (default: the name"
+              + " of FOLDER).")
   private @Nullable String name;
 
   @Option(
       names = "--managed",
-      description = "A platform starts this command, so the verb start does not.")
+      description =
+          "A platform such as systemd restarts this command, so the verb start does not launch"
+              + " it.")
   private boolean managed;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
-      description = "Print this.")
+      description = "Print this help.")
   boolean help;
 
   @Override

@@ -39,9 +39,9 @@ import sandstore.wire.error.ErrorText;
     description = "Runs your program against the S3 server of a temporary cluster.",
     footer = {
       "",
-      "The environment has the address and the keys, as AWS_ENDPOINT_URL and so on.",
-      "The exit status is that of the command; 127 if it cannot start, and 2 if the",
-      "options or the script are wrong."
+      "The program gets the server's address and keys in environment variables, such as",
+      "AWS_ENDPOINT_URL. The exit status is that of the program, 127 if the program",
+      "cannot be started, or 2 if the options or the script are invalid."
     })
 final class RunMode {
   private static final int CANNOT_START = 127;
@@ -62,18 +62,20 @@ final class RunMode {
   @Option(
       names = "--script",
       paramLabel = "FAULTS.lab",
-      description = "Lines of the lab. From the first wait on, they run beside the command.")
+      description =
+          "A script of lab commands. The program starts at the script's first wait, and the"
+              + " rest of the script runs concurrently.")
   private @Nullable Path script;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Chooses the requests of inject --rate (1).")
+      description = "The seed with which inject --rate chooses requests (default: 1).")
   private long seed = 1;
 
   @Option(
       names = {"-h", "--help"},
-      description = "Print this.")
+      description = "Print this help.")
   private boolean help;
 
   @Parameters(hidden = true)
@@ -112,7 +114,9 @@ final class RunMode {
             new Thread(
                 () -> {
                   main.interrupt();
-                  var unused = Uninterruptibles.awaitUninterruptibly(cleaned, CLEAN_UP);
+                  if (!Uninterruptibles.awaitUninterruptibly(cleaned, CLEAN_UP)) {
+                    call.err().println("lab: the clean-up timed out; " + home + " may remain");
+                  }
                 }));
     try (Lab lab = new LocalLab(call.settings(home))) {
       ProgramCall.log(home);

@@ -3,9 +3,10 @@ package sandstore.shell.line;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Reply.Progress;
 import sandstore.lab.reply.Style;
-import sandstore.shell.reply.Amounts;
+import sandstore.shell.reply.TransferRate;
 
 /** Draws the progress of a task as one line. Pure. */
 final class ProgressBar {
@@ -24,12 +25,11 @@ final class ProgressBar {
   static String draw(Progress progress, double perSecond, int columns) {
     List<String> after = new ArrayList<>();
     if (progress.total() > 0) {
-      after.add(
-          String.format(Locale.ROOT, "%2d %%", Amounts.percent(progress.done(), progress.total())));
+      after.add(String.format(Locale.ROOT, "%2d %%", progress.percent()));
     }
-    after.add(Amounts.of(progress.done(), progress.total(), progress.unit()));
-    if (progress.unit().equals("bytes") && progress.done() >= Amounts.LEAST_BYTES_FOR_RATE) {
-      after.add(Amounts.bytesPerSecond(perSecond));
+    after.add(progress.amount());
+    if (progress.unit().equals("bytes") && progress.done() >= TransferRate.LEAST_BYTES) {
+      after.add(ByteSizes.perSecond(perSecond));
     }
     if (!progress.detail().isEmpty()) {
       after.add(progress.detail());

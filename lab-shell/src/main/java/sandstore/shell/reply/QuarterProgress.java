@@ -3,6 +3,7 @@ package sandstore.shell.reply;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Reply.Progress;
 
 /**
@@ -26,7 +27,7 @@ final class QuarterProgress {
         tasks.computeIfAbsent(
             progress.task(), t -> new Task(new TransferRate(nowNanos, progress.done()), 0));
     task.rate.at(nowNanos, progress.done());
-    int quarter = Amounts.percent(progress.done(), progress.total()) / 25;
+    int quarter = progress.percent() / 25;
     boolean isDue = quarter > task.quarterShown && task.rate.elapsedSeconds() >= QUIET_SECONDS;
     tasks.put(progress.task(), new Task(task.rate, Math.max(task.quarterShown, quarter)));
     if (finished) {
@@ -36,12 +37,12 @@ final class QuarterProgress {
   }
 
   private static String sentence(Progress progress, TransferRate rate) {
-    String head = Amounts.percent(progress.done(), progress.total()) + " % of " + progress.task();
+    String head = progress.percent() + " % of " + progress.task();
     if (!progress.unit().equals("bytes")) {
       return head + ", " + progress.done() + " of " + progress.total() + " " + progress.unit();
     }
-    String speed = ", " + Amounts.bytesPerSecond(rate.perSecond());
-    String amount = head + ", " + Amounts.bytes((double) progress.done());
-    return progress.done() < Amounts.LEAST_BYTES_FOR_RATE ? amount : amount + speed;
+    String speed = ", " + ByteSizes.perSecond(rate.perSecond());
+    String amount = head + ", " + ByteSizes.of(progress.done());
+    return progress.done() < TransferRate.LEAST_BYTES ? amount : amount + speed;
   }
 }

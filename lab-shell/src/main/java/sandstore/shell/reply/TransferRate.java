@@ -5,6 +5,9 @@ package sandstore.shell.reply;
  * a node dies. The caller passes the time. Not thread-safe.
  */
 public final class TransferRate {
+  /** The time of a smaller transfer is mostly latency, so its rate means nothing. */
+  public static final long LEAST_BYTES = 1 << 20;
+
   private static final double MEMORY_SECONDS = 2;
 
   private final long startNanos;

@@ -4,15 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jline.utils.AttributedString;
+import org.jline.utils.WCWidth;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.WordWrap;
 
-/** Breaks lines that are wider than the terminal, between words. Pure. */
+/** Chooses the indentation with which {@link WordWrap} continues lines in a terminal. Pure. */
 public final class WrappedLines {
   /** A first column with the gap after it. The next lines are indented to the same column. */
   private static final Pattern COLUMN = Pattern.compile(" *\\S+(?: \\S+)* {2,}");
 
   private static final int INDENT = 2;
+  private static final WordWrap WRAP = new WordWrap(WCWidth::wcwidth);
 
   private WrappedLines() {}
 
@@ -38,7 +40,7 @@ public final class WrappedLines {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < starts.length; i++) {
       int indent = starts[i] > 0 ? starts[i] : Math.min(INDENT, columns / 3);
-      lines.addAll(wrap(texts.get(i), " ".repeat(indent), columns));
+      lines.addAll(WRAP.lines(texts.get(i), columns, indent));
     }
     return lines;
   }
@@ -52,53 +54,6 @@ public final class WrappedLines {
         && row.startsWith(" ", starts[from] - 1)) {
       starts[to] = starts[from];
     }
-  }
-
-  private static List<String> wrap(String text, String indent, int columns) {
-    AttributedString rest = AttributedString.fromAnsi(text);
-    if (rest.columnLength() <= columns) {
-      return List.of(text);
-    }
-    List<String> lines = new ArrayList<>();
-    while (rest.columnLength() > freeColumns(lines, indent, columns)) {
-      AttributedString fitting = rest.columnSubSequence(0, freeColumns(lines, indent, columns));
-      int end = breakAt(rest.toString(), fitting.length(), lines.isEmpty() ? indent.length() : 0);
-      lines.add((lines.isEmpty() ? "" : indent) + rest.subSequence(0, end).toAnsi());
-      int next = end;
-      while (next < rest.length() && rest.charAt(next) == ' ') {
-        next++;
-      }
-      rest = rest.subSequence(next, rest.length());
-    }
-    if (rest.length() > 0) {
-      lines.add(indent + rest.toAnsi());
-    }
-    return lines;
-  }
-
-  private static int freeColumns(List<String> lines, String indent, int columns) {
-    return lines.isEmpty() ? columns : columns - indent.length();
-  }
-
-  /** The last space that leaves text on this line; else the end of the room. */
-  private static int breakAt(String text, int fitting, int least) {
-    int space = text.lastIndexOf(' ', fitting);
-    while (splitsCommand(text, space) && text.lastIndexOf(' ', space - 1) > least + INDENT) {
-      space = text.lastIndexOf(' ', space - 1);
-    }
-    int end = space;
-    while (end > least && text.charAt(end - 1) == ' ') {
-      end--;
-    }
-    return space > least && end > least ? end : Math.max(1, fitting);
-  }
-
-  /** Whether this space stands before a last {@code &}, or between an option and a word. */
-  private static boolean splitsCommand(String text, int space) {
-    return space > 0
-        && (text.substring(space).equals(" &")
-            || (text.startsWith("--", text.lastIndexOf(' ', space - 1) + 1)
-                && !text.startsWith("-", space + 1)));
   }
 
   /** Where the second column starts; 0 if there is none in the first third of the width. */

@@ -7,8 +7,8 @@
  * sandstore.shell.reply.JsonPrinter} writes lines of JSON for programs. Both write results to
  * standard output, and everything else to standard error, so that a pipe gets only results.
  *
- * <p>{@link sandstore.shell.reply.TransferRate} and {@link sandstore.shell.reply.Amounts} compute
- * and format amounts of data. The caller passes the time, so that tests need no clock.
+ * <p>{@link sandstore.shell.reply.TransferRate} computes the speed of a transfer. The caller passes
+ * the time, so that tests need no clock.
  */
 @NullMarked
 package sandstore.shell.reply;

@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import sandstore.lab.command.shared.LocalFiles;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.event.EventTimeline;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 import sandstore.wire.file.DurableFiles;
 
@@ -40,7 +40,7 @@ public record ReplayFile(EventTimeline timeline, long from, long to, EventRedact
      */
     public List<String> describe(Path file, boolean contents) {
       return List.of(
-          "wrote %s (%s): second %s to %s".formatted(file, Quantities.bytes(bytes), from, to),
+          "wrote %s (%s): second %s to %s".formatted(file, ByteSizes.of(bytes), from, to),
           "It has the events, your notes, and the names of files in the store.",
           contents
               ? "It has the contents of files up to 24 bytes; export --no-contents leaves them out."

@@ -16,8 +16,9 @@ import sandstore.lessons.engine.LessonSession;
     headerHeading = "Lessons",
     description = "In a lesson: answers the question. You can also type only the letter.",
     footer = {
-      "You cannot change an answer. In a lesson for a class (lesson start --present), type each",
-      "letter with its number of votes. answer alone counts the answers from the page of serve web.",
+      "You cannot change an answer. When you present a lesson to a class (lesson start",
+      "--present), type each letter with its number of votes. Without arguments, the command then",
+      "counts the votes from the web page (serve web).",
       "",
       "  answer b",
       "  b",

@@ -12,7 +12,7 @@ import sandstore.lessons.engine.LessonSession;
 @Command(
     name = "back",
     headerHeading = "Lessons",
-    description = "In a lesson: shows the previous screen again. Nothing runs.",
+    description = "In a lesson: shows the previous screen again, without running its commands.",
     footer = {"  back", "  next"})
 public final class Back implements LabCommand {
   @Override

@@ -38,25 +38,32 @@ import sandstore.lessons.script.LessonException;
 @Command(
     name = "lesson",
     headerHeading = "Lessons",
-    description = "Lessons on a real cluster: predict what happens, break something, and look.",
+    description = "Lessons on a real cluster: predict what happens, inject a fault, and observe.",
     footer = {
-      "list shows the course. start begins a lesson, or continues where you left it; --again",
-      "  starts at the beginning. In a lesson: next, back, hint, task, skip, and a letter to",
-      "  answer. check shows which checks are met. reset starts the screen again, on a new",
-      "  cluster. quit ends the lesson.",
-      "export writes your results in the course as Markdown, into a file if you name one.",
-      "submit packs your work for your teacher: the cluster's events and your answers.",
-      "For authors: new ID writes a small lesson to change. lint finds errors in a file.",
-      "  preview shows it as learners read it. test plays its solutions and wrong paths on new",
-      "  clusters.",
-      "For teachers: start --present shows a lesson to a class. It saves no progress, and takes",
-      "  the votes of the class as answers (a 12 b 7). show types the next line of a solution.",
-      "  handout writes the lessons without answers, for printing. pack writes a zip file of",
-      "  them without solutions. test --report FILE.xml or .md writes the results of tests.",
-      "  grade checks submissions again, event by event, and lists the predictions that most",
-      "  learners missed. It takes zip files, folders, and a class's zip file from a learning",
-      "  platform.",
-      "--lessons takes a folder or a zip file with other lessons.",
+      "For learners:",
+      "  list      shows the course",
+      "  start     begins a lesson, or resumes it where you stopped",
+      "  check     shows which checks of the current task are met",
+      "  reset     restarts the current screen on a new cluster",
+      "  quit      ends the lesson",
+      "  export    writes your results as Markdown, to a file if you name one",
+      "  submit    packs your answers and the cluster's events for your teacher",
+      "During a lesson, type next, back, hint, task or skip, or a letter to answer a question.",
+      "",
+      "For authors:",
+      "  new ID    writes a small lesson as a template",
+      "  lint      finds errors in a lesson file",
+      "  preview   shows a lesson as learners will read it",
+      "  test      plays a lesson's solutions and wrong paths on new clusters",
+      "",
+      "For teachers:",
+      "  handout   writes the lessons without answers, for printing",
+      "  pack      writes a zip file of the lessons without solutions",
+      "  grade     checks submissions again, event by event, and lists the predictions that",
+      "            most learners got wrong; it accepts zip files, folders, and the zip file",
+      "            of a whole class from a learning platform",
+      "With --present, you show a lesson to a class. No progress is saved, and the votes of the",
+      "class are the answers (a 12 b 7). The command show then types the next line of a solution.",
       "",
       "  lesson list",
       "  lesson start elections",
@@ -93,7 +100,7 @@ public final class LessonCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "ACTION",
       completionCandidates = Actions.class,
-      description = "list (the default), start, check ..; for authors new, lint, preview, test")
+      description = "list (the default), start, check ..; see below")
   private String action = "list";
 
   @Parameters(
@@ -102,51 +109,64 @@ public final class LessonCommand implements LabCommand {
       description = "an id that lesson list shows, or a file whose name ends in .md")
   private List<String> lessons = List.of();
 
-  @Option(names = "--again", description = "start: from the beginning")
+  @Option(names = "--again", description = "start: restart the lesson from the beginning")
   private boolean again;
 
-  @Option(names = "--present", description = "start: for a class; saves no progress")
+  @Option(
+      names = "--present",
+      description = "start: present the lesson to a class, and save no progress")
   private boolean present;
 
   @Option(names = "--all", description = "lint and test: all lessons that list shows")
   private boolean all;
 
-  @Option(names = "--times", paramLabel = "N", description = "test: runs of each")
+  @Option(names = "--times", paramLabel = "N", description = "test: how often to run each lesson")
   private int times = 1;
 
-  @Option(names = "--at-once", paramLabel = "N", description = "test: lessons at a time (2)")
+  @Option(
+      names = "--at-once",
+      paramLabel = "N",
+      description = "test: how many lessons run in parallel (default: 2)")
   private int atOnce = 2;
 
-  @Option(names = "--solutions", description = "test: without the wrong paths")
+  @Option(names = "--solutions", description = "test: play only the solutions, not the wrong paths")
   private boolean solutions;
 
   @Option(
       names = "--detours",
-      description = "test: a wrong move in each task; the hints must then help")
+      description = "test: make a wrong move in each task, and check that the hints still help")
   private boolean detours;
 
-  @Option(names = "--seed", paramLabel = "N", description = "test: chooses the wrong moves (1)")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "test: the seed that chooses the wrong moves (default: 1)")
   private long seed = 1;
 
   @Option(
       names = "--report",
       paramLabel = "FILE",
-      description = "test, grade: write the results there, as .md; test also .xml, grade also .csv")
+      description =
+          "test, grade: write the results to this .md file; test also accepts .xml, and grade"
+              + " .csv")
   private @Nullable String report;
 
   @Option(
       names = "--transcript",
       paramLabel = "DIR",
-      description = "test: write the terminal's text of each run there")
+      description = "test: save the terminal output of each run in this folder")
   private @Nullable String transcript;
 
   @Option(
       names = "--leader",
       paramLabel = "NODE",
-      description = "start: this node leads at the beginning (raft)")
+      description = "start: make this node the first leader (raft only)")
   private @Nullable String leader;
 
-  @Option(names = "--lessons", paramLabel = "PATH", description = "a folder or zip file of lessons")
+  @Option(
+      names = "--lessons",
+      paramLabel = "PATH",
+      description = "use the lessons in this folder or zip file")
   private @Nullable String source;
 
   @Override

@@ -13,7 +13,7 @@ import sandstore.lessons.engine.LessonSession;
 @Command(
     name = "next",
     headerHeading = "Lessons",
-    description = "In a lesson: goes on when the question or task is done.",
+    description = "In a lesson: moves to the next screen when the question or task is done.",
     footer = {"  next"})
 public final class Next implements LabCommand {
   @Override

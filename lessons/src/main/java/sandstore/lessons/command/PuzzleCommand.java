@@ -36,11 +36,12 @@ import sandstore.lessons.script.Puzzle;
 @Command(
     name = "puzzle",
     headerHeading = "Lessons",
-    description = "Puzzles: a cluster in some state, and a goal. You find the commands.",
+    description = "Puzzles: you get a cluster in some state and a goal, and you find the commands.",
     footer = {
-      "start draws a seed, which changes the names of nodes and files. In a puzzle, task shows the",
-      "  goal beside the present state, hint helps, and solution shows one way. reset starts again",
-      "  with the same seed, and quit ends it.",
+      "Each start picks a random seed, which varies the names of nodes and files. During a",
+      "puzzle, task shows the goal beside the current state, hint gives a hint, and solution",
+      "shows one way to the goal. The action reset restarts the puzzle with the same seed, and",
+      "quit ends it.",
       "For teachers: new, lint, test, pack, submit and grade work as in the command lesson.",
       "",
       "  puzzle list",
@@ -88,25 +89,28 @@ public final class PuzzleCommand implements LabCommand {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "start: 1 to 99, or 0 for the text as written (random)")
+      description = "start: 1 to 99, or 0 for the names in the puzzle's file (default: random)")
   private @Nullable Integer seed;
 
   @Option(
       names = "--times",
       paramLabel = "N",
-      description = "test: runs of each, with the seeds 1 to N")
+      description = "test: run each puzzle N times, with the seeds 1 to N")
   private int times = 1;
 
-  @Option(names = "--solutions", description = "test: without the near misses")
+  @Option(names = "--solutions", description = "test: play only the solution, not the near misses")
   private boolean solutions;
 
   @Option(
       names = "--report",
       paramLabel = "FILE",
-      description = "test, grade: write the results there")
+      description = "test, grade: write the results to this file")
   private @Nullable String report;
 
-  @Option(names = "--puzzles", paramLabel = "PATH", description = "a folder or zip file of puzzles")
+  @Option(
+      names = "--puzzles",
+      paramLabel = "PATH",
+      description = "use the puzzles in this folder or zip file")
   private @Nullable String source;
 
   @Override

@@ -12,7 +12,7 @@ import sandstore.lessons.engine.LessonSession;
 @Command(
     name = "show",
     headerHeading = "Lessons",
-    description = "In a lesson for a class: types the next line of the task's solution.",
+    description = "When you present a lesson: types the next line of the task's solution.",
     footer = {"Only in a lesson that was started with --present.", "", "  show"})
 public final class Show implements LabCommand {
   @Override

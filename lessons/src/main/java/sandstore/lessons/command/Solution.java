@@ -13,8 +13,13 @@ import sandstore.lessons.engine.LessonSession;
 @Command(
     name = "solution",
     headerHeading = "Lessons",
-    description = "In the last task of a lesson: shows one way from here to the goal.",
-    footer = {"It runs nothing. In other tasks, it shows the next hint.", "", "  solution"})
+    description = "In the last task of a lesson: shows one way from the current state to the goal.",
+    footer = {
+      "The command only prints the solution, and does not run it. In other tasks, it shows the",
+      "next hint.",
+      "",
+      "  solution"
+    })
 public final class Solution implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {

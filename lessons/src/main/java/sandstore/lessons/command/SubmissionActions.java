@@ -11,6 +11,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.command.shared.LocalPatterns;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lessons.engine.LearnerProgress;
@@ -56,7 +57,7 @@ final class SubmissionActions {
       context.note("the present screen is not in it yet");
     }
     List<String> lines = new ArrayList<>();
-    lines.add("wrote " + file + " (" + (Files.size(file) + 1023) / 1024 + " KiB)");
+    lines.add("wrote " + file + " (" + ByteSizes.of(Files.size(file)) + ")");
     screens.forEach((id, n) -> lines.add("  " + id + ": " + EventSentence.count(n, "screen")));
     lines.add(
         Style.DIM.of(

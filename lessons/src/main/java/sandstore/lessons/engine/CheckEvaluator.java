@@ -168,6 +168,7 @@ public final class CheckEvaluator {
 
   /** Waits up to a second until the checks have seen the event of this order. */
   synchronized void catchUp(long wanted) throws InterruptedException {
+    // After a timeout, the caller sees earlier statuses. The checks still get every event.
     var unused = await(() -> evaluated >= wanted, Duration.ofSeconds(1));
   }
 

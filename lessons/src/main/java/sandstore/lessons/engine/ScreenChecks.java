@@ -164,6 +164,7 @@ final class ScreenChecks {
 
   /** Waits a moment for the ticks of a task that events have completed. */
   void awaitTicks() throws InterruptedException {
+    // A timeout affects only the order of the output: the ticks are printed later.
     var unused = printed.tryAcquire(200, TimeUnit.MILLISECONDS);
   }
 

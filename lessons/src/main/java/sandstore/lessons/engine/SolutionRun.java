@@ -242,6 +242,7 @@ final class SolutionRun {
                 .filter(s -> s.check().kind() == NamedCondition.Kind.CHECK)
                 .anyMatch(s -> fails.contains(s.check().name()) && s.met());
     Duration timeout = lesson.setup().atPace(task.within());
+    // The loop below judges each check, whether the wait has timed out or not.
     var unused = evaluator.await(() -> decided.getAsBoolean() || wrong.getAsBoolean(), timeout);
     for (CheckStatus s : evaluator.statuses(task.id())) {
       String name = s.check().name();

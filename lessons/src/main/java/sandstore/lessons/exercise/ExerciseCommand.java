@@ -30,12 +30,13 @@ import sandstore.lab.text.TextFile;
 @Command(
     name = "exercise",
     headerHeading = "Lessons",
-    description = "Exercises: repair a rule of the real node, in Java.",
+    description = "Exercises: fix a bug in a rule of the real node, in Java.",
     footer = {
-      "start writes one small class of the node into your folder, with one mistake. run compiles",
-      "it, starts a cluster of its own with it, plays fixed faults, and checks the answers. Your",
-      "own cluster is not touched. It needs a JDK, and your file runs with your rights.",
-      "Without NAME, the exercise is the one whose file you saved last.",
+      "The action start writes one small class of the node, with one bug, into your working",
+      "folder. The action run compiles your file, starts a separate cluster with it, injects a",
+      "fixed sequence of faults, and checks the cluster's answers. Your own cluster is not",
+      "affected. You need a JDK, and your code runs with your user's permissions.",
+      "Without NAME, the command uses the exercise whose file you saved last.",
       "",
       "  exercise list",
       "  exercise start read",
@@ -74,12 +75,12 @@ public final class ExerciseCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "NAME",
       completionCandidates = Names.class,
-      description = "the exercise")
+      description = "the name of the exercise")
   private @Nullable String name;
 
   @Option(
       names = "--watch",
-      description = "run: again at each save, until it passes or you press Ctrl-C")
+      description = "run: repeat whenever you save the file, until it passes or you press Ctrl-C")
   private boolean watch;
 
   @Override

@@ -2,7 +2,6 @@ package sandstore.lessons.page;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.node.Node;
@@ -16,7 +15,7 @@ final class MarkdownTable {
   private MarkdownTable() {}
 
   static List<String> lines(TableBlock table, int width) {
-    List<List<StyledWords>> rows = new ArrayList<>();
+    List<List<String>> rows = new ArrayList<>();
     for (Node section = table.getFirstChild(); section != null; section = section.getNext()) {
       for (Node row = section.getFirstChild(); row != null; row = row.getNext()) {
         rows.add(cells(row));
@@ -25,38 +24,38 @@ final class MarkdownTable {
     int columns = rows.stream().mapToInt(List::size).max().orElse(0);
     List<String> lines = new ArrayList<>();
     int[] widths = new int[columns];
-    for (List<StyledWords> row : rows) {
+    for (List<String> row : rows) {
       for (int c = 0; c < row.size(); c++) {
-        widths[c] = Math.max(widths[c], length(row.get(c).line()));
+        widths[c] = Math.max(widths[c], length(row.get(c)));
       }
     }
-    for (List<StyledWords> row : rows) {
+    for (List<String> row : rows) {
       lines.addAll(row(row, widths, width));
     }
     return lines;
   }
 
-  private static List<StyledWords> cells(Node row) {
-    List<StyledWords> cells = new ArrayList<>();
+  private static List<String> cells(Node row) {
+    List<String> cells = new ArrayList<>();
     for (Node cell = row.getFirstChild(); cell != null; cell = cell.getNext()) {
       boolean head = cell instanceof TableCell c && c.isHeader();
-      cells.add(MarkdownText.flow(cell, head ? Optional.of(Style.STRONG) : Optional.empty()));
+      cells.add(MarkdownText.inline(cell, head));
     }
     return cells;
   }
 
-  private static List<String> row(List<StyledWords> row, int[] widths, int width) {
+  private static List<String> row(List<String> row, int[] widths, int width) {
     StringBuilder line = new StringBuilder("  ");
     int column = 2;
     for (int c = 0; c + 1 < row.size(); c++) {
-      String cell = row.get(c).line();
+      String cell = String.join("", MarkdownText.wrap(row.get(c), Integer.MAX_VALUE));
       line.append(cell).append(" ".repeat(Math.max(0, widths[c] - length(cell)))).append(GAP);
       column += widths[c] + GAP.length();
     }
     List<String> last =
         row.isEmpty()
             ? List.of()
-            : row.get(row.size() - 1).lines(Math.max(NARROWEST, width - column));
+            : MarkdownText.wrap(row.get(row.size() - 1), Math.max(NARROWEST, width - column));
     List<String> lines = new ArrayList<>();
     lines.add(line + (last.isEmpty() ? "" : last.get(0)));
     for (int i = 1; i < last.size(); i++) {

@@ -1,9 +1,10 @@
 package sandstore.lessons.page;
 
+import com.google.common.base.Splitter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.stream.Collectors;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TablesExtension;
@@ -25,6 +26,7 @@ import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 import sandstore.lab.InterfaceText;
 import sandstore.lab.reply.Style;
+import sandstore.lab.reply.WordWrap;
 
 /** Lays out Markdown as lines for a terminal, with the styles of {@link Style}. */
 public final class MarkdownText {
@@ -32,6 +34,11 @@ public final class MarkdownText {
   private static final int WIDEST = 84;
 
   private static final int NARROWEST = 20;
+
+  /** Replaces the spaces of inline code while a paragraph is wrapped. */
+  private static final char NO_BREAK = '\u00a0';
+
+  private static final WordWrap WRAP = new WordWrap(character -> 1);
 
   private static final List<Extension> TABLES = List.of(TablesExtension.create());
   static final Parser PARSER = Parser.builder().extensions(TABLES).build();
@@ -62,10 +69,10 @@ public final class MarkdownText {
 
   private static List<String> block(Node node, int width) {
     if (node instanceof Paragraph) {
-      return flow(node, Optional.empty()).lines(width);
+      return wrap(inline(node, false), width);
     }
     if (node instanceof Heading) {
-      return flow(node, Optional.of(Style.STRONG)).lines(width);
+      return wrap(inline(node, true), width);
     }
     if (node instanceof FencedCodeBlock code) {
       return code(code.getLiteral());
@@ -110,28 +117,42 @@ public final class MarkdownText {
     return lines;
   }
 
-  static StyledWords flow(Node parent, Optional<Style> style) {
-    StyledWords words = new StyledWords();
-    inline(parent, style, words);
-    return words;
+  /** Wraps a result of {@link #inline}. Code is broken only if it is wider than a line. */
+  static List<String> wrap(String inline, int width) {
+    String text =
+        Splitter.on(' ')
+            .omitEmptyStrings()
+            .splitToStream(inline)
+            .map(word -> Style.strip(word).length() > width ? word.replace(NO_BREAK, ' ') : word)
+            .collect(Collectors.joining(" "));
+    return text.isEmpty()
+        ? List.of()
+        : WRAP.lines(text, width).stream().map(line -> line.replace(NO_BREAK, ' ')).toList();
   }
 
-  private static void inline(Node parent, Optional<Style> style, StyledWords words) {
+  /** The styled text of a paragraph, a heading or a cell, on one line. */
+  static String inline(Node parent, boolean strong) {
+    StringBuilder line = new StringBuilder();
     for (Node node = parent.getFirstChild(); node != null; node = node.getNext()) {
       if (node instanceof Text text) {
-        words.add(text.getLiteral(), style);
+        line.append(prose(text.getLiteral(), strong));
       } else if (node instanceof Code code) {
-        words.addWhole(code.getLiteral(), Style.NODE);
+        line.append(Style.NODE.of(Style.sanitize(code.getLiteral()).replace(' ', NO_BREAK)));
       } else if (node instanceof SoftLineBreak || node instanceof HardLineBreak) {
-        words.add(" ", style);
-      } else if (node instanceof StrongEmphasis || node instanceof Emphasis) {
-        inline(node, Optional.of(Style.STRONG), words);
-      } else if (node instanceof Link link) {
-        inline(node, style, words);
-        words.add(" (" + link.getDestination() + ")", style);
+        line.append(' ');
       } else {
-        inline(node, style, words);
+        line.append(
+            inline(node, strong || node instanceof StrongEmphasis || node instanceof Emphasis));
+        if (node instanceof Link link) {
+          line.append(prose(" (" + link.getDestination() + ")", strong));
+        }
       }
     }
+    return line.toString();
+  }
+
+  private static String prose(String text, boolean strong) {
+    String clean = Style.sanitize(text.replaceAll("\\s", " "));
+    return strong ? clean.replaceAll("[^ ]+", Style.STRONG.of("$0")) : clean;
   }
 }

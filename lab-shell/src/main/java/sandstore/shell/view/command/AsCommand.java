@@ -15,16 +15,20 @@ import sandstore.shell.view.network.NodeBelief;
 @Command(
     name = "as",
     headerHeading = "Looking",
-    description = "Shows what one node believes, and where the lab knows better.",
+    description =
+        "Shows what one node believes, and where that differs from what the lab observes.",
     footer = {
-      "In a view, as node2 adds this to the overview, and as lab removes it.",
+      "On the command line of a view, as node2 adds this information to the overview, and as lab",
+      "removes it.",
       "",
       "  as node2"
     })
 public final class AsCommand implements LabCommand {
   private static final String LAB = "lab";
 
-  @Parameters(paramLabel = "NODE", description = "node2, leader ..; lab for none")
+  @Parameters(
+      paramLabel = "NODE",
+      description = "node2, leader ..; or lab, to return to the lab's own view")
   private String target = "";
 
   @Override

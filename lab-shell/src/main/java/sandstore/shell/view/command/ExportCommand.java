@@ -27,10 +27,11 @@ import sandstore.shell.web.ReplayFile;
     name = "export",
     headerHeading = "Looking",
     description =
-        "Writes a picture (.png .svg .txt), a film (.cast), or a replay for browsers (.html).",
+        "Writes a picture (.png .svg .txt), an animation (.cast), or a web replay (.html).",
     footer = {
-      "A .cast is for asciinema, and shows all that the lab still remembers.",
-      "A .html has all views in one file that plays offline; run.html#t=12.5 opens it at that second.",
+      "A .cast file is for asciinema, and covers all events that the lab still has in memory.",
+      "A .html file contains all views, and plays offline. The address run.html#t=12.5 opens the",
+      "replay at 12.5 seconds.",
       "",
       "  export /tmp/now.png",
       "  export /tmp/story.txt messages --size 160x60",
@@ -52,21 +53,28 @@ public final class ExportCommand implements LabCommand {
       names = "--size",
       paramLabel = "COLSxROWS",
       defaultValue = "120x40",
-      description = "${DEFAULT-VALUE} when left out")
+      description = "columns and rows of the frame (default: ${DEFAULT-VALUE})")
   private String size = "120x40";
 
-  @Option(names = "--theme", paramLabel = "THEME", defaultValue = "", description = "as of watch")
+  @Option(
+      names = "--theme",
+      paramLabel = "THEME",
+      defaultValue = "",
+      description = "the colour theme, as for the command watch")
   private String theme = "";
 
-  @Option(names = "--from", paramLabel = "SECONDS", description = "where a replay begins")
+  @Option(
+      names = "--from",
+      paramLabel = "SECONDS",
+      description = "the time at which a replay begins")
   private @Nullable String from;
 
-  @Option(names = "--to", paramLabel = "SECONDS", description = "where a replay ends")
+  @Option(names = "--to", paramLabel = "SECONDS", description = "the time at which a replay ends")
   private @Nullable String to;
 
   @Option(
       names = "--no-contents",
-      description = "leave the contents of short files out of a replay")
+      description = "do not include the contents of short files in a replay")
   private boolean noContents;
 
   @Override

@@ -20,18 +20,18 @@ import sandstore.proto.NoteAdded;
 @Command(
     name = "note",
     headerHeading = "Cluster",
-    description = "Pins a text to a moment. The web page and replays show it there.",
+    description = "Adds a note to the timeline. The web page and replays show it at that moment.",
     footer = {"  note \"here the vote splits\"", "  note --at 12.5s \"the leader dies\""})
 public final class NoteCommand implements LabCommand {
   private static final int MAX_LENGTH = 500;
 
-  @Parameters(paramLabel = "TEXT", arity = "1..*", description = "up to 500 characters")
+  @Parameters(paramLabel = "TEXT", arity = "1..*", description = "the text, up to 500 characters")
   private List<String> words = List.of();
 
   @Option(
       names = "--at",
       paramLabel = "SECONDS",
-      description = "an earlier moment, by the clock of the views")
+      description = "an earlier time, as the clock of the views shows it")
   private @Nullable String at;
 
   @Override

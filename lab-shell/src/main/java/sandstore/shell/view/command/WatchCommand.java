@@ -33,9 +33,10 @@ import sandstore.shell.view.screen.Frame;
     headerHeading = "Looking",
     description = "Shows the live cluster: nodes, logs, messages, chunks, events, metrics.",
     footer = {
-      "Keys: 1 to 6 and Tab change the view, : opens a command line, space freezes, ? explains,",
-      "q leaves. A lesson is shown beside the view. Without a terminal, and with --once, one",
-      "frame is printed as text.",
+      "Keys: 1 to 6 and Tab switch the view, : opens a command line, space freezes the view, ?",
+      "explains it, and q quits.",
+      "A running lesson is shown beside the view. With --once, or without a terminal, the command",
+      "prints one frame as text.",
       "",
       "  watch",
       "  watch log",
@@ -52,13 +53,15 @@ public final class WatchCommand implements LabCommand {
       description = "overview, log, messages, chunks, events, metrics")
   private String view = "";
 
-  @Option(names = "--once", description = "print one frame, and end")
+  @Option(names = "--once", description = "print one frame, and return")
   private boolean once;
 
   @Option(
       names = "--size",
       paramLabel = "COLSxROWS",
-      description = "of the printed frame (as wide as the terminal; 120x40 where there is none)")
+      description =
+          "the size of the printed frame (default: as wide as the terminal, or 120x40 without"
+              + " one)")
   private @Nullable String size;
 
   @Option(names = "--ascii", description = "draw with ASCII characters only")
@@ -67,7 +70,7 @@ public final class WatchCommand implements LabCommand {
   @Option(
       names = "--theme",
       paramLabel = "THEME",
-      description = "dark, light, colour-blind, mono; $$SANDSTORE_LAB_THEME when left out")
+      description = "dark, light, colour-blind or mono (default: $$SANDSTORE_LAB_THEME)")
   private @Nullable String theme;
 
   @Override

@@ -3,6 +3,8 @@ package sandstore.shell.view.draw;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jline.utils.WCWidth;
+import sandstore.lab.reply.WordWrap;
 
 /**
  * A rectangle of cells, each with a character ({@link Glyphs}) and an {@link Ink}; or a part of
@@ -138,26 +140,7 @@ public final class Canvas {
    * @param room at least 2
    */
   public static List<String> wrap(String text, int room) {
-    List<String> lines = new ArrayList<>();
-    String line = "";
-    for (String word : text.split(" ", -1)) {
-      String longer = line.isEmpty() ? word : line + " " + word;
-      if (Glyphs.width(longer) <= room) {
-        line = longer;
-        continue;
-      }
-      if (!line.isEmpty()) {
-        lines.add(line);
-      }
-      line = word;
-      while (Glyphs.width(line) > room) {
-        String first = Glyphs.cut(line, room);
-        lines.add(first);
-        line = line.substring(first.length());
-      }
-    }
-    lines.add(line);
-    return lines;
+    return new WordWrap(WCWidth::wcwidth).lines(text, room);
   }
 
   public void fill(char c, Ink ink) {

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.view.NodeView;
-import sandstore.shell.reply.Amounts;
 import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
 import sandstore.shell.view.NodeSymbol;
@@ -37,7 +37,7 @@ public final class MetricsView implements View {
         return "none"; // a second without a call has no time
       }
       if (unit.equals("bytes/s")) {
-        return Amounts.of(Math.round(v), 0, "bytes") + "/s";
+        return ByteSizes.perSecond(v);
       }
       String number =
           String.format(Locale.ROOT, v >= 100 || v == Math.rint(v) ? "%.0f" : "%.1f", v);

@@ -149,7 +149,7 @@ final class LessonPane {
     int room = Math.max(MARK, width - (row.mark().isEmpty() ? 0 : MARK));
     String mark = row.mark();
     for (String line : MarkdownText.lines(row.text(), room + 1)) {
-      // Markdown keeps a command on one line, even if that is wider than the pane.
+      // Markdown does not wrap a block of code, even if that is wider than the pane.
       for (String part : WrappedLines.lines(line, room)) {
         rows.add(new Row(mark, row.markInk(), part, row.ink()));
         mark = mark.replace('›', ' '); // a wrapped command is one command

@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.proto.ChunkId;
 import sandstore.proto.Event;
 import sandstore.proto.FileCommitted;
 import sandstore.proto.RepairDone;
-import sandstore.shell.reply.Amounts;
 import sandstore.shell.view.draw.Ink;
 import sandstore.wire.chunk.Redundancy;
 import sandstore.wire.chunk.StoragePolicy;
@@ -129,9 +129,9 @@ final class ChunkMap {
     if (done.getRebuilt() > 0) {
       chunk.rebuilt =
           "repair read "
-              + Amounts.of(done.getBytes(), 0, "bytes")
+              + ByteSizes.of(done.getBytes())
               + " for "
-              + Amounts.of(done.getRebuilt(), 0, "bytes");
+              + ByteSizes.of(done.getRebuilt());
     }
   }
 

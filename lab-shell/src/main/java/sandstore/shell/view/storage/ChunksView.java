@@ -14,7 +14,6 @@ import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.SiteText;
-import sandstore.shell.reply.Amounts;
 import sandstore.shell.view.KeyPress;
 import sandstore.shell.view.LegendEntry;
 import sandstore.shell.view.Moment;
@@ -319,7 +318,7 @@ public final class ChunksView implements View {
     lines.add(counts(view) + ".");
     for (NodeView n : view.nodes().values()) {
       String chunks = EventSentence.count(n.chunks(), "chunk");
-      String bytes = Amounts.of(n.chunkBytes(), 0, "bytes");
+      String bytes = ByteSizes.of(n.chunkBytes());
       String corrupt = n.corruptChunks() > 0 ? ", " + n.corruptChunks() + " of them corrupt" : "";
       lines.add("%s has %s, %s%s.".formatted(n.id(), chunks, bytes, corrupt));
     }

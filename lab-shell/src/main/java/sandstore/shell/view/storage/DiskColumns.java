@@ -5,9 +5,9 @@ import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Lists;
 import java.util.List;
 import java.util.Objects;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
-import sandstore.shell.reply.Amounts;
 import sandstore.shell.view.NodeSymbol;
 import sandstore.shell.view.draw.Canvas;
 import sandstore.shell.view.draw.Ink;
@@ -52,7 +52,7 @@ final class DiskColumns {
           x,
           2,
           wide
-              ? Amounts.of(node.chunkBytes(), 0, "bytes")
+              ? ByteSizes.of(node.chunkBytes())
               : amount == 0 && node.chunkBytes() > 0 ? "<1" : Long.toString(amount),
           column - 1,
           Ink.PLAIN);

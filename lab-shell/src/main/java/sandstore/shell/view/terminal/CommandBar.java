@@ -27,7 +27,6 @@ import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.reply.Style;
 import sandstore.shell.input.EnteredText;
-import sandstore.shell.reply.Amounts;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.reply.WrappedLines;
 import sandstore.shell.view.draw.Canvas;
@@ -245,7 +244,7 @@ public final class CommandBar implements AutoCloseable, ReplyPrinter {
     } else if (reply instanceof Reply.Note note) {
       addReplyLine(note.text());
     } else if (reply instanceof Reply.Progress p) {
-      progress = p.task() + " " + Amounts.of(p.done(), p.total(), p.unit()) + " " + p.detail();
+      progress = p.task() + " " + p.amount() + " " + p.detail();
     }
   }
 

@@ -28,11 +28,13 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Proving",
     description = "Lists the invariants, and shows whether each one has held so far.",
     footer = {
-      "The lab checks them from the first workload, nemesis or invariants until the cluster goes",
-      "down. The line below the prompt shows them: green, yellow if one was not checked in full, or",
-      "red with the event of the violation. judge runs the final checks; I10 and I11 are pending",
-      "until then. Before that, stop workloads and nemesis, and heal all faults.",
-      "Exit status: 1 if an invariant is broken, 3 if one could not be judged.",
+      "The lab starts to check the invariants at the first workload, nemesis or invariants",
+      "command, and checks them until the cluster goes down. The line below the prompt shows",
+      "their state: green if they hold, yellow if one was only partly checked, and red, with the",
+      "id of the event, if one was violated.",
+      "The action judge runs the final checks; I10 and I11 are pending until then. Before you use",
+      "it, stop the workloads and the nemesis, and heal all faults.",
+      "Exit status: 1 if an invariant was violated, 3 if one could not be checked.",
       "",
       "  invariants",
       "  workload stop; nemesis stop; invariants judge"

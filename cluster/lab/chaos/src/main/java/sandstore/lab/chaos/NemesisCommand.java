@@ -38,10 +38,11 @@ import sandstore.wire.settings.TopologyKind;
 @Command(
     name = "nemesis",
     headerHeading = "Proving",
-    description = "Injects faults while clients work. A seed decides the schedule.",
+    description = "Injects faults on a random schedule while clients use the store.",
     footer = {
-      "Several nemeses take turns, and may overlap. The same seed gives the same schedule. --save",
-      "writes it as JSON, and replay plays such a file. At the end, the nemesis heals its faults.",
+      "A nemesis injects one kind of fault. Several nemeses take turns, and their faults may",
+      "overlap. The same seed gives the same schedule. --save writes the schedule as JSON, and",
+      "the action replay runs such a file. At the end, the nemesis heals its faults.",
       "",
       "  nemesis list",
       "  nemesis start partitions",
@@ -79,20 +80,23 @@ public final class NemesisCommand implements LabCommand {
       arity = "0..*",
       paramLabel = "NAME",
       completionCandidates = Names.class,
-      description = "start: the nemeses; replay: a file")
+      description = "start: the names of the nemeses; replay: a saved schedule")
   private List<String> names = List.of();
 
-  @Option(names = "--seed", paramLabel = "N", description = "seed of the schedule (random)")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "the seed of the schedule (default: random)")
   private @Nullable Long seed;
 
   @Option(
       names = "--for",
       paramLabel = "DURATION",
       converter = Quantities.AsDuration.class,
-      description = "length of the schedule (60s)")
+      description = "the duration of the schedule (default: 60s)")
   private Duration time = Duration.ofSeconds(60);
 
-  @Option(names = "--save", paramLabel = "FILE", description = "write the schedule there")
+  @Option(names = "--save", paramLabel = "FILE", description = "write the schedule to this file")
   private @Nullable String save;
 
   @Override

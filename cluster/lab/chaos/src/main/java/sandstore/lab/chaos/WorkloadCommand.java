@@ -31,9 +31,9 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Proving",
     description = "Runs clients against the store, and records their history.",
     footer = {
-      "A workload runs in its own folder, /NAME, until you stop it or the cluster goes down. When",
-      "it stops, it reads back what it wrote. check judges the history, and invariants shows the",
-      "other guarantees.",
+      "A workload uses its own folder, /NAME, and runs until you stop it or the cluster goes",
+      "down. When it stops, it reads back what it wrote. The command check tests whether the",
+      "history is linearizable, and the command invariants reports on the other guarantees.",
       "",
       "  workload list",
       "  workload start registers",
@@ -70,30 +70,35 @@ public final class WorkloadCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "NAME",
       completionCandidates = Names.class,
-      description = "the workload")
+      description = "the name of the workload")
   private @Nullable String name;
 
   @Option(
       names = "--clients",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "start: number of clients, at most 64")
+      description = "start: the number of clients, at most 64")
   private @Nullable Integer clients;
 
   @Option(
       names = "--rate",
       paramLabel = "R",
-      description = "start: operations per second, of all clients together; 0: no limit (100)")
+      description =
+          "start: operations per second, for all clients together; 0 means no limit (default:"
+              + " 100)")
   private double rate = DEFAULT_RATE;
 
   @Option(
       names = "--for",
       paramLabel = "DURATION",
       converter = Quantities.AsDuration.class,
-      description = "start: wait this long, then stop the workload")
+      description = "start: run the workload for this long, and return when it has stopped")
   private @Nullable Duration time;
 
-  @Option(names = "--seed", paramLabel = "S", description = "start: seed of the operations (1)")
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description = "start: the seed that chooses the operations (default: 1)")
   private long seed = 1;
 
   @Override

@@ -30,9 +30,11 @@ import sandstore.lab.text.TypographicCharacters;
     headerHeading = "Proving",
     description = "Injects one hidden fault for you to find.",
     footer = {
-      "Clients work meanwhile. The lab hides the fault, and shows only its effects. An answer names",
-      "the fault and its place, and cites events that show it (ids are in events, and in view 5).",
-      "You start with 100 points. A command costs 1, every 6 s cost 1, a hint 10, a wrong answer 20.",
+      "Clients use the store during the incident. The lab hides the fault, and shows only its",
+      "effects. Your answer names the fault and its location, and cites events as evidence. You",
+      "find their ids with the command events, or in view 5.",
+      "You start with 100 points. Each command costs 1 point, every 6 s cost 1, a hint costs 10,",
+      "and a wrong answer costs 20.",
       "",
       "  up raft --nodes 5",
       "  incident list",
@@ -75,24 +77,27 @@ public final class IncidentCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "WHAT",
       completionCandidates = Names.class,
-      description = "answer: a name from incident list")
+      description = "answer: the kind of fault, as incident list names it")
   private @Nullable String what;
 
   @Parameters(
       index = "2..*",
       arity = "0..*",
       paramLabel = "WHERE",
-      description = "answer: a node, a link as node1 -> node2, or client")
+      description = "answer: the location: a node, a link such as node1 -> node2, or client")
   private List<String> where = List.of();
 
-  @Option(names = "--seed", paramLabel = "N", description = "start: chooses the fault (random)")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "start: the seed that chooses the fault (default: random)")
   private @Nullable Long seed;
 
   @Option(
       names = "--because",
       paramLabel = "EVENTS",
       split = ",",
-      description = "answer: the ids of events that show it")
+      description = "answer: the ids of the events that are your evidence")
   private List<String> because = List.of();
 
   /** The arrow of a link begins with a dash. */

@@ -23,11 +23,12 @@ import sandstore.proto.LoadMeasured;
 @Command(
     name = "users",
     headerHeading = "Proving",
-    description = "Runs users who time out and retry, and shows their last seconds.",
+    description = "Runs simulated users who time out and retry, and shows their recent results.",
     footer = {
-      "Each of 24 users overwrites its file /users/userN about every 5 s. A user gives up after",
-      "1 s, and tries again after a random pause of up to 2, 4, then 8 s. After unsafe backoff off,",
-      "it tries again at once. check does not see these writes.",
+      "Each of 24 users overwrites its own file, /users/userN, about every 5 s. An attempt times",
+      "out after 1 s, and the user retries after a random pause of up to 2, 4, then 8 s. After",
+      "unsafe backoff off, the users retry immediately. These writes are not recorded in the",
+      "history for the command check.",
       "",
       "  users start",
       "  disk all limit 2; users",

@@ -16,6 +16,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -23,9 +24,10 @@ import sandstore.lab.syntax.UsageException;
 @Command(
     name = "record",
     headerHeading = "Looking",
-    description = "Writes what has happened to a file, which lab replay plays.",
+    description = "Saves the cluster's events to a file, which lab replay can play.",
     footer = {
-      "Without --follow it holds what is kept up to now; with it, it goes on until Ctrl-C.",
+      "The recording contains the events that the lab still has in memory. With --follow, the",
+      "command also appends new events until you press Ctrl-C.",
       "",
       "  record /tmp/election.rec",
       "  record --follow /tmp/session.rec &"
@@ -36,7 +38,7 @@ public final class RecordCommand implements LabCommand {
   @Parameters(paramLabel = "FILE", description = "a local file")
   private String file = "";
 
-  @Option(names = "--follow", description = "go on as things happen; Ctrl-C ends it")
+  @Option(names = "--follow", description = "continue to record new events until Ctrl-C")
   private boolean follow;
 
   @Option(names = "--force", description = "replace the file if it exists")
@@ -60,7 +62,7 @@ public final class RecordCommand implements LabCommand {
     context.result(
         "recording",
         Map.of("file", path.toString(), "events", events, "bytes", bytes),
-        events + " events in " + path + " (" + (bytes + 1023) / 1024 + " KiB)");
+        events + " events in " + path + " (" + ByteSizes.of(bytes) + ")");
   }
 
   /** Records until Ctrl-C, which is the normal end. */

@@ -19,10 +19,12 @@ import sandstore.lab.reply.Style;
 @Command(
     name = "scene",
     headerHeading = "Network",
-    description = "Brings the running Raft into a situation from a paper, and shows the logs.",
+    description =
+        "Reproduces a situation from a paper on the running Raft cluster, and shows the logs.",
     footer = {
-      "It runs and prints ordinary commands, and checks every log after each act. Indexes and terms",
-      "count from the current log. It needs pace manual, so that no timer interferes.",
+      "A scene has several acts. Each act runs and prints ordinary commands, and then checks the",
+      "log of every node. Indexes and terms are relative to the log at the start of the scene.",
+      "The cluster must run at the pace manual, so that no timer interferes.",
       "",
       "  up raft --nodes 5 --pace manual",
       "  scene",
@@ -46,7 +48,7 @@ public final class SceneCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "ACT",
       completionCandidates = Acts.class,
-      description = "next: one act; a, b ..: up to that act; default: all acts")
+      description = "next: play one act; a, b ..: play up to that act; the default is all acts")
   private @Nullable String act;
 
   @Override

@@ -121,7 +121,7 @@ class AttachServerTest {
   void aLineRunsThereAndEndsHere() throws Exception {
     try (AttachedLab attached = attach()) {
       assertThat(attached.run("help attach", replies::add)).isEqualTo(CommandResult.OK);
-      assertThat(texts()).contains("Says how another terminal");
+      assertThat(texts()).contains("Explains how to use this lab from another terminal");
       assertThat(attached.run("kil leader", replies::add))
           .isEqualTo(new CommandResult(2, "there is no command kil", "did you mean kill?"));
       assertThat(attached.run("put 'x", replies::add).status()).isEqualTo(2);

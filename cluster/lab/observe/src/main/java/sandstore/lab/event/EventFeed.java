@@ -182,6 +182,7 @@ public final class EventFeed {
       return;
     }
     try {
+      // After a timeout, the caller reads a view that is older but consistent.
       var unused = folded.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the caller gets the view as it is

@@ -87,6 +87,7 @@ final class EventQueue {
   Batch take() throws InterruptedException {
     if (deferring) {
       if (isIdle()) {
+        // Activity and the end of the period both lead to a fetch.
         var unused = activity.tryAcquire(PERIOD.toNanos(), TimeUnit.NANOSECONDS);
       }
       return fetch();

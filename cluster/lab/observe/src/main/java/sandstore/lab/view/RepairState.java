@@ -60,6 +60,14 @@ public record RepairState(
     }
   }
 
+  /** The kinds of background tasks that nodes report. */
+  public enum WorkKind {
+    REPAIR,
+    REBALANCE,
+    DRAIN,
+    SCRUB
+  }
+
   /**
    * The progress of one task.
    *
@@ -94,6 +102,11 @@ public record RepairState(
           work.getProblems(),
           work.getProblem(),
           ended);
+    }
+
+    /** Nodes name a task by its kind, and for a drain also by its node: {@code drain node2}. */
+    public boolean is(WorkKind kind) {
+      return what.split(" ", 2)[0].equalsIgnoreCase(kind.name());
     }
 
     /** An estimate from the current rate; -1 if there is no rate yet. */

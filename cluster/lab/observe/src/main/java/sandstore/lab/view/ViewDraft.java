@@ -155,7 +155,7 @@ final class ViewDraft {
     if (by == null || by.process() == NodeView.Process.EXITED) {
       return true;
     }
-    return !work.what().startsWith("scrub") && !by.leads();
+    return !work.is(RepairState.WorkKind.SCRUB) && !by.leads();
   }
 
   private static boolean isSameLeadership(@Nullable NodeView a, @Nullable NodeView b) {

@@ -30,7 +30,7 @@ import sandstore.gateway.s3.S3Handler;
 import sandstore.lab.Lab;
 import sandstore.lab.LabServer;
 import sandstore.lab.cluster.Cluster;
-import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.serve.WebPage.Permission;
 import sandstore.lab.serve.mcp.McpEndpoint;
 import sandstore.lab.serve.metrics.MetricsPage;
@@ -273,8 +273,7 @@ public final class RunningServer implements LabServer {
             folder ->
                 lines.add(
                     "unfinished S3 uploads: %s of the files above (%s)"
-                        .formatted(
-                            folder.getFilesBelow(), Quantities.bytes(folder.getBytesBelow()))));
+                        .formatted(folder.getFilesBelow(), ByteSizes.of(folder.getBytesBelow()))));
     return lines;
   }
 

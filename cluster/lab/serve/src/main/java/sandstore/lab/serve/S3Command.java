@@ -26,8 +26,9 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Files",
     description = "Sends a signed request to the lab's S3 server, as any S3 client would.",
     footer = {
-      "serve s3 starts the server. mb makes a bucket; rm without a key removes an empty one. Each",
-      "answer names its request, for why request.",
+      "First start the server with serve s3. The action mb creates a bucket, and rm without a key",
+      "removes an empty bucket. Each answer shows the id of its request, which you can pass to",
+      "why request.",
       "",
       "  s3 mb s3://demo",
       "  s3 put s3://demo/note --text hello",
@@ -60,7 +61,7 @@ public final class S3Command implements LabCommand {
       arity = "0..1",
       paramLabel = "LOCAL",
       description =
-          "the local file of put or get; the second object of cp or rm; the setting of a bucket")
+          "the local file for put or get; the second object for cp or rm; or a bucket's setting")
   private @Nullable String local;
 
   @Option(names = "--text", paramLabel = "STRING", description = "put this text")
@@ -69,7 +70,7 @@ public final class S3Command implements LabCommand {
   @Option(
       names = "--if-none-match",
       paramLabel = "'*'",
-      description = "only if the key does not exist")
+      description = "write only if the key does not exist")
   private String ifNoneMatch = "";
 
   @Option(
@@ -81,7 +82,8 @@ public final class S3Command implements LabCommand {
   @Option(
       names = "--invocation",
       paramLabel = "ID",
-      description = "the server treats requests with the same id as one")
+      description =
+          "an id for the request; the server treats a request with the same id as a retry")
   private String invocation = "";
 
   @Option(
@@ -95,10 +97,12 @@ public final class S3Command implements LabCommand {
       description = "with get and rm: this version or delete marker; ~1 is the newest, ~2 the next")
   private String versionId = "";
 
-  @Option(names = "--multipart", description = "with put: upload it in parts of 8 MiB")
+  @Option(names = "--multipart", description = "with put: upload the object in parts of 8 MiB")
   private boolean multipart;
 
-  @Option(names = "--form", description = "with put: upload it in a signed form, as a browser does")
+  @Option(
+      names = "--form",
+      description = "with put: upload the object in a signed form, as a browser does")
   private boolean form;
 
   /** For completion. */

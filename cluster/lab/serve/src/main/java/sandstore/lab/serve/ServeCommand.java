@@ -27,9 +27,11 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Cluster",
     description = "Serves the cluster: a web page, S3, a REST API, Prometheus metrics, MCP.",
     footer = {
-      "The port and the keys are the same at the next start. In faults and holds, the S3 server has",
-      "the name s3. why request explains a slow or failed request. After the first S3 write, the",
-      "first release of the lab no longer opens this home.",
+      "The server uses the same port and the same keys at its next start. In commands that inject",
+      "faults or hold messages, the S3 server has the name s3. To find out why an S3 request was",
+      "slow or failed, use why request.",
+      "The first write through S3 upgrades the format of the lab's home, so that the first",
+      "release of the lab can no longer open it.",
       "",
       "  serve web",
       "  serve web --bind 0.0.0.0",
@@ -51,16 +53,19 @@ public final class ServeCommand implements LabCommand {
   @Option(
       names = "--port",
       paramLabel = "N",
-      description = "where it listens (as last time; 0: a free port)")
+      description =
+          "the port to listen on; 0 picks a free port (default: the port of the last start)")
   private @Nullable Integer port;
 
-  @Option(names = "--wait", description = "stay until Ctrl-C or SIGTERM")
+  @Option(names = "--wait", description = "do not return until Ctrl-C or SIGTERM")
   private boolean stay;
 
-  @Option(names = "--act", description = "for mcp: print the key that may change the cluster")
+  @Option(
+      names = "--act",
+      description = "for mcp: print the key that allows changes to the cluster")
   private boolean act;
 
-  @Option(names = "--plain", description = "for web --bind: no TLS")
+  @Option(names = "--plain", description = "for web with --bind: serve HTTP without TLS")
   private boolean plain;
 
   @Option(
@@ -80,20 +85,21 @@ public final class ServeCommand implements LabCommand {
   @Option(
       names = "--bind",
       paramLabel = "ADDRESS",
-      description = "an address other than loopback; needs --tls, except for web")
+      description = "listen on this address instead of loopback; needs --tls, except for web")
   private @Nullable String bind;
 
   @Option(
       names = "--tls",
       paramLabel = "DIR",
-      description = "serve HTTPS, signed by the authority that certs made there")
+      description =
+          "serve HTTPS; the authority that certs created in this folder signs the certificate")
   private @Nullable String certificates;
 
   @Option(
       names = "--host",
       paramLabel = "NAME",
       split = ",",
-      description = "a further name under which clients reach the server")
+      description = "an additional host name by which clients reach the server")
   private List<String> hosts = List.of();
 
   /** For completion. */

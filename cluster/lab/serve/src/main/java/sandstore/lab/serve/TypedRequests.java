@@ -31,6 +31,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.command.file.LocalSource;
 import sandstore.lab.command.file.LocalTarget;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
@@ -112,7 +113,7 @@ record TypedRequests(
             String.format(
                 Locale.ROOT,
                 "%13s  id %-6s %-6s  %s",
-                entry.marker() ? "delete marker" : Quantities.bytes(entry.bytes()),
+                entry.marker() ? "delete marker" : ByteSizes.of(entry.bytes()),
                 entry.id(),
                 entry.latest() ? "latest" : "",
                 Style.sanitize(entry.key())));
@@ -133,7 +134,7 @@ record TypedRequests(
         });
     reply(
         request,
-        key.isEmpty() ? "the bucket exists" : "stored " + Quantities.bytes(source.length()),
+        key.isEmpty() ? "the bucket exists" : "stored " + ByteSizes.of(source.length()),
         "");
   }
 
@@ -208,7 +209,7 @@ record TypedRequests(
               request, object, source.stream(), source.length(), progress(source.length()));
           return SignedClient.receive(request, OutputStream.nullOutputStream(), done -> {});
         });
-    reply(request, "stored " + Quantities.bytes(source.length()), "");
+    reply(request, "stored " + ByteSizes.of(source.length()), "");
   }
 
   /** After a failure, the server removes the parts within a day. */
@@ -235,10 +236,7 @@ record TypedRequests(
     var unused = send(request, ClientDocuments.completion(etags));
     reply(
         request,
-        "stored "
-            + Quantities.bytes(sent)
-            + " in "
-            + Quantities.count(etags.size(), "part", "parts"),
+        "stored " + ByteSizes.of(sent) + " in " + Quantities.count(etags.size(), "part", "parts"),
         "");
   }
 
@@ -265,9 +263,7 @@ record TypedRequests(
                         request, target.stream(), progress(request.getContentLengthLong())));
         target.finish();
         reply(
-            request,
-            "wrote " + Quantities.bytes(bytes) + " to " + Style.sanitize(file.toString()),
-            "");
+            request, "wrote " + ByteSizes.of(bytes) + " to " + Style.sanitize(file.toString()), "");
       }
     } else if (request.getContentLengthLong() > MAX_PRINTED_BYTES) {
       request.disconnect();
@@ -275,7 +271,7 @@ record TypedRequests(
           "the object is too long to print", "name a local file behind the address");
     } else {
       byte[] bytes = body(request);
-      reply(request, Quantities.bytes(bytes.length), new String(bytes, StandardCharsets.UTF_8));
+      reply(request, ByteSizes.of(bytes.length), new String(bytes, StandardCharsets.UTF_8));
     }
   }
 
@@ -309,7 +305,7 @@ record TypedRequests(
         String name = UriText.decode(object.textOf("Key"));
         long bytes = Long.parseLong(object.textOf("Size"));
         objects.add(Map.of("key", name, "bytes", bytes, "etag", object.textOf("ETag")));
-        lines.add("%10s  %s".formatted(Quantities.bytes(bytes), Style.sanitize(name)));
+        lines.add("%10s  %s".formatted(ByteSizes.of(bytes), Style.sanitize(name)));
       }
       context.result(
           "s3", Map.of("objects", objects), lines.isEmpty() ? List.of("no objects") : lines);

@@ -47,6 +47,18 @@ public sealed interface Reply {
    * @param unit {@code bytes}, {@code nodes}, ..
    * @param detail a few words that may change, e.g. which replicas
    */
-  record Progress(String task, long done, long total, String unit, String detail)
-      implements Reply {}
+  record Progress(String task, long done, long total, String unit, String detail) implements Reply {
+    /** Whole percent, rounded down: 100 only when everything is done. */
+    public int percent() {
+      return total <= 0 ? 0 : (int) Math.min(100, (long) (100.0 * done / total));
+    }
+
+    /** {@code 156/300 MiB} or {@code 2/5 nodes}. An unknown total is left out. */
+    public String amount() {
+      if (unit.equals("bytes")) {
+        return total <= 0 ? ByteSizes.of(done) : ByteSizes.of(done, total);
+      }
+      return done + (total <= 0 ? "" : "/" + total) + " " + unit;
+    }
+  }
 }

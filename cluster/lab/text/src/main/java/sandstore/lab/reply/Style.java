@@ -13,6 +13,9 @@ public enum Style {
   STRONG("1"),
   NODE("36");
 
+  static final Pattern ESCAPE = Pattern.compile("\u001b\\[[0-9;]*m");
+  static final String RESET = "\u001b[0m";
+
   /** C0 and C1 controls, line separators, and the marks that reorder the text behind them. */
   private static final Pattern CONTROL =
       Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
@@ -27,12 +30,12 @@ public enum Style {
   }
 
   public String of(Object text) {
-    return "\u001b[" + code + "m" + text + "\u001b[0m";
+    return "\u001b[" + code + "m" + text + RESET;
   }
 
   /** The text without any style. */
   public static String strip(String text) {
-    return text.replaceAll("\u001b\\[[0-9;]*m", "");
+    return ESCAPE.matcher(text).replaceAll("");
   }
 
   /** Replaces control characters in untrusted text, such as file names and the output of a node. */

@@ -123,7 +123,7 @@ class ManualTest {
                     sources));
       }
     }
-    matches("../../../lessons/docs/syllabus.md", "<!-- lessons -->", page.toString());
+    matches("../../lessons/docs/syllabus.md", "<!-- lessons -->", page.toString());
   }
 
   private static String table(String first, List<LegendEntry> entries) {

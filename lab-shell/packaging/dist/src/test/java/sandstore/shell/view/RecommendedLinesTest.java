@@ -125,7 +125,7 @@ class RecommendedLinesTest {
   @Test
   void inMessages() throws IOException {
     List<String> lines = new ArrayList<>();
-    try (Stream<Path> sources = Files.find(ROOT, 3, (path, about) -> path.endsWith("src"))) {
+    try (Stream<Path> sources = Files.find(ROOT, 4, (path, about) -> path.endsWith("src"))) {
       for (Path source :
           sources.filter(path -> !path.toString().contains("node_modules")).toList()) {
         for (Path file : MoreFiles.fileTraverser().breadthFirst(source.resolve("main"))) {

@@ -65,7 +65,7 @@ final class HistoryChecks implements AutoCloseable {
               return true;
             });
     try {
-      var unused = running.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      var unused = running.get(limit.toMillis(), TimeUnit.MILLISECONDS); // a timeout throws
     } catch (TimeoutException e) {
       giveUp(
           open,

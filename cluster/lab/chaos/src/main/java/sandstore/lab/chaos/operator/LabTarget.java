@@ -27,6 +27,7 @@ import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.lab.view.RepairState;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
@@ -123,6 +124,7 @@ public final class LabTarget implements OperatorTarget {
   public void advance(boolean toTheEnd) throws InterruptedException {
     Optional<Cluster> cluster = lab.cluster().filter(up -> hasMajority(up.view()));
     if (toTheEnd && cluster.isPresent()) {
+      // Repair may be unable to finish. The census that follows judges what it has reached.
       var unused =
           lab.run(
               "wait underReplicated == 0 within " + 3 * OperatorPlan.GRACE_MILLIS + "ms",
@@ -143,7 +145,7 @@ public final class LabTarget implements OperatorTarget {
       if (now.isPresent()
           && now.equals(before)
           && cluster.get().view().repairState().underWay().stream()
-              .allMatch(work -> work.what().startsWith("drain"))) {
+              .allMatch(work -> work.is(RepairState.WorkKind.DRAIN))) {
         return now;
       }
       before = now;

@@ -32,12 +32,14 @@ import sandstore.wire.settings.TopologyKind;
     headerHeading = "Proving",
     description = "Runs many trials, each with a new cluster and seed, and reports the result.",
     footer = {
-      "A trial runs all workloads with three or four kinds of faults, then checks all invariants.",
-      "On raft, every fourth seed then adds, drains and removes nodes, and counts the sound copies.",
-      "The folder keeps one result for each seed, and report.md and report.html. soak skips seeds",
-      "that have a result, so an interrupted soak continues. It needs a home without a cluster.",
-      "Exit status: 0 no invariant was broken, 1 one was, 3 some trials could not have found a bug,",
-      "or could not be judged.",
+      "A trial runs all workloads under three or four kinds of faults, and then checks all",
+      "invariants. On raft, every fourth seed also adds, drains and removes nodes, and counts the",
+      "intact replicas.",
+      "The output folder holds one result for each seed, report.md and report.html. Seeds that",
+      "already have a result are skipped, so you can resume an interrupted soak. The lab's home",
+      "must not contain a cluster.",
+      "Exit status: 0 if no invariant was violated, 1 if one was, 3 if some trials could not have",
+      "found a bug or could not be checked.",
       "",
       "  soak --seeds 20",
       "  soak --hours 8 --folder night",
@@ -54,32 +56,38 @@ public final class SoakCommand implements LabCommand {
       names = "--seeds",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "how many trials (20)")
+      description = "the number of trials (default: 20)")
   private @Nullable Integer seeds;
 
   @Option(names = "--hours", paramLabel = "H", description = "start new trials for H hours")
   private @Nullable Double hours;
 
-  @Option(names = "--seconds", paramLabel = "S", description = "seconds of faults in a trial (15)")
+  @Option(
+      names = "--seconds",
+      paramLabel = "S",
+      description = "how many seconds each trial injects faults (default: 15)")
   private double seconds = 15;
 
-  @Option(names = "--topology", paramLabel = "T", description = "raft or replicated (raft)")
+  @Option(
+      names = "--topology",
+      paramLabel = "T",
+      description = "raft or replicated (default: raft)")
   private String topology = "raft";
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "nodes in each cluster, 3 to 5 (raft: 5, replicated: 3)")
+      description = "nodes in each cluster, 3 to 5 (default: 5 for raft, 3 for replicated)")
   private @Nullable Integer nodes;
 
-  @Option(names = "--seed", paramLabel = "S", description = "the first seed (1)")
+  @Option(names = "--seed", paramLabel = "S", description = "the first seed (default: 1)")
   private long seed = 1;
 
   @Option(
       names = "--rate",
       paramLabel = "R",
-      description = "operations per second of each workload; 0: no limit (60)")
+      description = "operations per second of each workload; 0 means no limit (default: 60)")
   private double rate = 60;
 
   @Option(
@@ -89,26 +97,28 @@ public final class SoakCommand implements LabCommand {
       description = "use only these nemeses; otherwise the seed chooses four")
   private List<String> nemeses = List.of();
 
-  @Option(names = "--scripted", description = "four schedules that break a store without consensus")
+  @Option(
+      names = "--scripted",
+      description = "run four fixed schedules that break a store without consensus")
   private boolean scripted;
 
   @Option(
       names = "--times",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "with --scripted: runs of each schedule (3)")
+      description = "with --scripted: how often to run each schedule (default: 3)")
   private int times = 3;
 
   @Option(
       names = "--slack",
       paramLabel = "X",
-      description = "factor for time limits, for a busy machine (1)")
+      description = "multiply the time limits by this factor, for a busy machine (default: 1)")
   private double slack = 1;
 
   @Option(
       names = "--folder",
       paramLabel = "DIR",
-      description = "where results and the report are kept (soak)")
+      description = "the output folder for the results and the report (default: soak)")
   private String folder = "soak";
 
   @Override

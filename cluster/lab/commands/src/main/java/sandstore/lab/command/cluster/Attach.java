@@ -13,11 +13,11 @@ import sandstore.lab.reply.Style;
 @Command(
     name = "attach",
     headerHeading = "Cluster",
-    description = "Says how another terminal on this machine joins this lab.",
+    description = "Explains how to use this lab from another terminal on this machine.",
     footer = {
-      "Commands that you type there run here, on the same cluster. So you can watch events in one",
-      "terminal and break things in the other. The cluster stays up when you leave. Type in a",
-      "shell:",
+      "Commands that you type in the attached terminal run in this lab, on the same cluster. So",
+      "you can watch events in one terminal and inject faults in the other. The cluster stays up",
+      "when you close the attached terminal. To attach, type one of these lines in a shell:",
       "",
       "  lab attach",
       "  lab attach --home DIR",

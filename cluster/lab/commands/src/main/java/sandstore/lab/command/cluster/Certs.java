@@ -28,17 +28,22 @@ import sandstore.wire.NodeId;
 @Command(
     name = "certs",
     headerHeading = "Cluster",
-    description = "Makes TLS certificates for nodes, the lab and clients.",
+    description = "Creates TLS certificates for the nodes, the lab and clients.",
     footer = {
-      "It makes a certificate authority, and certificates for each node, the lab and each named",
-      "client. Only you can read the keys. Existing files stay, so you can add certificates later.",
-      "Only certs needs authority.key: keep it on another disk.",
+      "The command creates a certificate authority, and certificates for each node, the lab and",
+      "each named client. Only you can read the private keys. Existing files are not overwritten,",
+      "so you can add certificates later.",
+      "The file authority.key signs certificates. Nodes and clients do not need it. Only the",
+      "commands that sign read it: certs, serve --tls, and lab deploy. At other times, you can",
+      "store it on another disk.",
       "",
-      "With up --tls DIR, all connections use TLS 1.3, and both ends show their certificates. The",
-      "server still checks the token. Nodes that listen beyond loopback must use --tls.",
+      "With up --tls DIR, all connections use TLS 1.3, and both ends present their certificates.",
+      "The server also checks the cluster's token. Nodes that listen on an address other than",
+      "loopback must use TLS.",
       "",
-      "status warns 30 days before a certificate expires. --renew replaces it and keeps its key. A",
-      "node loads the new one when it restarts, so you can renew one node at a time.",
+      "The command status warns 30 days before a certificate expires. --renew replaces the",
+      "certificate, but not its key. A node loads the new certificate when it restarts, so you",
+      "can renew one node at a time.",
       "",
       "  certs keys",
       "  certs keys --client alice",
@@ -51,35 +56,38 @@ public final class Certs implements LabCommand {
   private static final int MAX_NODES = 1000;
   private static final int MAX_DAYS = 3650;
 
-  @Parameters(index = "0", paramLabel = "DIR", description = "a folder; made if it is missing")
+  @Parameters(
+      index = "0",
+      paramLabel = "DIR",
+      description = "the folder for the certificates; created if it is missing")
   private String folder = "";
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "for node1 to nodeN (15)")
+      description = "create certificates for node1 to nodeN (default: 15)")
   private @Nullable Integer nodes;
 
   @Option(
       names = "--client",
       paramLabel = "NAME",
       split = ",",
-      description = "and for clients of these names")
+      description = "also create certificates for clients with these names")
   private List<String> clients = List.of();
 
   @Option(
       names = "--days",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "how long they are valid (365)")
+      description = "how many days the certificates are valid (default: 365)")
   private int days = 365;
 
   @Option(
       names = "--renew",
       paramLabel = "NAME",
       split = ",",
-      description = "replace the certificates of these names, or all")
+      description = "replace the certificates with these names, or all of them")
   private List<String> renew = List.of();
 
   @Override

@@ -15,9 +15,10 @@ import sandstore.lab.command.shared.NodeText;
 @Command(
     name = "down",
     headerHeading = "Cluster",
-    description = "Ends all nodes. Their data stays; up starts them again.",
+    description = "Shuts the cluster down. Its data stays on disk, and up starts it again.",
     footer = {
-      "It only leaves a joined cluster, and ends the faults that this lab has set.",
+      "On a joined cluster, down only disconnects the lab and removes the faults that this lab",
+      "has injected. The nodes continue to run.",
       "",
       "  down",
       "  up"

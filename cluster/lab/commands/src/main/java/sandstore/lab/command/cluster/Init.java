@@ -13,12 +13,12 @@ import sandstore.lab.syntax.UsageException;
 @Command(
     name = "init",
     headerHeading = "Cluster",
-    description = "Founds a joined cluster whose nodes are all empty. It is needed once.",
+    description = "Bootstraps a joined cluster whose nodes are all empty. It is needed only once.",
     footer = {
-      "An empty node cannot know whether it is new or has lost its disk, and with it its vote. So it",
-      "waits. init needs an answer from every node, and refuses if one of them has seen an election.",
-      "Later, a leader admits an empty node as a new member. A cluster is never founded twice, also",
-      "if all its nodes have lost their data.",
+      "An empty node cannot know whether it is new, or has lost its disk and its record of votes.",
+      "So it waits. The command needs an answer from every node, and refuses if any node has seen",
+      "an election. After the bootstrap, the leader admits an empty node as a new member. A",
+      "cluster is never bootstrapped twice, even if all its nodes have lost their data.",
       "",
       "  init"
     })

@@ -29,12 +29,15 @@ import sandstore.wire.standalone.ClusterFile;
 @Command(
     name = "join",
     headerHeading = "Cluster",
-    description = "Joins a cluster that runs without a lab, on other machines or in containers.",
+    description = "Connects the lab to a cluster that runs on other machines or in containers.",
     footer = {
-      "lab deploy writes the cluster file. lab --join FILE starts the lab with this command.",
-      "Several labs may look, and one at a time may set faults. Its faults end when it leaves or dies.",
-      "down leaves the cluster, which goes on running. The lab runs the commands in the file, so",
-      "join only a file that you trust.",
+      "The cluster file comes from lab deploy. To join when the lab starts, type lab --join FILE",
+      "in a shell.",
+      "Several labs can observe one cluster, but only one at a time can inject faults. Its faults",
+      "end when that lab disconnects or crashes. The command down disconnects the lab, and the",
+      "cluster continues to run.",
+      "The lab executes commands that the cluster file contains, so use only a file that you",
+      "trust.",
       "",
       "  join class/sandstore.cluster",
       "  join class"

@@ -20,13 +20,15 @@ final class LinkOptions {
   @Option(
       names = "--rtt",
       paramLabel = "TIME",
-      description = "round trip between sites (30ms), or for the pairs 1-2, 1-3, 2-3: 5,40,80ms")
+      description =
+          "round-trip time between sites (default: 30ms), or one for each of the pairs 1-2,"
+              + " 1-3, 2-3: 5,40,80ms")
   private @Nullable String rtt;
 
   @Option(
       names = "--bandwidth",
       paramLabel = "SIZE",
-      description = "chunk bytes a second from one site to another, or off")
+      description = "limit on the chunk bytes per second from one site to another, or off")
   private @Nullable String bandwidth;
 
   /** The layout with the values of the options. */

@@ -21,9 +21,9 @@ import sandstore.wire.NodeId;
     headerHeading = "Cluster",
     description = "Sets the log level of running nodes.",
     footer = {
-      "The logs are in NODE/logs of the home, with one line for each event. Subjects at level",
-      "info: elections, files, members, repair, disk; at debug: chunks, entries, sessions; at",
-      "trace: calls. A node that starts logs at info.",
+      "Each node writes one line for each event to NODE/logs in the lab's home. The level info",
+      "logs the subjects elections, files, members, repair and disk. The level debug adds chunks,",
+      "entries and sessions, and trace adds calls. A node always starts at the level info.",
       "",
       "  loglevel node2 debug",
       "  loglevel all trace calls"
@@ -50,7 +50,7 @@ public final class LogLevel implements LabCommand {
       index = "2",
       paramLabel = "SUBJECT",
       arity = "0..1",
-      description = "only this subject, or this package; the default is all of the store")
+      description = "change only this subject or Java package (default: the whole store)")
   private String subject = "";
 
   @Override

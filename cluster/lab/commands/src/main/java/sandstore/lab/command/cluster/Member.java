@@ -33,11 +33,13 @@ import sandstore.wire.NodeId;
     headerHeading = "Cluster",
     description = "Lists the members of a Raft cluster, adds one, or removes one.",
     footer = {
-      "A new node joins as a learner, and becomes a voter when it has the log. At most five nodes",
-      "vote. remove takes the node's vote, and then ends its process. No later member can use its",
-      "folder. Before that, the other nodes read their copies of its chunks. If a chunk would be",
-      "less safe than the remaining nodes allow, remove needs --force: drain the node first.",
-      "The generation counts how often a node has joined with an empty disk.",
+      "A new node joins as a learner, and becomes a voter when it has caught up with the log. At",
+      "most five nodes vote.",
+      "To remove a node, the lab takes it out of the Raft configuration, and then stops its",
+      "process. No later member can reuse its folder. Before the removal, the other nodes verify",
+      "their copies of its chunks. If a chunk would be less safe than the remaining nodes allow,",
+      "the command refuses: drain the node first, or use --force.",
+      "In the list, the generation counts how often a node has joined with an empty disk.",
       "",
       "  member",
       "  member add",
@@ -50,26 +52,26 @@ public final class Member implements LabCommand {
       index = "0",
       paramLabel = "add|remove",
       arity = "0..1",
-      description = "what to do; nothing: list them")
+      description = "add or remove; without an action, the command lists the members")
   private String verb = "";
 
   @Parameters(
       index = "1",
       paramLabel = "NODE",
       arity = "0..1",
-      description = "which; add without one takes the next number")
+      description = "the node; for add, the default is the next free number")
   private @Nullable String node;
 
   @Option(
       names = {"--zone", "--site"},
       paramLabel = "ZONE",
-      description = "add: its zone or site")
+      description = "add: the zone or site of the new node")
   private @Nullable String zone;
 
-  @Option(names = "--learner", description = "add: it gets the log and no vote")
+  @Option(names = "--learner", description = "add: the node receives the log, but does not vote")
   private boolean learner;
 
-  @Option(names = "--force", description = "remove: even if chunks need it")
+  @Option(names = "--force", description = "remove: even if chunks become less safe, or are lost")
   private boolean force;
 
   @Override

@@ -28,12 +28,14 @@ import sandstore.wire.NodeId;
 @Command(
     name = "recover",
     headerHeading = "Cluster",
-    description = "Goes on without a majority that is lost for good. It can lose writes.",
+    description = "Recovers a cluster that has permanently lost its majority. It can lose writes.",
     footer = {
-      "The running nodes are the survivors, so first start each node that can start. Without",
-      "--force, the command only says what would be lost. With it, the best log of the survivors",
-      "becomes the log of all. The other nodes can only return as new members; their folders stay.",
-      "The chunks of lost files look like orphans, so garbage collection waits for --confirm.",
+      "The running nodes count as the survivors, so first start every node that can still start.",
+      "Without --force, the command only reports what would be lost. With --force, the most",
+      "up-to-date log among the survivors becomes the log of the cluster. The other nodes can",
+      "return only as new members; their old folders are not deleted.",
+      "The chunks of lost files cannot be distinguished from orphans, so garbage collection is",
+      "suspended until you use --confirm.",
       "",
       "  recover",
       "  recover --force",
@@ -43,10 +45,12 @@ import sandstore.wire.NodeId;
 public final class Recover implements LabCommand {
   private static final int MAX_NAMED = 8;
 
-  @Option(names = "--force", description = "do it, and accept the loss")
+  @Option(names = "--force", description = "perform the recovery, and accept the loss")
   private boolean force;
 
-  @Option(names = "--confirm", description = "afterwards: switch garbage collection on again")
+  @Option(
+      names = "--confirm",
+      description = "after the recovery: switch garbage collection on again")
   private boolean confirm;
 
   @Override

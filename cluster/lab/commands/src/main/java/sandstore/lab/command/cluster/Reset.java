@@ -13,7 +13,8 @@ import sandstore.lab.Rights;
 @Command(
     name = "reset",
     headerHeading = "Cluster",
-    description = "Deletes the data of a cluster that is down. Other files in the home stay.",
+    description =
+        "Deletes the data of a cluster that is down, but no other files in the lab's home.",
     footer = {"  reset", "  up replicated"})
 public final class Reset implements LabCommand {
   @Override

@@ -38,11 +38,13 @@ import sandstore.wire.NodeId;
     name = "sites",
     headerHeading = "Cluster",
     description =
-        "Shows the sites, their lag and the unavailable files; moves clients, changes links.",
+        "Shows the sites, their lag and unavailable files; moves clients, and changes links.",
     footer = {
-      "Distances are no faults: heal leaves them, and the home keeps them. The leader returns to",
-      "the home site when a voter there has been caught up for 10 s. After elect or transfer it",
-      "stays until the next election, or until you name the home again.",
+      "Site latency is not a fault. It survives heal and restarts. The lab injects it by delaying",
+      "messages.",
+      "Leadership returns to the home site when a voter there has been up to date for 10 s. After",
+      "elect or transfer, it does not return until the next election, or until you use --home",
+      "again.",
       "",
       "  sites",
       "  sites /photos",
@@ -53,16 +55,22 @@ public final class SitesCommand implements LabCommand {
   @Parameters(
       paramLabel = "REMOTE",
       arity = "0..1",
-      description = "name only the files in this folder")
+      description = "list only the unavailable files in this folder")
   private String remote = "/";
 
-  @Option(names = "--client", paramLabel = "SITE", description = "move the lab's client there")
+  @Option(
+      names = "--client",
+      paramLabel = "SITE",
+      description = "move the lab's client to this site")
   private @Nullable String client;
 
-  @Option(names = "--s3", paramLabel = "SITE", description = "move the S3 server there")
+  @Option(names = "--s3", paramLabel = "SITE", description = "move the S3 server to this site")
   private @Nullable String s3;
 
-  @Option(names = "--home", paramLabel = "SITE", description = "the leader returns there")
+  @Option(
+      names = "--home",
+      paramLabel = "SITE",
+      description = "make this the home site, to which leadership returns")
   private @Nullable String home;
 
   @Mixin private LinkOptions links = new LinkOptions();

@@ -45,23 +45,25 @@ import sandstore.wire.settings.TopologyKind;
 @Command(
     name = "up",
     headerHeading = "Cluster",
-    description =
-        "Starts a cluster of real node processes, or restarts the one whose data is here.",
+    description = "Starts a new cluster of real node processes, or restarts the existing one.",
     footer = {
       "basic: one node. It shows what fsync is for.",
-      "replicated: a primary and backups with heartbeats, without consensus. It loses acknowledged",
-      "  writes if the network splits.",
+      "replicated: a primary and backups with heartbeats, without consensus. It loses",
+      "  acknowledged writes if the network splits.",
       "raft: a Raft group replicates the metadata; chunks have copies on several nodes.",
       "",
-      "spread puts the copies of a chunk into different zones. random ignores zones, so some",
-      "  chunks are lost if a zone fails. copyset uses few different sets of nodes. So it is",
-      "  unlikely that nodes that fail together have all copies of a chunk.",
+      "The placement spread puts the copies of a chunk into different zones. The placement random",
+      "  ignores zones, so some chunks are lost if a zone fails. The placement copyset uses only",
+      "  a few distinct sets of nodes, so nodes that fail together are unlikely to hold all",
+      "  copies of a chunk.",
       "",
-      "At pace manual, no election timeout expires, and each entry has its own message. Messages",
-      "  of Raft, except heartbeats, are held: use elect, held, step, deliver and drop. A change",
-      "  of the store waits for them, so run it in the background: mkdir /a &",
+      "At the pace manual, election timeouts never expire, and each log entry is sent in its own",
+      "  message. Messages of Raft, except heartbeats, are held: control them with elect, held,",
+      "  step, deliver and drop. A write blocks until you deliver its messages, so run it in the",
+      "  background, as in: mkdir /a &",
       "",
-      "Without a topology, up restarts the cluster whose data is here, at the pace that you name.",
+      "Without a topology, the command restarts the cluster whose data is in the lab's home. You",
+      "can choose another pace for the restart.",
       "",
       "  up",
       "  up raft --nodes 5",
@@ -84,16 +86,22 @@ public final class Up implements LabCommand {
       description = "basic, replicated or raft (the default)")
   private @Nullable String topology;
 
-  @Option(names = "--nodes", paramLabel = "N", description = "how many (raft 3, replicated 3)")
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "the number of nodes (default: 3 for raft and replicated)")
   private @Nullable Integer nodes;
 
-  @Option(names = "--zones", paramLabel = "N", description = "failure domains (one a node)")
+  @Option(
+      names = "--zones",
+      paramLabel = "N",
+      description = "the number of failure domains (default: one for each node)")
   private @Nullable Integer zones;
 
   @Option(
       names = "--sites",
       paramLabel = "N+N+N",
-      description = "datacentres, each with so many nodes (raft)")
+      description = "datacentres, with the number of nodes in each (raft only)")
   private @Nullable String sites;
 
   @Option(
@@ -104,21 +112,24 @@ public final class Up implements LabCommand {
 
   @Mixin private LinkOptions links = new LinkOptions();
 
-  @Option(names = "--replicas", paramLabel = "N", description = "copies of each chunk (3)")
+  @Option(
+      names = "--replicas",
+      paramLabel = "N",
+      description = "the number of copies of each chunk (default: 3)")
   private @Nullable Integer replicas;
 
   @Option(
       names = "--placement",
       paramLabel = "POLICY",
       completionCandidates = Placements.class,
-      description = "where copies go: spread over zones (the default), random or copyset")
+      description = "how to place copies: spread over zones (the default), random or copyset")
   private @Nullable String placement;
 
   @Option(
       names = "--chunk-size",
       paramLabel = "SIZE",
       converter = Quantities.AsSize.class,
-      description = "64KiB to 64MiB (8MiB)")
+      description = "64KiB to 64MiB (default: 8MiB)")
   private @Nullable Long chunkSize;
 
   @Option(
@@ -131,24 +142,30 @@ public final class Up implements LabCommand {
   @Option(
       names = "--bind",
       paramLabel = "ADDRESS",
-      description = "where nodes listen: loopback, or another address with --tls (127.0.0.1)")
+      description =
+          "the address that nodes listen on; other than loopback only with --tls (default:"
+              + " 127.0.0.1)")
   private String bind = NodeEndpoints.LOOPBACK.host();
 
   @Option(
       names = "--tls",
       paramLabel = "DIR",
-      description = "certificates from certs, by which nodes and clients authenticate each other")
+      description =
+          "a folder made by certs; nodes and clients authenticate each other with its"
+              + " certificates")
   private @Nullable String certificates;
 
   @Option(
       names = "--lasting",
       description =
-          "for hours of load: nodes are slower for some minutes, then 2 to 3 times as fast")
+          "tune for hours of load: nodes are slower in the first minutes, then 2 to 3 times as"
+              + " fast")
   private boolean lasting;
 
   @Option(
       names = "--survivors",
-      description = "before recover: start only nodes with data, and wait for no leader")
+      description =
+          "before recover: start only the nodes that have data, and do not wait for a leader")
   private boolean onlySurvivors;
 
   @Option(

@@ -34,13 +34,15 @@ import sandstore.wire.chunk.Redundancy;
 @Command(
     name = "corrupt",
     headerHeading = "Disks",
-    description = "Changes or removes bytes on a node's disk, and the node does not notice it.",
+    description = "Changes or removes bytes on a node's disk, without the node noticing.",
     footer = {
-      "A second flip of the same place restores its bytes.",
-      "FILE damages each of its chunks on the node. A client or the scrubber (scrub now) detects",
-      "it when it reads the chunk. The node detects damage of log, meta (term and vote) and",
-      "snapshot at its next start, and then does not join the cluster. If it writes meta or",
-      "snapshot before, that repairs it.",
+      "The damage is real: the lab changes the node's files. Flipping the same bytes a second",
+      "time restores them.",
+      "For a file of the store, the command damages each of its chunks on the node. A client or",
+      "the scrubber (scrub now) detects the damage when it reads the chunk.",
+      "The node detects damage to log, meta (its term and vote) or snapshot at its next start,",
+      "and then refuses to join the cluster. If the node rewrites meta or snapshot before that",
+      "start, the damage disappears.",
       "",
       "  corrupt node2 /big.iso",
       "  corrupt node2 0123456789abcdef-0-0",
@@ -62,13 +64,14 @@ public final class Corrupt implements LabCommand {
       names = "--how",
       paramLabel = "HOW",
       description =
-          "flip some bytes, truncate the file by half, delete it, or forge a chunk: flip bytes and adjust its own checksums (flip)")
+          "flip some bytes (the default), truncate the file by half, delete it, or forge a"
+              + " chunk: flip bytes and adjust the chunk's own checksums")
   private DiskDamage.Kind how = DiskDamage.Kind.FLIP;
 
   @Option(
       names = "--fragment",
       paramLabel = "NAME",
-      description = "of a coded file: only where the node has this fragment, such as 2 or P")
+      description = "for an erasure-coded file: damage only this fragment, such as 2 or P")
   private @Nullable String fragment;
 
   @Mixin private ReadOptions options = new ReadOptions();

@@ -12,6 +12,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.process.NodeTargets;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.SiteReport;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.wire.NodeId;
 import sandstore.wire.unsynced.PowerFailure;
@@ -21,11 +22,15 @@ import sandstore.wire.unsynced.PowerFailure;
 @Command(
     name = "powerloss",
     headerHeading = "Disks",
-    description = "Ends nodes at once, and undoes what they had not forced to disk.",
+    description =
+        "Simulates a power loss: kills nodes, and undoes what they had not forced to disk.",
     footer = {
-      "After kill, a node still has all its writes. After powerloss, it has what it had forced:",
-      "other writes, renames, new files and deletions are undone. Part of an unforced write may",
-      "remain. Several nodes lose power at the same moment. start starts them again.",
+      "The kill is real (SIGKILL), but the loss of data is injected. Each node records which of",
+      "its changes it has not yet forced to disk with fsync. After the kill, the lab undoes these",
+      "writes, renames, new files and deletions in the node's folder. Part of an unforced write",
+      "may remain. The machine and its page cache are not affected.",
+      "A plain kill loses no writes, because the operating system still has them.",
+      "All named nodes lose power at the same moment. Use the command start to run them again.",
       "",
       "  powerloss node2",
       "  powerloss all; start all"
@@ -60,7 +65,7 @@ public final class PowerLoss implements LabCommand {
     return "undone: unforced writes to %s (%s), and unforced changes of %s"
         .formatted(
             Quantities.count(loss.files(), "file", "files"),
-            Quantities.bytes(loss.bytes()),
+            ByteSizes.of(loss.bytes()),
             Quantities.count(loss.names(), "file name", "file names"));
   }
 }

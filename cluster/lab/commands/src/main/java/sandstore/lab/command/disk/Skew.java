@@ -20,11 +20,13 @@ import sandstore.wire.NodeId;
 @Command(
     name = "skew",
     headerHeading = "Disks",
-    description = "Sets the wall clocks of nodes ahead or behind; 0s sets them right.",
+    description = "Shifts the wall clocks of nodes forward or back; 0s removes the shift.",
     footer = {
-      "A leader with a wrong clock writes wrong times into the log: those of files, and those at",
-      "which sessions expire. Elections and timeouts use the monotonic clock, so they do not",
-      "change.",
+      "The skew is injected: the node adds an offset to the wall-clock time that the store reads.",
+      "The machine's clock does not change.",
+      "A leader with a wrong clock writes wrong times into the Raft log: the times of files, and",
+      "the times at which sessions expire. The lease of unsafe readindex also uses this clock.",
+      "Elections and timeouts use the monotonic clock, so they are not affected.",
       "",
       "  skew node2 +5s",
       "  skew leader -2m",

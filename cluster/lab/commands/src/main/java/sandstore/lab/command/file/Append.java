@@ -25,7 +25,7 @@ import sandstore.wire.DefiniteFailure;
 @Command(
     name = "append",
     headerHeading = "Files",
-    description = "Adds to the end of a file, as a new version of it.",
+    description = "Appends data to a file of the store, which creates a new version of the file.",
     footer = {"  append --text more /notes", "  append part2.log /all.log"})
 public final class Append implements LabCommand {
   private static final int MAX_ATTEMPTS = 3;

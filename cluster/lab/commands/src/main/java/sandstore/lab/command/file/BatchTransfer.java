@@ -11,6 +11,7 @@ import sandstore.client.Progress;
 import sandstore.lab.CommandContext;
 import sandstore.lab.ExpectationFailedException;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.Failure;
@@ -137,7 +138,7 @@ final class BatchTransfer {
             done,
             Quantities.count(files, "file", "files"),
             Style.sanitize(destination),
-            Quantities.bytes(doneBytes),
+            ByteSizes.of(doneBytes),
             seconds,
             tried < files ? "; " + (files - tried) + " not tried" : ""));
     context.result(

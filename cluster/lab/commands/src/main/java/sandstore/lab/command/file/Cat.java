@@ -21,6 +21,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
@@ -46,7 +47,7 @@ public final class Cat implements LabCommand {
       names = "--range",
       paramLabel = "FROM-TO",
       converter = ByteRange.class,
-      description = "only these bytes, as in 0-99, 1MiB-, or -100 (the last hundred)")
+      description = "only this byte range: 0-99, 1MiB-, or -100 (the last 100 bytes)")
   private Range range = Range.WHOLE;
 
   @Option(
@@ -73,7 +74,7 @@ public final class Cat implements LabCommand {
     Range shown = whole ? range : new Range(range.offset(), Math.min(range.length(), MAX_BYTES));
     if (whole && length > MAX_BYTES) {
       throw new UsageException(
-          path + " has " + Quantities.bytes(length) + "; cat shows 1 MiB at most",
+          path + " has " + ByteSizes.of(length) + "; cat shows 1 MiB at most",
           "get " + path + ", or a part: cat --range 0-999 " + path);
     } else if (version != null) {
       client.versions().get(path, version, shown, bytes, Optional.empty(), call, Progress.NONE);

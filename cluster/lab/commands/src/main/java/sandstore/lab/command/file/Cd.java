@@ -20,9 +20,10 @@ import sandstore.lab.syntax.UsageException;
 @Command(
     name = "cd",
     headerHeading = "Files",
-    description = "Chooses the folder of the store in which relative paths begin.",
+    description = "Changes the current folder of the store, where relative paths begin.",
     footer = {
-      "Each terminal has its own. Local paths still begin where you started the lab.",
+      "Each terminal has its own current folder. Local paths are still relative to the folder in",
+      "which you started the lab.",
       "",
       "  cd /images",
       "  cd ..",
@@ -33,7 +34,7 @@ public final class Cd implements LabCommand {
   @Parameters(
       paramLabel = "REMOTE",
       arity = "0..1",
-      description = "a folder (/), or - for the previous one")
+      description = "a folder (default: /), or - for the previous folder")
   private String remote = "/";
 
   @Mixin private ReadOptions options = new ReadOptions();

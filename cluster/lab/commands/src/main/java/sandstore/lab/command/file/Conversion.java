@@ -19,6 +19,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.command.shared.CallOptions;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Failure;
 import sandstore.proto.FileInfo;
@@ -118,7 +119,7 @@ final class Conversion {
 
   private String summary(int left) {
     String converted =
-        "converted " + Quantities.count(files, "file", "files") + ", " + Quantities.bytes(bytes);
+        "converted " + Quantities.count(files, "file", "files") + ", " + ByteSizes.of(bytes);
     if (shared > 0) {
       return (files == 0 ? "" : converted + "; ")
           + Quantities.count(shared, "file now shares", "files now share")

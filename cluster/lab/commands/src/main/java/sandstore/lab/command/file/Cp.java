@@ -32,10 +32,11 @@ import sandstore.wire.chunk.StoragePolicy;
 @Command(
     name = "cp",
     headerHeading = "Files",
-    description = "Copies a file of the store by one log entry; the copy shares all chunks.",
+    description = "Copies a file of the store with one log entry; the copy shares all its chunks.",
     footer = {
-      "No byte moves, so the copy is no backup: a lost chunk is lost for each file that has it.",
-      "Like put, it replaces a file at the new path. A chunk is garbage when no file has it.",
+      "No data is copied, so the copy is not a backup: if a shared chunk is lost, every file that",
+      "uses it is damaged. A chunk becomes garbage only when no file uses it. Like put, the",
+      "command replaces an existing file at the new path.",
       "",
       "  cp /big.iso /second.iso",
       "  cp /big.iso /images/",
@@ -55,10 +56,13 @@ public final class Cp implements LabCommand {
       names = "--if-etag",
       paramLabel = "ETAG",
       converter = Quantities.AsEtag.class,
-      description = "only if the new path has this etag; none: only if there is no file")
+      description =
+          "copy only if the file at the new path has this etag; none: only if no file is there")
   private @Nullable Long ifEtag;
 
-  @Option(names = "--force", description = "replace a file even by one that is less safe")
+  @Option(
+      names = "--force",
+      description = "replace an existing file even if the copy survives fewer failures")
   private boolean force;
 
   @Mixin private CallOptions options = new CallOptions();

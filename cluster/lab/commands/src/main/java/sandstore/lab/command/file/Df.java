@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -23,7 +23,7 @@ import sandstore.proto.NodeRule;
 @Command(
     name = "df",
     headerHeading = "Files",
-    description = "Shows what the chunks take on each node, and the free space.",
+    description = "Shows the space that chunks use on each node, and the free space.",
     footer = {"  df"})
 public final class Df implements LabCommand {
   @Option(
@@ -39,7 +39,7 @@ public final class Df implements LabCommand {
     for (NodeView node : view.nodes().values()) {
       boolean full = view.nodeFault(node.id()).filter(NodeRule::getDiskFull).isPresent();
       text.add(
-          "%-7s %8s %11s".formatted(node.id(), node.chunks(), Quantities.bytes(node.chunkBytes()))
+          "%-7s %8s %11s".formatted(node.id(), node.chunks(), ByteSizes.of(node.chunkBytes()))
               + (node.alive() ? "" : Style.DIM.of("  when it last ran"))
               + (full ? Style.WARN.of("  a fault limits its disk") : ""));
       nodes.add(
@@ -57,7 +57,7 @@ public final class Df implements LabCommand {
     long free = Files.getFileStore(context.lab().home()).getUsableSpace();
     text.add(
         "%s in all; the nodes share one real disk, with %s free"
-            .formatted(Quantities.bytes(used), Quantities.bytes(free)));
+            .formatted(ByteSizes.of(used), ByteSizes.of(free)));
     context.result("df", Map.of("nodes", nodes, "usedBytes", used, "freeBytes", free), text);
   }
 }

@@ -18,6 +18,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.proto.FileInfo;
 import sandstore.proto.UsageResponse;
@@ -30,8 +31,9 @@ import sandstore.wire.chunk.StoragePolicy;
     headerHeading = "Files",
     description = "Shows the size of a folder of the store, and of each entry in it.",
     footer = {
-      "Each file counts once, without its older versions. df shows what all copies take.",
-      "With policies, a last line compares that with the stored bytes.",
+      "Each file counts once, without its replicas and older versions. The command df shows the",
+      "space that all replicas use. If storage policies are in use, a last line compares the size",
+      "of the files with the bytes that are stored.",
       "",
       "  du",
       "  du -s /images"
@@ -46,7 +48,7 @@ public final class Du implements LabCommand {
 
   @Option(
       names = {"-s", "--summarize"},
-      description = "only the total")
+      description = "show only the total")
   private boolean summarize;
 
   @Option(
@@ -94,7 +96,6 @@ public final class Du implements LabCommand {
         info.getFolder()
             ? Style.DIM.of("  " + Quantities.count(info.getFilesBelow(), "file", "files"))
             : "";
-    return "%10s  %s%s"
-        .formatted(Quantities.bytes(bytes(info)), Style.sanitize(info.getPath()), files);
+    return "%10s  %s%s".formatted(ByteSizes.of(bytes(info)), Style.sanitize(info.getPath()), files);
   }
 }

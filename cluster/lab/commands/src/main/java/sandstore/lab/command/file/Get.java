@@ -34,8 +34,9 @@ import sandstore.wire.NodeId;
     headerHeading = "Files",
     description = "Fetches a file from the store, and verifies its checksums.",
     footer = {
-      "The local file appears whole, or not at all. The client verifies the CRC-32C of each chunk.",
-      "It verifies the SHA-256 of a file of up to 4 MiB, and of a larger one with --sha256.",
+      "The local file is created completely or not at all. The client verifies the CRC-32C of",
+      "each chunk. It also verifies the SHA-256 of a file of up to 4 MiB, and of a larger file if",
+      "you use --sha256.",
       "",
       "  get /big.iso copy.iso",
       "  get -r /photos",
@@ -53,14 +54,16 @@ public final class Get implements LabCommand {
       index = "1",
       paramLabel = "LOCAL",
       arity = "0..1",
-      description = "a file or folder; the default is the file's name, here")
+      description =
+          "a local file or folder; the default is the same name in the local working folder")
   private String local = ".";
 
   @Option(
       names = "--range",
       paramLabel = "FROM-TO",
       converter = ByteRange.class,
-      description = "only these bytes, as in 0-99 (the first hundred), 1MiB-, or -100 (the last)")
+      description =
+          "only this byte range: 0-99 (the first 100 bytes), 1MiB-, or -100 (the last 100)")
   private Range range = Range.WHOLE;
 
   @Option(names = "--from", paramLabel = "NODE", description = "read chunks from this node only")
@@ -78,7 +81,7 @@ public final class Get implements LabCommand {
 
   @Option(
       names = {"-r", "-R", "--recursive"},
-      description = "fetch a folder with all that is in it")
+      description = "fetch a folder and everything in it")
   private boolean recursive;
 
   @Mixin private ReadOptions options = new ReadOptions();

@@ -20,6 +20,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ListResponse;
@@ -31,7 +32,8 @@ import sandstore.proto.ListResponse;
     headerHeading = "Files",
     description = "Lists a folder of the store.",
     footer = {
-      "The client reads 1000 entries at a time. The folder may change between two reads.",
+      "The client reads 1000 entries at a time, so a long listing is not a snapshot: the folder",
+      "may change between two reads.",
       "",
       "  ls",
       "  ls -l /images",
@@ -64,13 +66,13 @@ public final class Ls implements LabCommand {
       names = "--limit",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "at most so many entries (${DEFAULT-VALUE})")
+      description = "list at most this many entries (default: ${DEFAULT-VALUE})")
   private int limit = 10000;
 
   @Option(
       names = "--after",
       paramLabel = "NAME",
-      description = "only names after this one, in the order of their characters")
+      description = "list only the names that sort after this one")
   private String after = "";
 
   @Option(
@@ -139,6 +141,6 @@ public final class Ls implements LabCommand {
     String name = Style.sanitize(name(info));
     return info.getFolder()
         ? String.format("%10s  %s", "", Style.NODE.of(name + "/"))
-        : String.format("%10s  %s", Quantities.bytes(info.getLength()), name);
+        : String.format("%10s  %s", ByteSizes.of(info.getLength()), name);
   }
 }

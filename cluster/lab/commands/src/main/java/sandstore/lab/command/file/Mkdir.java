@@ -17,7 +17,7 @@ import sandstore.lab.command.shared.RemoteFiles;
 @Command(
     name = "mkdir",
     headerHeading = "Files",
-    description = "Makes a folder in the store.",
+    description = "Creates a folder in the store.",
     footer = {"  mkdir /images", "  mkdir -p /a/b/c"})
 public final class Mkdir implements LabCommand {
   @Parameters(paramLabel = "REMOTE", description = "path in the store")
@@ -25,7 +25,7 @@ public final class Mkdir implements LabCommand {
 
   @Option(
       names = {"-p", "--parents"},
-      description = "make missing parents too; accept a folder that exists")
+      description = "also create missing parent folders; an existing folder is not an error")
   private boolean parents;
 
   @Mixin private CallOptions options = new CallOptions();

@@ -25,10 +25,10 @@ import sandstore.wire.DefiniteFailure;
 @Command(
     name = "mv",
     headerHeading = "Files",
-    description = "Renames a file or folder of the store, atomically; no chunk moves.",
+    description = "Renames a file or folder of the store atomically, without moving any chunks.",
     footer = {"  mv /draft /final", "  mv /draft /folder/", "  mv --replace /new /current"})
 public final class Mv implements LabCommand {
-  @Parameters(index = "0", paramLabel = "REMOTE", description = "what to rename")
+  @Parameters(index = "0", paramLabel = "REMOTE", description = "the file or folder to rename")
   private String from = "";
 
   @Parameters(
@@ -40,7 +40,9 @@ public final class Mv implements LabCommand {
   @Option(names = "--replace", description = "replace an existing file at the new path")
   private boolean replace;
 
-  @Option(names = "--force", description = "replace it even by a file that is less safe")
+  @Option(
+      names = "--force",
+      description = "replace that file even if the moved file survives fewer failures")
   private boolean force;
 
   @Mixin private CallOptions options = new CallOptions();

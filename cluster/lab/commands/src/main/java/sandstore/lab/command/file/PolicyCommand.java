@@ -24,6 +24,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageOptions;
 import sandstore.lab.command.shared.StorageText;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -44,11 +45,13 @@ import sandstore.wire.chunk.StoragePolicy;
     name = "policy",
     headerHeading = "Files",
     description =
-        "Shows or sets how a folder stores files: copies or a code, compression, versions.",
+        "Shows or sets how a folder stores files: copies, erasure code, compression, versions.",
     footer = {
-      "What you do not name stays. The nearest folder with a policy counts. A policy applies to",
-      "new files; mv, cp and append keep a file as it is stored. --convert stores the existing",
-      "files again. You can stop it, and run it again later.",
+      "Settings that you do not name are unchanged. A folder without a policy uses that of its",
+      "nearest parent folder with one. A policy applies only to new files: mv, cp and append do",
+      "not change how a file is stored.",
+      "--convert rewrites the existing files to match the policy. You can interrupt the",
+      "conversion, and run it again later to finish it.",
       "",
       "  policy /archive",
       "  policy /archive --code 3+2 --compress --convert",
@@ -70,7 +73,7 @@ public final class PolicyCommand implements LabCommand {
   @Option(
       names = "--versions",
       paramLabel = "N",
-      description = "keep so many older versions of each file, at most 1000")
+      description = "keep this many older versions of each file, at most 1000")
   private @Nullable Integer versions;
 
   @Option(
@@ -80,27 +83,29 @@ public final class PolicyCommand implements LabCommand {
 
   @Option(
       names = "--no-versions",
-      description = "keep no further versions; rm --versions deletes the kept ones")
+      description = "stop keeping older versions; rm --versions deletes the existing ones")
   private boolean noVersions;
 
   @Option(names = "--no-chunk-size", description = "use the cluster's chunk size")
   private boolean noChunkSize;
 
-  @Option(names = "--async", description = "answer a write before a second site has it (sites)")
+  @Option(
+      names = "--async",
+      description = "acknowledge a write before a second site has it (needs sites)")
   private boolean async;
 
   @Option(
       names = "--no-async",
-      description = "answer a write when it survives the loss of any site")
+      description = "acknowledge a write only when it would survive the loss of any one site")
   private boolean noAsync;
 
-  @Option(names = "--dedup", description = "store equal files once (raft)")
+  @Option(names = "--dedup", description = "store identical files only once (raft only)")
   private boolean dedup;
 
-  @Option(names = "--no-dedup", description = "store each new file by itself")
+  @Option(names = "--no-dedup", description = "store each new file separately")
   private boolean noDedup;
 
-  @Option(names = "--default", description = "switch off all that you do not name")
+  @Option(names = "--default", description = "switch off every setting that you do not name")
   private boolean toDefault;
 
   @Option(names = "--inherit", description = "use the policy of the parent folder again")
@@ -108,7 +113,7 @@ public final class PolicyCommand implements LabCommand {
 
   @Option(
       names = "--convert",
-      description = "store the existing files again, by their folder's policy")
+      description = "rewrite the existing files to match their folder's policy")
   private boolean convert;
 
   @Mixin private CallOptions options = new CallOptions();
@@ -214,9 +219,7 @@ public final class PolicyCommand implements LabCommand {
       throw new UsageException(
           "%s needs chunks of at least %s, not %s"
               .formatted(
-                  code.describe(0),
-                  Quantities.bytes(code.minCodedBytes()),
-                  Quantities.bytes(chunkSize)),
+                  code.describe(0), ByteSizes.of(code.minCodedBytes()), ByteSizes.of(chunkSize)),
           "add --chunk-size 1MiB");
     }
   }
@@ -269,7 +272,7 @@ public final class PolicyCommand implements LabCommand {
             + (redundancy.isCoded()
                 ? "; a chunk under %s gets %s"
                     .formatted(
-                        Quantities.bytes(redundancy.minCodedBytes()),
+                        ByteSizes.of(redundancy.minCodedBytes()),
                         redundancy.forLength(1).describe(0))
                 : ""));
     text.addAll(

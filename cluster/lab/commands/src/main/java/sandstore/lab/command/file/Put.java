@@ -39,12 +39,16 @@ import sandstore.wire.chunk.StoragePolicy;
 @Command(
     name = "put",
     headerHeading = "Files",
-    description = "Stores a local file. Others see the whole new version, or the old one.",
+    description =
+        "Stores a local file atomically: readers see the old version or the whole new one.",
     footer = {
-      "OK means: enough nodes have forced every chunk and its checksum to disk, and the metadata",
-      "is committed. If the file grows meanwhile, as a log does, the new bytes are left out.",
-      "With several local files, the last word is a folder of the store. Each file is one write.",
-      "Piped input is first copied into the lab's home: .. | lab -c 'up; put - /big'",
+      "OK means that enough nodes have forced every chunk and its checksum to disk, and that the",
+      "metadata is committed. If the local file grows during the upload, as a log file does, the",
+      "new bytes are not stored.",
+      "With several local files, the last argument is a folder of the store, and each file is a",
+      "separate write.",
+      "Piped input is first copied to a temporary file in the lab's home:",
+      ".. | lab -c 'up; put - /big'",
       "",
       "  put big.iso",
       "  put big.iso /images/",
@@ -74,7 +78,7 @@ public final class Put implements LabCommand {
 
   @Option(
       names = {"-r", "-R", "--recursive"},
-      description = "store folders with all that is in them")
+      description = "store folders and everything in them")
   private boolean recursive;
 
   @Option(names = "--text", paramLabel = "STRING", description = "store this text")
@@ -84,7 +88,7 @@ public final class Put implements LabCommand {
       names = "--if-etag",
       paramLabel = "ETAG",
       converter = Quantities.AsEtag.class,
-      description = "only if the file has this etag; none: only if there is no file")
+      description = "write only if the file has this etag; none: only if the file does not exist")
   private @Nullable Long ifEtag;
 
   @Mixin private StorageOptions storage = new StorageOptions();

@@ -16,7 +16,7 @@ import sandstore.lab.reply.Style;
 @Command(
     name = "pwd",
     headerHeading = "Files",
-    description = "Shows the folder of the store that cd has chosen.",
+    description = "Shows the current folder of the store, which cd changes.",
     footer = {"  pwd"})
 public final class Pwd implements LabCommand {
 

@@ -22,11 +22,12 @@ import sandstore.proto.Quota;
 @Command(
     name = "quota",
     headerHeading = "Files",
-    description = "Shows or sets the limits of a folder and all below it.",
+    description = "Shows or sets the limits of a folder, including its subfolders.",
     footer = {
-      "An operation that would exceed a limit fails; existing files stay. Bytes are those of",
-      "files, whatever copies, codes, compression and sharing make of them. An older version adds",
-      "the chunks that no newer one has. The command removes a limit that it does not name.",
+      "An operation that would exceed a limit fails. Existing files are never deleted. The byte",
+      "limit counts the lengths of the files, regardless of replicas, erasure coding, compression",
+      "and shared chunks. An older version counts only with the chunks that no newer version",
+      "uses. If you set only one limit, the other one is removed.",
       "",
       "  quota /images",
       "  quota /images --files 1000 --bytes 2GiB",
@@ -36,14 +37,14 @@ public final class QuotaCommand implements LabCommand {
   @Parameters(paramLabel = "REMOTE", description = "a folder of the store")
   private String remote = "";
 
-  @Option(names = "--files", paramLabel = "N", description = "at most so many files")
+  @Option(names = "--files", paramLabel = "N", description = "the maximum number of files")
   private @Nullable Long files;
 
   @Option(
       names = "--bytes",
       paramLabel = "SIZE",
       converter = Quantities.AsSize.class,
-      description = "at most so many bytes in all of them")
+      description = "the maximum total size of the files")
   private @Nullable Long bytes;
 
   @Option(names = "--off", description = "remove both limits")

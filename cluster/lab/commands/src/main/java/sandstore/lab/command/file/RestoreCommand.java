@@ -25,12 +25,14 @@ import sandstore.wire.chunk.StoragePolicy;
 @Command(
     name = "restore",
     headerHeading = "Files",
-    description = "Brings back an older version, a removed file, or a removed folder.",
+    description = "Restores an older version, a removed file, or a removed folder.",
     footer = {
-      "It needs a folder that keeps versions: policy FOLDER --versions 10. A removed file returns",
-      "as it was. An older version becomes a new one, so the current version is kept, too.",
-      "A folder returns with what its last rm removed. A file that exists now stays.",
-      "A folder that exists now gets the old policy and quota, unless it has its own.",
+      "The folder must keep versions, for example after policy FOLDER --versions 10. A removed",
+      "file is restored as it was. An older version is restored as a new version, so the version",
+      "that it replaces is kept, too.",
+      "A folder is restored with the files that its last rm removed; existing files are not",
+      "overwritten. If the folder has been created again, it gets its old policy and quota,",
+      "unless it has its own.",
       "",
       "  restore /notes/plan",
       "  restore /notes/plan --version 3",
@@ -46,16 +48,19 @@ public final class RestoreCommand implements LabCommand {
       names = "--version",
       paramLabel = "N",
       converter = Quantities.AsVersion.class,
-      description = "as ls --versions shows it; the default is the newest older one")
+      description = "the number that ls --versions shows; the default is the newest older version")
   private @Nullable Long version;
 
-  @Option(names = "--all", description = "of a folder: each removed file, whenever it was removed")
+  @Option(
+      names = "--all",
+      description = "for a folder: restore every removed file, not only those of the last rm")
   private boolean all;
 
   @Option(
       names = "--safe",
       description =
-          "the newest version that reached a second site; of a folder: for each unavailable file")
+          "restore the newest version that reached a second site; for a folder, of each"
+              + " unavailable file")
   private boolean safe;
 
   @Mixin private CallOptions options = new CallOptions();

@@ -25,7 +25,7 @@ import sandstore.wire.chunk.StoragePolicy;
     headerHeading = "Files",
     description = "Removes a file or an empty folder of the store.",
     footer = {
-      "In a folder that keeps versions, restore brings back what you removed.",
+      "In a folder that keeps versions, the command restore can undo the removal.",
       "",
       "  rm /big.iso",
       "  rm -r /images",
@@ -38,18 +38,20 @@ public final class Rm implements LabCommand {
 
   @Option(
       names = {"-r", "-R", "--recursive"},
-      description = "remove a folder with all that is in it")
+      description = "remove a folder and everything in it")
   private boolean recursive;
 
   @Option(
       names = {"-f", "--force"},
-      description = "accept a path that does not exist")
+      description = "a path that does not exist is not an error")
   private boolean force;
 
-  @Option(names = "--versions", description = "delete it and all its older versions for good")
+  @Option(
+      names = "--versions",
+      description = "permanently delete the file and all its older versions")
   private boolean versions;
 
-  @Option(names = "--older", description = "delete only its older versions, for good")
+  @Option(names = "--older", description = "permanently delete only the older versions")
   private boolean older;
 
   @Mixin private CallOptions options = new CallOptions();

@@ -21,6 +21,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.figures.SampleKind;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -28,7 +29,8 @@ import sandstore.lab.syntax.UsageException;
 @Command(
     name = "sample",
     headerHeading = "Files",
-    description = "Makes a local file to play with. The same size gives the same bytes.",
+    description =
+        "Creates a local file for experiments. The same size always gives the same bytes.",
     footer = {"  sample 20MiB", "  sample 300MB big.bin", "  sample 2MiB access.log --kind text"})
 public final class Sample implements LabCommand {
   private static final int BLOCK_BYTES = 1 << 16;
@@ -37,17 +39,20 @@ public final class Sample implements LabCommand {
       index = "0",
       paramLabel = "SIZE",
       converter = Quantities.AsSize.class,
-      description = "how large, e.g. 20MiB")
+      description = "the size of the file, such as 20MiB")
   private long size;
 
   @Parameters(
       index = "1",
       paramLabel = "LOCAL",
       arity = "0..1",
-      description = "its name; the default is sample.bin")
+      description = "the name of the file; the default is sample.bin")
   private String name = "sample.bin";
 
-  @Option(names = "--kind", paramLabel = "KIND", description = "noise, text or zip (noise)")
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      description = "noise, text or zip (default: noise)")
   private SampleKind kind = SampleKind.NOISE;
 
   @Override
@@ -68,7 +73,7 @@ public final class Sample implements LabCommand {
     context.result(
         "sample",
         Map.of("local", file.toString(), "length", size),
-        file + ": " + Quantities.bytes(size));
+        file + ": " + ByteSizes.of(size));
   }
 
   private void make(CommandContext context, Path file) throws IOException, InterruptedException {
@@ -77,8 +82,7 @@ public final class Sample implements LabCommand {
     long free = Files.getFileStore(folder).getUsableSpace();
     if (size > free) {
       throw new UsageException(
-          "%s do not fit: %s has %s left"
-              .formatted(Quantities.bytes(size), folder, Quantities.bytes(free)),
+          "%s do not fit: %s has %s left".formatted(ByteSizes.of(size), folder, ByteSizes.of(free)),
           "make a smaller one: sample 20MiB");
     }
     try (OutputStream out =

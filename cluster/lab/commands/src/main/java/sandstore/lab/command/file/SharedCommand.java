@@ -20,8 +20,8 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.CallOptions;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
@@ -33,10 +33,11 @@ import sandstore.proto.FileInfo;
     name = "shared",
     headerHeading = "Files",
     description =
-        "Shows how much of the second file is in the first: whole, in blocks, cut by content.",
+        "Shows how much of the second file three methods of deduplication find in the first.",
     footer = {
-      "It reads both files, of at most 1 GiB each, and changes nothing. This store matches only whole",
-      "files. The other rows show what a store with smaller pieces could save.",
+      "The methods match whole files, fixed-size blocks, and content-defined chunks. This store",
+      "matches only whole files; the other rows show what the other methods could save. The",
+      "command reads both files, of at most 1 GiB each, and changes nothing.",
       "",
       "  shared /homework/ada /homework/ben"
     })
@@ -105,11 +106,11 @@ public final class SharedCommand implements LabCommand {
         "how much of %s (%s) is in %s"
             .formatted(
                 Style.sanitize(other.getPath()),
-                Quantities.bytes(b.length),
+                ByteSizes.of(b.length),
                 Style.sanitize(one.getPath())),
         row("as a whole file", List.of(equal ? "100 %" : "0 %"))
             + Style.DIM.of("   this store matches only that"),
-        Style.DIM.of(row("in pieces of", Lists.transform(SIZES, size -> Quantities.bytes(size)))),
+        Style.DIM.of(row("in pieces of", Lists.transform(SIZES, size -> ByteSizes.of(size)))),
         row("fixed blocks", Lists.transform(fixed, bytes -> percent(bytes, b.length))),
         row("cut by content", Lists.transform(byContent, bytes -> percent(bytes, b.length))));
   }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ThreadLocalRandom;
 import sandstore.lab.CommandContext;
-import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 
 /**
@@ -76,7 +76,7 @@ final class SpooledInput implements LocalSource {
       if (length > maxBytes) {
         throw new UsageException(
             "%s is larger than %s, a quarter of the free space in %s; nothing is stored"
-                .formatted(name, Quantities.bytes(maxBytes), context.lab().home()),
+                .formatted(name, ByteSizes.of(maxBytes), context.lab().home()),
             "store it in parts, or start the lab with a --home on a larger disk");
       }
       to.write(block, 0, n);

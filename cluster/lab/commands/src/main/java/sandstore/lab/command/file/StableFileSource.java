@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
-import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ByteSizes;
 
 /**
  * A regular file, up to the length that it had when it was opened. Bytes that another program
@@ -69,7 +69,7 @@ final class StableFileSource implements LocalSource {
   @Override
   public String remark() {
     String name = String.valueOf(file.getFileName());
-    String stored = Quantities.bytes(length);
+    String stored = ByteSizes.of(length);
     return grew ? name + " grew while it was read; the first " + stored + " are stored" : "";
   }
 
@@ -93,7 +93,7 @@ final class StableFileSource implements LocalSource {
   private void requireUnchanged() throws IOException {
     long size = channel.size();
     if (size < length) {
-      String sizes = Quantities.bytes(length) + " to " + Quantities.bytes(size);
+      String sizes = ByteSizes.of(length) + " to " + ByteSizes.of(size);
       throw new FileChangedException(file + " shrank from " + sizes + " while it was read");
     }
     if (channel.position() < length) {

@@ -12,10 +12,10 @@ import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.proto.FileInfo;
 import sandstore.proto.ReadStamp;
 import sandstore.proto.StatResponse;
@@ -46,7 +46,7 @@ public final class Stat implements LabCommand {
     text.add(RemoteFiles.describe(info));
     if (!info.getFolder()) {
       Instant modified = Instant.ofEpochMilli(info.getModifiedMillis());
-      String chunkSize = Quantities.bytes(info.getChunkSize());
+      String chunkSize = ByteSizes.of(info.getChunkSize());
       text.add("etag " + info.getEtag() + ", modified " + modified + ", chunks of " + chunkSize);
       if (info.hasPolicy()) {
         StoragePolicy policy = StoragePolicy.of(info.getPolicy());

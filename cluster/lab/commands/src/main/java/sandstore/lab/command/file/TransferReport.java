@@ -17,6 +17,7 @@ import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.explain.UploadTimeText;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -192,8 +193,8 @@ final class TransferReport implements Progress {
   synchronized String summary() {
     double seconds = Math.max(0.001, seconds());
     String time = String.format(Locale.ROOT, "%.1f s", seconds);
-    String rate = Quantities.bytes(Math.round(moved / seconds)) + "/s";
-    String size = Quantities.bytes(moved);
+    String rate = ByteSizes.of(Math.round(moved / seconds)) + "/s";
+    String size = ByteSizes.of(moved);
     return moved < MIN_BYTES_FOR_RATE ? time : size + " in " + time + ", " + rate;
   }
 }

@@ -12,8 +12,8 @@ import java.util.Map;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
 import sandstore.lab.CommandContext;
-import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RemoteFiles;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.proto.FileHistory;
 import sandstore.proto.FileInfo;
@@ -101,7 +101,7 @@ final class VersionListing {
     return "  version %-4s %10s  %s  %s"
         .formatted(
             info.getVersion(),
-            Quantities.bytes(info.getLength()),
+            ByteSizes.of(info.getLength()),
             TIME.format(Instant.ofEpochMilli(info.getModifiedMillis())),
             state)
         .stripTrailing();

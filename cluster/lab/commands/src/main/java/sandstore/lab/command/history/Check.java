@@ -48,11 +48,13 @@ import sandstore.wire.error.ErrorText;
     headerHeading = "Proving",
     description = "Checks whether a history of operations is linearizable; if not, shows why.",
     footer = {
-      "Linearizable: all answers are as if the operations had happened one after the other, each",
-      "at some moment between its call and its answer. The last line is the verdict. Formats:",
-      "jepsen-log, kv-line, edn, jsonl. Exit status: 0 linearizable, 1 not, 3 unknown. FILE may be",
-      "compressed by gzip. lab check - reads standard input. Without FILE, it checks all",
-      "operations on files since up, from every prompt and job.",
+      "A history is linearizable if its results can be explained by executing the operations one",
+      "at a time, each at some moment between its call and its reply. The last line of the output",
+      "is the verdict.",
+      "Without FILE, the command checks all file operations since up, from every prompt and job.",
+      "FILE can have the format jepsen-log, kv-line, edn or jsonl, and may be compressed with",
+      "gzip. In a shell, lab check - reads standard input.",
+      "Exit status: 0 linearizable, 1 not linearizable, 3 unknown.",
       "",
       "  check",
       "  check --save history.jsonl",
@@ -76,7 +78,7 @@ public final class Check implements LabCommand {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      description = "of FILE: jepsen-log, kv-line, edn, jsonl; the default is found from the text")
+      description = "the format of FILE: jepsen-log, kv-line, edn, jsonl; detected by default")
   private @Nullable String format;
 
   @Option(
@@ -98,22 +100,22 @@ public final class Check implements LabCommand {
       names = "--save",
       paramLabel = "OUT",
       description =
-          "write the history, too: as EDN if the name ends with .edn, else as JSON Lines; into a"
-              + " folder, a file for each key")
+          "also save the history: as EDN if the name ends with .edn, otherwise as JSON Lines; a"
+              + " folder gets one file for each key")
   private @Nullable String save;
 
   @Option(
       names = "--save-format",
       paramLabel = "FORMAT",
       description =
-          "how --save writes it: edn for Jepsen and Knossos, kv-line or jepsen-log for"
-              + " Porcupine, jsonl")
+          "the format for --save: edn for Jepsen and Knossos, kv-line or jepsen-log for"
+              + " Porcupine, or jsonl")
   private @Nullable String saveFormat;
 
   @Option(
       names = "--html",
       paramLabel = "OUT",
-      description = "write the verdict and a diagram as a page, too")
+      description = "also write the verdict and a diagram to this HTML file")
   private @Nullable String html;
 
   /** Where the command runs: at the prompt, or in a shell without a lab. */

@@ -13,10 +13,13 @@ import sandstore.lab.command.shared.Quantities;
 @Command(
     name = "cut",
     headerHeading = "Network",
-    description = "Cuts a link, one way or both: its messages are lost without an error.",
+    description =
+        "Cuts a link in one or both directions: its messages are dropped without an error.",
     footer = {
-      "cut node1 -> node2 loses the requests of node1, and its replies to requests of node2.",
-      "The client has a name too: client.",
+      "Cutting node1 -> node2 drops the requests that node1 sends to node2, and also its replies",
+      "to requests from node2. The lab's client has the name client.",
+      "The fault is injected in the sending process, which discards the messages. The network and",
+      "its TCP connections are not changed, and the timeouts that follow are real.",
       "",
       "  cut node1 -> node2",
       "  cut client <-> leader"

@@ -27,7 +27,8 @@ import sandstore.lab.view.HeldMessagesView.Held;
     headerHeading = "Network",
     description = "Sends held messages, in the order in which you name them.",
     footer = {
-      "Faults of the link apply to them. The timeout of the caller starts now.",
+      "The faults of the link apply to a delivered message. The caller's timeout, which was",
+      "paused while the message was held, runs from now on.",
       "",
       "  deliver",
       "  deliver node1.3",
@@ -47,13 +48,13 @@ public final class Deliver implements LinkCommand {
   @Parameters(
       paramLabel = HeldMessageNames.LABEL,
       arity = "0..*",
-      description = "ids, a kind, [KIND] A -> B, first (the default) or all")
+      description = "message ids, a message kind, [KIND] A -> B, first (the default) or all")
   private List<String> words = List.of("first");
 
   @Option(
       names = "--until",
       paramLabel = "CONDITION",
-      description = "deliver one message after the other until this is true")
+      description = "deliver messages one at a time until this condition is true")
   private @Nullable String until;
 
   @Override

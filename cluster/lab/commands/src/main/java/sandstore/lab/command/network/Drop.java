@@ -16,8 +16,8 @@ import sandstore.lab.view.HeldMessagesView.Held;
     headerHeading = "Network",
     description = "Drops held messages: they never arrive, and no process gets an error.",
     footer = {
-      "The caller waits until its timeout. If you drop only the reply, the operation has happened,",
-      "and the caller cannot know it.",
+      "The caller waits until its timeout expires. If you drop only the reply, the operation has",
+      "happened, but the caller cannot know that.",
       "",
       "  drop node1.3",
       "  drop first",
@@ -28,7 +28,7 @@ public final class Drop implements LinkCommand {
   @Parameters(
       paramLabel = HeldMessageNames.LABEL,
       arity = "1..*",
-      description = "ids, a kind, [KIND] A -> B, first or all")
+      description = "message ids, a message kind, [KIND] A -> B, first or all")
   private List<String> words = List.of();
 
   @Override

@@ -16,10 +16,11 @@ import sandstore.wire.rpc.RpcKinds;
 @Command(
     name = "dup",
     headerHeading = "Network",
-    description = "Copies held requests. The copy is held too, and delivered separately.",
+    description = "Duplicates held requests. The copy is also held, and you deliver it separately.",
     footer = {
-      "A network may deliver a request twice, the second time much later. The caller does not wait",
-      "for the reply to a copy. Replies cannot be copied: the caller reads only the first one.",
+      "A network may deliver a request twice, the second time much later. The caller does not",
+      "wait for the reply to a copy. Replies cannot be duplicated, because the caller reads only",
+      "the first reply.",
       "",
       "  dup client.1",
       "  dup node1.3; deliver node1.3; deliver node1.4"
@@ -28,7 +29,7 @@ public final class Dup implements LinkCommand {
   @Parameters(
       paramLabel = HeldMessageNames.LABEL,
       arity = "1..*",
-      description = "ids, a kind, [KIND] A -> B, first or all")
+      description = "message ids, a message kind, [KIND] A -> B, first or all")
   private List<String> words = List.of();
 
   @Override

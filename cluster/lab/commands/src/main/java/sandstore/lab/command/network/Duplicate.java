@@ -13,9 +13,11 @@ import sandstore.lab.command.shared.Quantities;
 @Command(
     name = "duplicate",
     headerHeading = "Network",
-    description = "Delivers a part of the requests on a link twice.",
+    description = "Delivers a percentage of the requests on a link twice.",
     footer = {
-      "The store must apply such a request only once.",
+      "The store must apply a duplicated request only once.",
+      "The fault is injected in the sending process, which sends the request a second time and",
+      "ignores the second reply.",
       "",
       "  duplicate client -> leader 50%"
     })

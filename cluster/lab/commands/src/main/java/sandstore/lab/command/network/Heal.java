@@ -32,8 +32,9 @@ import sandstore.wire.NodeId;
     headerHeading = "Network",
     description = "Removes faults: all of them, those of one link, or those of one node.",
     footer = {
-      "It also sends the messages that were held there, the oldest first. heal holds stops the",
-      "holding, and leaves other faults. heal alone also switches on what unsafe has switched off.",
+      "The command also delivers the messages that were held on the healed links, the oldest",
+      "first. With the argument holds, it removes only the rules that hold messages. Without an",
+      "argument, it also switches on every mechanism that unsafe has switched off.",
       "",
       "  heal",
       "  heal node1 <-> node2",
@@ -125,7 +126,9 @@ public final class Heal implements LinkCommand {
             view.heldMessages().held().stream()
                 .filter(h -> updated.contains(h.holder()) || !h.holder().isNode())
                 .allMatch(h -> isHeldBy(left, h));
-    var unused = context.cluster().await(released, RELEASE_TIMEOUT);
+    if (!context.cluster().await(released, RELEASE_TIMEOUT)) {
+      context.note("some held messages may not have been sent yet; held lists them");
+    }
     int count = before - context.view().heldMessages().held().size();
     if (count > 0) {
       context.note(Quantities.count(count, "held message is", "held messages are") + " sent");

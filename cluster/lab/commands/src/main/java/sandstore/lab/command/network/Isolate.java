@@ -21,7 +21,8 @@ import sandstore.wire.NodeId;
     description =
         "Cuts all links between these nodes and the others. The client still reaches them.",
     footer = {
-      "A site stays whole, and only the clients in it reach it.",
+      "An isolated site is not split internally, and only the clients in that site can reach it.",
+      "As with cut, the fault is injected: the sending processes discard the messages.",
       "",
       "  isolate leader",
       "  isolate node2"

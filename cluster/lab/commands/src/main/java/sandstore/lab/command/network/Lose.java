@@ -13,8 +13,13 @@ import sandstore.lab.command.shared.Quantities;
 @Command(
     name = "lose",
     headerHeading = "Network",
-    description = "Loses a part of the messages on a link. One lost message stalls a stream.",
-    footer = {"  lose node1 -> node2 20%"})
+    description = "Drops a percentage of the messages on a link, at random.",
+    footer = {
+      "The fault is injected in the sending process, which discards whole messages, not TCP",
+      "packets. So TCP does not retransmit them, and one lost message stalls a streaming call.",
+      "",
+      "  lose node1 -> node2 20%"
+    })
 public final class Lose implements LinkCommand {
   @Mixin private LinkArguments words = new LinkArguments();
 

@@ -25,8 +25,10 @@ import sandstore.wire.NodeId;
     headerHeading = "Network",
     description = "Splits the network into groups that cannot reach each other.",
     footer = {
-      "Nodes that you do not name form one more group. The client reaches all, unless you name it.",
-      "A partition replaces earlier cuts; heal removes all faults. A site includes its clients.",
+      "The nodes that you do not name form one more group. The client reaches all groups, unless",
+      "you put it into one. A site includes the clients in it. A partition replaces earlier cuts;",
+      "heal removes all faults.",
+      "As with cut, the fault is injected: the sending processes discard the messages.",
       "",
       "  partition node1,node2 | node3,node4,node5",
       "  partition leader,client | followers"

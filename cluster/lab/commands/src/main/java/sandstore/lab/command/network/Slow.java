@@ -13,8 +13,14 @@ import sandstore.lab.command.shared.Quantities;
 @Command(
     name = "slow",
     headerHeading = "Network",
-    description = "Delays all messages on a link, and keeps their order.",
-    footer = {"  slow node1 -> node2 200ms", "  slow node1 <-> node2 200ms +-50ms"})
+    description = "Delays all messages on a link, without reordering them.",
+    footer = {
+      "The delay is injected in the sending process, which waits before it sends each message.",
+      "The network itself is not slowed down.",
+      "",
+      "  slow node1 -> node2 200ms",
+      "  slow node1 <-> node2 200ms +-50ms"
+    })
 public final class Slow implements LinkCommand {
   @Mixin private LinkArguments words = new LinkArguments();
 

@@ -18,9 +18,10 @@ import sandstore.lab.view.HeldMessagesView.Held;
 @Command(
     name = "step",
     headerHeading = "Network",
-    description = "Delivers the oldest held message, or the N oldest, one after the other.",
+    description = "Delivers the oldest held message, or the N oldest, one at a time.",
     footer = {
-      "After each delivery it waits up to a second for the messages that follow from it.",
+      "After each delivery, the command waits up to a second for the messages that the delivery",
+      "causes.",
       "",
       "  up raft --pace manual",
       "  mkdir /a &",
@@ -35,7 +36,7 @@ public final class Step implements LabCommand {
       paramLabel = "N",
       arity = "0..1",
       converter = Quantities.AsCount.class,
-      description = "how many (1)")
+      description = "the number of messages (default: 1)")
   private int steps = 1;
 
   @Override

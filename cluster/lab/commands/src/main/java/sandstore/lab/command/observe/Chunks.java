@@ -24,6 +24,7 @@ import sandstore.lab.command.shared.RemoteFiles;
 import sandstore.lab.command.shared.ReplicaStates;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.eventtext.PlacementPicture;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -73,7 +74,7 @@ public final class Chunks implements LabCommand {
     List<Map<String, Object>> nodes = new ArrayList<>();
     for (NodeView n : view.nodes().values()) {
       String chunks = Quantities.count(n.chunks(), "chunk ", "chunks");
-      String bytes = Quantities.bytes(n.chunkBytes());
+      String bytes = ByteSizes.of(n.chunkBytes());
       text.add("%s  %-6s  %13s  %10s".formatted(Style.NODE.of(n.id()), n.zone(), chunks, bytes));
       nodes.add(
           Map.of(

@@ -45,15 +45,18 @@ public final class Events implements LabCommand {
   @Option(names = "--follow", description = "show new events as they happen; Ctrl-C ends it")
   private boolean follow;
 
-  @Option(names = "--all", description = "routine events, too")
+  @Option(names = "--all", description = "also show routine events")
   private boolean all;
 
-  @Option(names = "--node", paramLabel = "NODE", description = "of this node only")
+  @Option(names = "--node", paramLabel = "NODE", description = "show only the events of this node")
   private String node = "";
 
   private Predicate<Event> byNode = event -> true;
 
-  @Option(names = "--grep", paramLabel = "WORD", description = "with this word in the sentence")
+  @Option(
+      names = "--grep",
+      paramLabel = "WORD",
+      description = "show only the events whose sentence contains this word")
   private String grep = "";
 
   @Mixin private LatestOption latest = new LatestOption();

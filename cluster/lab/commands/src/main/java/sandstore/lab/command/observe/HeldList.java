@@ -24,7 +24,8 @@ import sandstore.lab.view.HeldMessagesView.Held;
     headerHeading = "Looking",
     description = "Shows held messages, the oldest first, and the rules that hold messages.",
     footer = {
-      "node1.3 is the third message that node1 has held. The callee holds a reply.",
+      "The id node1.3 means the third message that node1 has held. A request is held by the",
+      "caller, and a reply by the callee.",
       "",
       "  held",
       "  held --json"

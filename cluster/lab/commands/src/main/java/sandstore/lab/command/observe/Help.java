@@ -30,7 +30,7 @@ import sandstore.lab.syntax.UsageException;
     name = "help",
     aliases = "?",
     headerHeading = "Looking",
-    description = "Explains a command with examples, a word, or a sign of a view.",
+    description = "Explains a command with examples, a technical term, or a symbol in a view.",
     footer = {
       "  help",
       "  help all",
@@ -58,10 +58,10 @@ public final class Help implements LabCommand {
       put --text hi /a    stores a text; put FILE stores a local file
       cat /a              reads it; ls lists the files, and get fetches one
       status              shows the nodes, the leader and the faults
-      watch               shows the cluster live; q leaves it
-      kill leader         kills a node; start all brings it back
+      watch               shows the cluster live; q closes the view
+      kill leader         kills a node; start all starts it again
       isolate node1       cuts the links of a node
-      heal                ends all faults of links and disks
+      heal                removes all faults of links and disks
       why                 says what is wrong now, and what helps
 
       help all            lists all commands
@@ -82,7 +82,7 @@ public final class Help implements LabCommand {
       paramLabel = "COMMAND",
       arity = "0..1",
       completionCandidates = Topics.class,
-      description = "a command, a group of commands, a word or sign; or all, or words")
+      description = "a command, a group of commands, a term or a symbol; or all, or words")
   private String first = "";
 
   @Parameters(index = "1..*", arity = "0..*", paramLabel = "WORD", hidden = true)
@@ -122,7 +122,7 @@ public final class Help implements LabCommand {
     FIRST_STEPS
         .lines()
         .forEach(line -> text.add(line.replaceFirst("^.+?(?=  )", Style.NODE.of("$0"))));
-    text.add("Tab completes. Ctrl-C stops a command. Ctrl-D leaves; the data stays.");
+    text.add("Tab completes. Ctrl-C stops a command. Ctrl-D exits; the data stays on disk.");
     context.result("help", Map.of("commands", context.lab().commands()), text);
   }
 
@@ -141,7 +141,7 @@ public final class Help implements LabCommand {
     groups(context).forEach((group, specs) -> text.addAll(names(group, specs)));
     text.add("help NAME explains a command with examples, or lists the commands of a group.");
     text.add("Nodes: node2, leader, follower, followers, any, all, zone1; lists take commas.");
-    text.add("a; b runs one after the other, a & in the background. Tab completes.");
+    text.add("a; b runs a and then b. a & runs a in the background. Tab completes.");
     context.result("help", Map.of("commands", context.lab().commands()), text);
   }
 
@@ -221,7 +221,7 @@ public final class Help implements LabCommand {
       text.add(detail(p.paramLabel(), p));
     }
     for (OptionSpec o : visible(spec.options())) {
-      text.add(detail((o.names().length > 1 ? o.names()[0] + ", " : "") + label(o), o));
+      text.add(detail(otherName(o) + label(o), o));
     }
     text.add("  %-22s %s".formatted("--json", "the result as JSON, for programs"));
     if (spec.usageMessage().footer().length > 0) {
@@ -243,6 +243,15 @@ public final class Help implements LabCommand {
 
   private static <T extends ArgSpec> List<T> visible(List<T> arguments) {
     return arguments.stream().filter(argument -> !argument.hidden()).toList();
+  }
+
+  /** The first name of an option that is not its main name, with a comma; or nothing. */
+  private static String otherName(OptionSpec option) {
+    return Stream.of(option.names())
+        .filter(name -> !name.equals(option.longestName()))
+        .findFirst()
+        .map(name -> name + ", ")
+        .orElse("");
   }
 
   private static String label(OptionSpec option) {

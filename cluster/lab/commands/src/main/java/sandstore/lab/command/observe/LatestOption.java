@@ -20,7 +20,7 @@ final class LatestOption {
       names = "--limit",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "the last so many (${DEFAULT-VALUE})")
+      description = "how many of the latest to show (default: ${DEFAULT-VALUE})")
   private int limit = 30;
 
   /**

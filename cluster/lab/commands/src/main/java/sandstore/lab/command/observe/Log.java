@@ -39,7 +39,7 @@ public final class Log implements LabCommand {
       names = "--limit",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "the last so many entries (${DEFAULT-VALUE})")
+      description = "how many of the latest entries to show (default: ${DEFAULT-VALUE})")
   private int limit = 20;
 
   @Override

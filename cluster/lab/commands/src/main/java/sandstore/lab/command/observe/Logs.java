@@ -25,23 +25,24 @@ import sandstore.wire.NodeId;
 @Command(
     name = "logs",
     headerHeading = "Looking",
-    description = "Shows the end of a node's text log, also of a dead node.",
+    description = "Shows the end of a node's text log, even if the node is dead.",
     footer = {
-      "The Raft log is another thing: log shows it. loglevel sets how much a node writes.",
+      "This is not the Raft log, which the command log shows. The command loglevel sets how much",
+      "a node writes.",
       "",
       "  logs node2",
       "  logs leader --limit 100"
     })
 public final class Logs implements LabCommand {
 
-  @Parameters(paramLabel = "NODES", arity = "1..*", description = "whose log to show")
+  @Parameters(paramLabel = "NODES", arity = "1..*", description = "the node whose log to show")
   private List<String> targets = List.of();
 
   @Option(
       names = {"-n", "--tail", "--limit"},
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "the last so many lines (${DEFAULT-VALUE})")
+      description = "how many of the latest lines to show (default: ${DEFAULT-VALUE})")
   private int limit = 20;
 
   @Override

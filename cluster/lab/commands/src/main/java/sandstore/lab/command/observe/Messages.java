@@ -43,10 +43,16 @@ import sandstore.wire.rpc.RpcKinds;
 public final class Messages implements LabCommand {
   private static final String HEARTBEAT = "MemberHeartbeat";
 
-  @Option(names = "--kind", paramLabel = "KIND", description = "RequestVote, AppendEntries ..")
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      description = "show only this kind: RequestVote, AppendEntries ..")
   private String kind = "";
 
-  @Option(names = "--node", paramLabel = "NODE", description = "sent or held by this node only")
+  @Option(
+      names = "--node",
+      paramLabel = "NODE",
+      description = "show only the messages that this node has sent or held")
   private String node = "";
 
   @Mixin private LatestOption latest = new LatestOption();

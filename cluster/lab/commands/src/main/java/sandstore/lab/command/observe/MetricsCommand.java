@@ -21,6 +21,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Metric;
 import sandstore.proto.MetricsRequest;
@@ -34,21 +35,22 @@ import sandstore.wire.NodeId;
     headerHeading = "Looking",
     description = "Shows metrics of nodes: calls, latencies, queues, bytes.",
     footer = {
-      "Counts and bytes are totals since the node's start. With --over, rates are averages over",
-      "that time. Latencies are quantiles: 0.99 means that 99 % of the calls were faster.",
+      "Counts and bytes are totals since the node started. With --over, rates are averages over",
+      "that interval. Latencies are quantiles: the value at 0.99 is the time within which 99 % of",
+      "the calls finished.",
       "",
       "  metrics node2",
       "  metrics leader --over 1s --json"
     })
 public final class MetricsCommand implements LabCommand {
-  @Parameters(paramLabel = "NODES", arity = "0..*", description = "which; the default is all")
+  @Parameters(paramLabel = "NODES", arity = "0..*", description = "the nodes; the default is all")
   private List<String> targets = List.of("all");
 
   @Option(
       names = "--over",
       paramLabel = "DURATION",
       converter = Quantities.AsDuration.class,
-      description = "measure twice, this far apart, and show rates too")
+      description = "measure twice with this interval, and also show rates")
   private Duration over = Duration.ZERO;
 
   @Override
@@ -131,7 +133,7 @@ public final class MetricsCommand implements LabCommand {
   private static String amount(Map<String, Object> metric, String field) {
     double value = metric.get(field) instanceof Double number ? number : 0;
     return switch (String.valueOf(metric.get("unit"))) {
-      case "bytes" -> Quantities.bytes(Math.round(value));
+      case "bytes" -> ByteSizes.of(Math.round(value));
       case "seconds" ->
           value < 1
               ? String.format(Locale.ROOT, "%.2f ms", 1000 * value)

@@ -30,6 +30,7 @@ import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.command.shared.StorageText;
 import sandstore.lab.condition.StatusDocument;
 import sandstore.lab.eventtext.HeldMessageSentences;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeFault;
@@ -58,8 +59,8 @@ import sandstore.wire.chunk.StoragePolicy;
       "  zone: a group of nodes that can fail together, such as a rack",
       "  term: the number of an election; a term has at most one leader",
       "  log: the first and the last entry in the node's numbered list of changes",
-      "  committed: the last entry that the node knows a majority has",
-      "  applied: the last entry whose change the node has made",
+      "  committed: the last entry that the node knows to be final",
+      "  applied: the last entry that the node has applied to its folders and files",
       "  chunks: the pieces in which files are stored",
       "  under-replicated: chunks with too few copies on live nodes, or in too few zones",
       "  corrupt: copies with a wrong checksum",
@@ -236,7 +237,7 @@ public final class Status implements LabCommand {
     line +=
         !view.sites().storesChunks(n.id())
             ? " witness"
-            : " chunks %s (%s)".formatted(n.chunks(), Quantities.bytes(n.chunkBytes()));
+            : " chunks %s (%s)".formatted(n.chunks(), ByteSizes.of(n.chunkBytes()));
     if (view.slow(n.id())) {
       line += "  " + Style.WARN.of("slow: gets no new chunks");
     }

@@ -25,8 +25,9 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Looking",
     description = "Says what is wrong now, or explains a state by the events that led to it.",
     footer = {
-      "Each event has an id; events --all shows all events. The answer says what the lab did not",
-      "see. For a recording, type in a shell: lab replay FILE --why 'leader node3'.",
+      "The answer cites events by their ids; events --all lists every event. The answer also says",
+      "what the lab could not observe. To ask about a recording, type in a shell: lab replay FILE",
+      "--why 'leader node3'.",
       "",
       "  why",
       "  why no leader",
@@ -54,7 +55,7 @@ public final class Why implements LabCommand {
   @Option(
       names = "--at",
       paramLabel = "EVENT",
-      description = "answer as of this event, e1234 (now)")
+      description = "answer for the time of this event, such as e1234 (default: now)")
   private String at = "";
 
   /** For completion. */

@@ -27,8 +27,8 @@ import sandstore.wire.NodeId;
     headerHeading = "Processes",
     description = "Makes nodes start an election now, as if their election timeouts had expired.",
     footer = {
-      "A node wins if it gets the votes of a majority. On the leader, the command changes nothing.",
-      "A node with an older log can lose. To choose the leader, use the command transfer.",
+      "A node wins if it gets the votes of a majority, so a node with an outdated log can lose.",
+      "On the leader, the command has no effect. To choose the leader, use the command transfer.",
       "",
       "  elect node3",
       "  elect node3,node4"

@@ -15,9 +15,9 @@ import sandstore.wire.NodeId;
 @Command(
     name = "kill",
     headerHeading = "Processes",
-    description = "Ends node processes at once (SIGKILL), as a crash would.",
+    description = "Kills node processes immediately (SIGKILL), as a crash would.",
     footer = {
-      "A killed node keeps its data; start starts it again.",
+      "A killed node keeps its data. Use the command start to run it again.",
       "",
       "  kill node2",
       "  kill leader",

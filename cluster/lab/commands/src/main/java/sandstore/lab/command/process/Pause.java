@@ -15,9 +15,10 @@ import sandstore.wire.NodeId;
 @Command(
     name = "pause",
     headerHeading = "Processes",
-    description = "Suspends node processes (SIGSTOP): they stay alive, and do not answer.",
+    description = "Suspends node processes (SIGSTOP): they are alive, but do not answer.",
     footer = {
-      "A paused node misses heartbeats, and does not notice it. resume continues it.",
+      "A paused node neither sends nor processes heartbeats, and does not know that it is paused.",
+      "Use the command resume to let it continue.",
       "",
       "  pause leader"
     })

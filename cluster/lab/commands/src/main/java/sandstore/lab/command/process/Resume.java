@@ -13,7 +13,7 @@ import sandstore.lab.view.NodeView;
 @Command(
     name = "resume",
     headerHeading = "Processes",
-    description = "Continues paused nodes (SIGCONT).",
+    description = "Resumes paused nodes (SIGCONT).",
     footer = {"  resume all"})
 public final class Resume implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();

@@ -26,8 +26,9 @@ import sandstore.wire.NodeId;
         "Makes nodes save a snapshot of their state now, so that the log can be truncated.",
     footer = {
       "If a follower needs an entry that is no longer in the log, the leader sends it the",
-      "snapshot. The log keeps all entries since the snapshot before this one, so only the second",
-      "snapshot makes it shorter. Without new entries, snapshot and log stay as they are.",
+      "snapshot instead. The log retains all entries since the previous snapshot, so it becomes",
+      "shorter only at the second snapshot. If there are no new entries, the command changes",
+      "nothing.",
       "",
       "  snapshot",
       "  snapshot node2"
@@ -38,7 +39,7 @@ public final class Snapshot implements LabCommand {
   @Parameters(
       paramLabel = "NODES",
       arity = "0..*",
-      description = "which; the default is all that run")
+      description = "the nodes; the default is all running nodes")
   private List<String> targets = List.of();
 
   @Override

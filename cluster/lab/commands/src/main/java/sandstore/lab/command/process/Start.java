@@ -19,7 +19,7 @@ import sandstore.wire.settings.TopologyKind;
 @Command(
     name = "start",
     headerHeading = "Processes",
-    description = "Starts nodes that have ended, with their data.",
+    description = "Starts stopped or killed nodes again, with their data.",
     footer = {"  start node2", "  start all"})
 public final class Start implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();

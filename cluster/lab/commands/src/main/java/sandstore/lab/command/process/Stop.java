@@ -15,7 +15,7 @@ import sandstore.wire.NodeId;
 @Command(
     name = "stop",
     headerHeading = "Processes",
-    description = "Shuts nodes down in order (SIGTERM), and waits until they have ended.",
+    description = "Shuts nodes down gracefully (SIGTERM), and waits until they have exited.",
     footer = {"  stop node3"})
 public final class Stop implements LabCommand {
   @Mixin private NodeTargets targets = new NodeTargets();

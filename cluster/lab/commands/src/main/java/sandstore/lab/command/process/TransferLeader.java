@@ -18,7 +18,8 @@ import sandstore.wire.NodeId;
     headerHeading = "Processes",
     description = "Transfers leadership: the leader sends a follower all entries, then TimeoutNow.",
     footer = {
-      "The follower starts an election at once, with a complete log. So it wins without a timeout.",
+      "On TimeoutNow, the follower starts an election immediately. Its log is complete, so it can",
+      "win without waiting for an election timeout.",
       "",
       "  transfer node3",
       "  transfer follower"

@@ -15,11 +15,11 @@ import sandstore.wire.NodeId;
 @Command(
     name = "wipe",
     headerHeading = "Processes",
-    description = "Deletes the data of nodes that have ended.",
+    description = "Deletes the data of stopped or killed nodes.",
     footer = {
-      "In raft such a node has lost its vote and its log, so it could help to elect a leader",
-      "without committed entries. So start gives it a new generation: it joins as a learner, and",
-      "votes later.",
+      "In raft, a wiped node has lost its log and its record of votes. Under its old identity, it",
+      "could help to elect a leader that lacks committed entries. So the command start gives it a",
+      "new generation: the node joins as a learner, and becomes a voter when it has caught up.",
       "",
       "  kill node2; wipe node2; start node2"
     })

@@ -23,10 +23,10 @@ import sandstore.lab.view.ClusterView;
 @Command(
     name = "copies",
     headerHeading = "Copies",
-    description = "Shows the cluster's number of copies, or raises it.",
+    description = "Shows the cluster's number of copies of each chunk, or raises it.",
     footer = {
-      "The number holds for each file without a policy of its own, also for the files that exist.",
-      "Repair makes the new copies. Adding or removing a node never changes the number.",
+      "The number applies to every file that has no policy of its own, including existing files.",
+      "Repair creates the additional copies. Adding or removing a node never changes the number.",
       "",
       "  copies",
       "  copies 3",
@@ -35,7 +35,7 @@ import sandstore.lab.view.ClusterView;
 public final class CopiesCommand implements LabCommand {
   private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(3);
 
-  @Parameters(paramLabel = "N", arity = "0..1", description = "the new number")
+  @Parameters(paramLabel = "N", arity = "0..1", description = "the new number of copies")
   private @Nullable Integer wanted;
 
   @Override
@@ -45,7 +45,8 @@ public final class CopiesCommand implements LabCommand {
     if (wanted != null && raises) {
       check(wanted, cluster);
       cluster.raiseCopies(wanted);
-      // A wait in the next line must not see the count from before.
+      // A wait in the next line must not see the count from before. After a timeout the number
+      // is raised all the same; only the count of under-replicated chunks is late.
       var unused = context.await(CopiesCommand::hasWorkOrNoChunks, COUNT_TIMEOUT);
     }
     context.result(

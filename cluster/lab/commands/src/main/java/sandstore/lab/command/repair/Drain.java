@@ -20,10 +20,10 @@ import sandstore.wire.NodeId;
 @Command(
     name = "drain",
     headerHeading = "Copies",
-    description = "Places no new chunks on a node, and copies its chunks to other nodes.",
+    description = "Copies a node's chunks to other nodes, and places no new chunks on it.",
     footer = {
-      "status shows the progress, and when you may remove the node. Until then the node keeps its",
-      "own copies. --off ends the drain.",
+      "The command status shows the progress, and when it is safe to remove the node. The node",
+      "keeps its own copies until it is removed.",
       "",
       "  drain node2",
       "  drain node2 --off",
@@ -35,7 +35,9 @@ public final class Drain implements LabCommand {
   @Parameters(paramLabel = "NODE", arity = "1", description = "node2")
   private String target = "";
 
-  @Option(names = "--off", description = "let it have chunks again")
+  @Option(
+      names = "--off",
+      description = "end the drain, so that the node receives new chunks again")
   private boolean off;
 
   @Override

@@ -22,10 +22,11 @@ import sandstore.proto.Collect;
     headerHeading = "Copies",
     description = "Deletes orphans: chunks of failed uploads, which belong to no file.",
     footer = {
-      "An entry in the log marks them. When a node applies it, it moves them to its trash, and",
-      "deletes them a minute later; sooner if the trash exceeds 256 MiB or the disk is full.",
-      "The leader also starts this every ten minutes.",
-      "On replicated, the chunks stay until every node has the entry.",
+      "An entry in the log marks the orphans. When a node applies that entry, it moves these",
+      "chunks to its trash. It deletes them a minute later, or sooner if the trash exceeds 256",
+      "MiB or the disk is full. On replicated, no chunk is deleted until every node has the",
+      "entry.",
+      "The leader also runs garbage collection every ten minutes.",
       "",
       "  gc now",
       "  gc now --older 5s"
@@ -38,7 +39,7 @@ public final class Gc implements LabCommand {
       names = "--older",
       paramLabel = "TIME",
       converter = Quantities.AsDuration.class,
-      description = "only of uploads that have sent no chunk for this long (30s)")
+      description = "collect only uploads that have sent no chunk for this long (default: 30s)")
   private Duration older = Duration.ofSeconds(30);
 
   @Override

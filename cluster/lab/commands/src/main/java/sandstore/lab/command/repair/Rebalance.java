@@ -9,6 +9,7 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.BeginRequest;
@@ -20,7 +21,8 @@ import sandstore.proto.BeginRequest;
     headerHeading = "Copies",
     description = "Moves copies until all nodes have about the same number of bytes.",
     footer = {
-      "It waits for the end. Ctrl-C ends the command; the nodes go on.",
+      "The command waits until the rebalancing has finished. Ctrl-C stops only the waiting; the",
+      "nodes continue to move copies.",
       "",
       "  rebalance now"
     })
@@ -40,13 +42,16 @@ public final class Rebalance implements LabCommand {
     var moves = RepairText.begin(context, BeginRequest.newBuilder().setRebalance(rebalance));
     long failed = 0;
     if (moves.getChunks() > 0) {
-      RepairText.follow(context, WORK, v -> v.repairState().ended(WORK) > endedBefore ? 0 : 1);
+      RepairText.follow(
+          context,
+          RepairState.WorkKind.REBALANCE,
+          v -> v.repairState().ended(WORK) > endedBefore ? 0 : 1);
       RepairState.Work work = context.view().repairState().works().get(WORK);
       failed = work == null ? 0 : work.problems();
     }
     long moved = moves.getChunks() - failed;
     String copies = Quantities.count(moved, "copy", "copies");
-    String text = copies + " (" + Quantities.bytes(moves.getBytes()) + ") moved";
+    String text = copies + " (" + ByteSizes.of(moves.getBytes()) + ") moved";
     context.result(
         "rebalance",
         Map.of("moved", moved, "bytes", moves.getBytes(), "failed", failed),

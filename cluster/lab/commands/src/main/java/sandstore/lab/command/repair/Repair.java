@@ -17,6 +17,7 @@ import sandstore.lab.command.observe.Status;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.RepairState;
@@ -27,9 +28,10 @@ import sandstore.proto.RepairSettings;
 @Command(
     name = "repair",
     headerHeading = "Copies",
-    description = "Shows repair work; sets its rate, and how long it waits for a node.",
+    description = "Shows the repair work in progress, and sets its rate and its grace period.",
     footer = {
-      "If a node returns within the grace period, the leader copies none of its chunks.",
+      "If a missing node returns within the grace period, the leader re-replicates none of its",
+      "chunks.",
       "",
       "  repair",
       "  repair --rate 100MiB --grace 10s"
@@ -43,14 +45,14 @@ public final class Repair implements LabCommand {
       names = "--rate",
       paramLabel = "SIZE",
       converter = Quantities.AsSize.class,
-      description = "bytes a second, of all copies together")
+      description = "the limit in bytes per second, for all repairs together")
   private @Nullable Long rate;
 
   @Option(
       names = "--grace",
       paramLabel = "TIME",
       converter = Quantities.AsDuration.class,
-      description = "how long a node may be away before its chunks are re-replicated")
+      description = "how long a node may be missing before its chunks are re-replicated")
   private @Nullable Duration grace;
 
   @Override
@@ -79,7 +81,7 @@ public final class Repair implements LabCommand {
     List<String> text = new ArrayList<>();
     text.add(
         "copies are made at %s/s, after a node is away for %s s"
-            .formatted(Quantities.bytes(bytes), seconds(millis)));
+            .formatted(ByteSizes.of(bytes), seconds(millis)));
     works.forEach(w -> text.add(RepairText.describe(w)));
     long nowNanos = System.nanoTime();
     text.addAll(RepairText.obstacles(view, nowNanos));

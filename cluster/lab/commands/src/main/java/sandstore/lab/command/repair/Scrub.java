@@ -15,6 +15,7 @@ import sandstore.lab.Rights;
 import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -30,11 +31,12 @@ import sandstore.wire.chunk.StoragePolicy;
 @Command(
     name = "scrub",
     headerHeading = "Copies",
-    description = "Reads every copy on nodes, and compares its checksum with the metadata.",
+    description = "Reads every copy on the nodes, and compares its checksum with the metadata.",
     footer = {
-      "Each node also does this every hour, at a low rate. A damaged copy is set aside, and",
-      "replaced by a copy of an intact one. The metadata has no checksum of a fragment, so only",
-      "--parity and the hourly scrub find one that is wrong and matches its own checksums.",
+      "Each node also scrubs its copies every hour, at a low rate. A damaged copy is set aside,",
+      "and replaced from an intact copy.",
+      "The metadata has no checksums of erasure-coded fragments. So if a wrong fragment matches",
+      "its own checksums, only --parity and the hourly scrub detect it.",
       "",
       "  scrub now",
       "  scrub now node2,node3",
@@ -44,12 +46,12 @@ public final class Scrub implements LabCommand {
   @Parameters(
       paramLabel = "now [NODES]",
       arity = "0..*",
-      description = "node2, leader, all (if not said: all that run)")
+      description = "node2, leader, all (default: all running nodes)")
   private List<String> words = List.of();
 
   @Option(
       names = "--parity",
-      description = "also compute each fragment from the others, and compare")
+      description = "also recompute each fragment from the other fragments, and compare the two")
   private boolean parity;
 
   @Override
@@ -75,7 +77,7 @@ public final class Scrub implements LabCommand {
       chunks += begun.getChunks();
       bytes += begun.getBytes();
     }
-    RepairText.follow(context, "scrub", view -> left(view, endedBefore));
+    RepairText.follow(context, RepairState.WorkKind.SCRUB, view -> left(view, endedBefore));
     Map<String, RepairState.Work> works = context.view().repairState().works();
     long damaged =
         nodes.stream()
@@ -89,7 +91,7 @@ public final class Scrub implements LabCommand {
             : Quantities.count(chunks, "copy", "copies");
     String found = damaged == 0 ? "none is damaged" : damaged + " damaged or missing";
     List<String> text =
-        new ArrayList<>(List.of(copies + " (" + Quantities.bytes(bytes) + ") read: " + found));
+        new ArrayList<>(List.of(copies + " (" + ByteSizes.of(bytes) + ") read: " + found));
     List<String> unchecked =
         nodes.stream()
             .map(node -> works.get(work(node)))

@@ -23,6 +23,7 @@ import sandstore.lab.bench.Measurement;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.LocalFiles;
 import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 
 @AutoService(LabCommand.class)
@@ -32,12 +33,13 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Scripts",
     description = "Measures the cluster under load: rates, latencies, processor time.",
     footer = {
-      "WHAT: puts, gets, creates (empty files), stats (linearizable), or mixed (of ten: 5 stats, 3",
-      "gets, 2 puts). It uses a folder of its own, /bench-.., and removes it at the end, also",
-      "after Ctrl-C. Its operations are not in the history that check judges.",
+      "WHAT is puts, gets, creates (of empty files), stats (linearizable reads of metadata), or",
+      "mixed (5 stats, 3 gets and 2 puts in every ten operations). The command works in its own",
+      "folder, /bench-.., and removes it at the end, even after Ctrl-C. Its operations are not",
+      "recorded in the history for the command check.",
       "",
-      "Nodes use only Java's first compiler, so that they start quickly. To measure a server, use",
-      "up --lasting, and some minutes of warm-up.",
+      "By default, nodes use only the JVM's quick compiler (C1), so that they start fast. To",
+      "measure a long-running server, use up --lasting, and a warm-up of some minutes.",
       "",
       "  bench puts --size 64MiB --threads 4",
       "  bench creates --threads 16 --seconds 20s",
@@ -54,7 +56,8 @@ public final class Bench implements LabCommand {
       names = "--threads",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "clients, each with one operation at a time (${DEFAULT-VALUE})")
+      description =
+          "the number of clients; each runs one operation at a time (default: ${DEFAULT-VALUE})")
   private int threads = 4;
 
   @Option(
@@ -62,7 +65,7 @@ public final class Bench implements LabCommand {
       paramLabel = "SIZE",
       defaultValue = "16MiB",
       converter = Quantities.AsSize.class,
-      description = "of each file that is put or fetched (${DEFAULT-VALUE})")
+      description = "the size of each file for puts and gets (default: ${DEFAULT-VALUE})")
   private long size;
 
   @Option(
@@ -70,7 +73,8 @@ public final class Bench implements LabCommand {
       paramLabel = "DURATION",
       defaultValue = "10s",
       converter = Seconds.class,
-      description = "how long it measures (${DEFAULT-VALUE}); operations in progress are completed")
+      description =
+          "how long to measure (default: ${DEFAULT-VALUE}); operations in progress are completed")
   private Duration time = Duration.ZERO;
 
   @Option(
@@ -78,13 +82,13 @@ public final class Bench implements LabCommand {
       paramLabel = "DURATION",
       defaultValue = "5s",
       converter = Seconds.class,
-      description = "load before that, which is not measured (${DEFAULT-VALUE})")
+      description = "how long to run the load before measuring (default: ${DEFAULT-VALUE})")
   private Duration warmUp = Duration.ZERO;
 
   @Option(
       names = "--csv",
       paramLabel = "FILE",
-      description = "adds a line for each kind of operation to this local file")
+      description = "append a line for each kind of operation to this local file")
   private @Nullable String csv;
 
   @Override
@@ -113,7 +117,7 @@ public final class Bench implements LabCommand {
             work.word(),
             cluster.spec().describe(),
             threads,
-            work.movesBytes() ? " with files of " + Quantities.bytes(size) : "",
+            work.movesBytes() ? " with files of " + ByteSizes.of(size) : "",
             result.seconds(),
             warmUp.toSeconds()));
     text.addAll(result.describe());

@@ -16,10 +16,12 @@ import sandstore.lab.syntax.UsageException;
 @Command(
     name = "cancel",
     headerHeading = "Scripts",
-    description = "Stops a job as Ctrl-C would.",
+    description = "Stops a background job, as Ctrl-C would.",
     footer = {"  cancel 1"})
 public final class Cancel implements LabCommand {
-  @Parameters(paramLabel = "JOB", description = "its number; jobs lists them")
+  @Parameters(
+      paramLabel = "JOB",
+      description = "the number of the job, which the command jobs shows")
   private int number;
 
   @Override

@@ -22,7 +22,7 @@ import sandstore.lab.reply.Style;
     headerHeading = "Scripts",
     description = "Shows the lines that you typed at the prompt.",
     footer = {
-      "The up arrow brings a line back, and Ctrl-R searches for one.",
+      "The up arrow recalls an earlier line, and Ctrl-R searches for one.",
       "",
       "  history",
       "  history 100"
@@ -33,7 +33,7 @@ public final class HistoryCommand implements LabCommand {
       paramLabel = "N",
       arity = "0..1",
       converter = Quantities.AsCount.class,
-      description = "the last so many lines (${DEFAULT-VALUE})")
+      description = "how many of the latest lines to show (default: ${DEFAULT-VALUE})")
   private int limit = 20;
 
   @Override

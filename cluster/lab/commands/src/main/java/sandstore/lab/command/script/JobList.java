@@ -10,7 +10,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.Job;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.Quantities;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.syntax.UsageException;
 
@@ -19,7 +19,7 @@ import sandstore.lab.syntax.UsageException;
 @Command(
     name = "jobs",
     headerHeading = "Scripts",
-    description = "Lists commands in the background (those that end with &).",
+    description = "Lists the background jobs: the commands that you typed with & at the end.",
     footer = {"  put big.iso &", "  jobs", "  wait job 1", "  cancel 1"})
 public final class JobList implements LabCommand {
   @Override
@@ -31,7 +31,7 @@ public final class JobList implements LabCommand {
       String state =
           ending
               .map(e -> e.status() == 0 ? "done" : e.outcome() + ": " + e.message())
-              .orElse("running, " + Quantities.bytes(job.bytes()) + " so far");
+              .orElse("running, " + ByteSizes.of(job.bytes()) + " so far");
       text.add(job.number() + "  " + job.source() + "  " + state);
       fields.add(
           Map.of(

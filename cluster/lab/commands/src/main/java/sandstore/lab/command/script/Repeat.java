@@ -28,13 +28,17 @@ import sandstore.lab.syntax.UsageException;
 public final class Repeat implements LabCommand {
   private static final int MAX_TIMES = 1_000_000;
 
-  @Option(names = "--quiet", description = "show only the end")
+  @Option(names = "--quiet", description = "show only the summary, not the output of each run")
   private boolean quiet;
 
-  @Parameters(index = "0", paramLabel = "N", description = "how often")
+  @Parameters(index = "0", paramLabel = "N", description = "the number of runs")
   private int times;
 
-  @Parameters(index = "1..*", paramLabel = "COMMAND", arity = "1..*", description = "what")
+  @Parameters(
+      index = "1..*",
+      paramLabel = "COMMAND",
+      arity = "1..*",
+      description = "the command to run")
   private List<String> words = List.of();
 
   @Override

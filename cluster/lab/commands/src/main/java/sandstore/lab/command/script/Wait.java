@@ -19,7 +19,8 @@ import sandstore.lab.Rights;
     headerHeading = "Scripts",
     description = "Waits until a condition is true, or a job has ended.",
     footer = {
-      "Conditions are CEL expressions over what status shows. Unknown values are not true.",
+      "A condition is a CEL (Common Expression Language) expression over the values that status",
+      "shows. A condition whose value is unknown counts as not true.",
       "",
       "  wait leader != '' within 5s",
       "  wait underReplicated == 0 within 60s",
@@ -30,7 +31,7 @@ public final class Wait implements LabCommand {
   @Parameters(
       paramLabel = "CONDITION",
       arity = "1..*",
-      description = "CONDITION [within 5s], or: job N (default 30s; no limit for a job)")
+      description = "CONDITION [within 5s], or job N; the default limit is 30s, and none for a job")
   private List<String> words = List.of();
 
   @Override

@@ -23,14 +23,15 @@ public final class CallOptions {
   @Option(
       names = "--at",
       paramLabel = "NODE",
-      description = "call this node only; follow no redirect")
+      description = "send the request only to this node, and do not follow redirects")
   private @Nullable String at;
 
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
       converter = Quantities.AsDuration.class,
-      description = "give up after this long, retries included (15s, and more for large files)")
+      description =
+          "give up after this long, including retries (default: 15s, more for large files)")
   private @Nullable Duration timeout;
 
   /**

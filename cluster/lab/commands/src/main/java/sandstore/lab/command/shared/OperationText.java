@@ -2,6 +2,7 @@ package sandstore.lab.command.shared;
 
 import java.util.stream.Collectors;
 import sandstore.lab.eventtext.EventSentence;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.proto.Operation;
 import sandstore.proto.ReplaceReplicas;
@@ -17,7 +18,7 @@ public final class OperationText {
         switch (o.getKindCase()) {
           case MAKE_FOLDER -> o.getMakeFolder().getPath();
           case COMMIT_FILE -> {
-            String length = Quantities.bytes(o.getCommitFile().getLength());
+            String length = ByteSizes.of(o.getCommitFile().getLength());
             yield o.getCommitFile().getPath() + " (" + length + ")";
           }
           case REMOVE -> o.getRemove().getPath();

@@ -8,10 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
-import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 
-/** Reads durations, sizes and percentages as users type them, and writes amounts for users. */
+/** Reads durations, sizes and percentages as users type them, and writes counts with a noun. */
 public final class Quantities {
   private static final Pattern DURATION = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ms|s|m|h)");
   private static final Pattern SIZE =
@@ -114,11 +113,6 @@ public final class Quantities {
   /** {@code 1 name}, {@code 2 names}. */
   public static String count(long n, String one, String many) {
     return n + " " + (n == 1 ? one : many);
-  }
-
-  /** {@code 96 MiB}, {@code 1.5 GiB}: three digits at most. */
-  public static String bytes(long bytes) {
-    return ByteSizes.of(bytes);
   }
 
   /**

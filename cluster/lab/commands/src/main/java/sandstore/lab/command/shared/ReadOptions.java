@@ -9,7 +9,7 @@ import sandstore.lab.CommandContext;
 public final class ReadOptions {
   @Option(
       names = "--stale",
-      description = "let the node answer from its own state, even if it is old")
+      description = "let the node answer from its own state, which may be out of date")
   private boolean stale;
 
   @Mixin private CallOptions options = new CallOptions();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import sandstore.client.Call;
 import sandstore.client.StoreClient;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.proto.FileInfo;
@@ -92,7 +93,7 @@ public final class RemoteFiles {
     String path = Style.STRONG.of(Style.sanitize(info.getPath()));
     if (!info.getFolder()) {
       String chunks = Quantities.count(info.getChunkCount(), "chunk", "chunks");
-      String length = Quantities.bytes(info.getLength());
+      String length = ByteSizes.of(info.getLength());
       return path + ": " + length + " in " + chunks + ", version " + info.getVersion();
     }
     Quota quota = info.getQuota();
@@ -102,11 +103,11 @@ public final class RemoteFiles {
             Quantities.count(info.getEntries(), "entry", "entries"),
             Quantities.count(info.getFilesBelow(), "file", "files"),
             quota.hasFiles() ? " (of at most " + quota.getFiles() + ")" : "",
-            Quantities.bytes(info.getBytesBelow())
+            ByteSizes.of(info.getBytesBelow())
                 + (info.getOlderBytes() == 0
                     ? ""
-                    : ", and " + Quantities.bytes(info.getOlderBytes()) + " in older versions"),
-            quota.hasBytes() ? " (of at most " + Quantities.bytes(quota.getBytes()) + ")" : "");
+                    : ", and " + ByteSizes.of(info.getOlderBytes()) + " in older versions"),
+            quota.hasBytes() ? " (of at most " + ByteSizes.of(quota.getBytes()) + ")" : "");
   }
 
   /** How old the answer of a node is that read its own state. */

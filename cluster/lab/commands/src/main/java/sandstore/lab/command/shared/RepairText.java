@@ -5,11 +5,13 @@ import com.google.common.collect.ImmutableMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import sandstore.lab.CommandContext;
 import sandstore.lab.eventtext.BlockedRepairText;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -61,16 +63,16 @@ public final class RepairText {
     StringBuilder line = new StringBuilder(work.what());
     line.append(": ").append(work.done()).append(" of ").append(work.total()).append(" chunks");
     if (work.bytesTotal() > 0) {
-      line.append(", ").append(Quantities.bytes(work.bytesDone()));
-      line.append(" of ").append(Quantities.bytes(work.bytesTotal()));
+      line.append(", ").append(ByteSizes.of(work.bytesDone()));
+      line.append(" of ").append(ByteSizes.of(work.bytesTotal()));
     }
     if (work.bytesPerSecond() > 0) {
-      line.append(", ").append(Quantities.bytes(work.bytesPerSecond())).append("/s");
+      line.append(", ").append(ByteSizes.of(work.bytesPerSecond())).append("/s");
     }
     if (work.secondsLeft() >= 0 && !work.finished()) {
       line.append(", ").append(work.secondsLeft()).append(" s left");
     }
-    if (!work.problem().isEmpty() && !work.what().startsWith("scrub")) {
+    if (!work.problem().isEmpty() && !work.is(RepairState.WorkKind.SCRUB)) {
       line.append("; ").append(work.problems()).append(" failed, the last on ");
       line.append(Style.sanitize(work.problem()));
     }
@@ -118,22 +120,27 @@ public final class RepairText {
   /**
    * Shows progress until the work has ended.
    *
-   * @param task the first word of its name: {@code scrub}
    * @param left counts what has not ended yet
    */
-  public static void follow(CommandContext context, String task, ToLongFunction<ClusterView> left)
+  public static void follow(
+      CommandContext context, RepairState.WorkKind kind, ToLongFunction<ClusterView> left)
       throws InterruptedException {
     while (!context.await(v -> left.applyAsLong(v) == 0, PROGRESS_INTERVAL)) {
       long done = 0;
       long total = 0;
       for (RepairState.Work work : context.view().repairState().underWay()) {
-        if (work.what().startsWith(task)) {
+        if (work.is(kind)) {
           done += work.bytesDone();
           total += work.bytesTotal();
         }
       }
       if (total > 0) {
-        context.progress(task, done, total, "bytes", left.applyAsLong(context.view()) + " left");
+        context.progress(
+            kind.name().toLowerCase(Locale.ROOT),
+            done,
+            total,
+            "bytes",
+            left.applyAsLong(context.view()) + " left");
       }
     }
   }

@@ -21,16 +21,20 @@ public final class StorageOptions {
       names = "--copies",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "store each chunk on so many nodes")
+      description = "store each chunk on this many nodes")
   private @Nullable Integer copies;
 
   @Option(
       names = "--code",
       paramLabel = "K+M",
-      description = "cut each chunk into K fragments, and add M parities: 2+1 to 10+4 (raft)")
+      description =
+          "erasure coding: K data fragments and M parity fragments for each chunk, 2+1 to 10+4"
+              + " (raft only)")
   private @Nullable String code;
 
-  @Option(names = "--compress", description = "compress chunks where that saves an eighth")
+  @Option(
+      names = "--compress",
+      description = "compress chunks where that saves at least an eighth of their size")
   private boolean compress;
 
   @Option(names = "--no-compress", description = "do not compress")

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import sandstore.lab.cluster.state.ClusterSpec;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.UsageResponse;
 import sandstore.wire.chunk.ChunkRefs;
@@ -19,7 +20,7 @@ public final class StorageText {
   public static String describe(StoragePolicy policy, ClusterSpec spec) {
     return policy.redundancy().describe(spec.replicas())
         + (policy.compress() ? ", compressed" : "")
-        + (policy.chunkSize() == 0 ? "" : ", chunks of " + Quantities.bytes(policy.chunkSize()))
+        + (policy.chunkSize() == 0 ? "" : ", chunks of " + ByteSizes.of(policy.chunkSize()))
         + (policy.async() ? ", asynchronous" : "")
         + (policy.dedup() ? ", equal files once" : "")
         + (policy.versions() == 0
@@ -62,10 +63,10 @@ public final class StorageText {
   public static String cost(long fileBytes, long storedBytes, ClusterSpec spec) {
     return "%s stored in %s on all disks (%s would take %s)"
         .formatted(
-            Quantities.bytes(fileBytes),
-            Quantities.bytes(storedBytes),
+            ByteSizes.of(fileBytes),
+            ByteSizes.of(storedBytes),
             Redundancy.DEFAULT.describe(spec.replicas()),
-            Quantities.bytes(fileBytes * spec.replicas()));
+            ByteSizes.of(fileBytes * spec.replicas()));
   }
 
   /** The same for a folder, with its older versions. */
@@ -74,7 +75,7 @@ public final class StorageText {
     return cost(usage.getFileBytes() + usage.getOlderBytes(), usage.getStoredBytes(), spec)
         + (usage.getOlderVersions() == 0
             ? ""
-            : "; " + Quantities.bytes(usage.getOlderBytes()) + " of it for " + older);
+            : "; " + ByteSizes.of(usage.getOlderBytes()) + " of it for " + older);
   }
 
   /** The same for some chunks, as far as they are listed. */

@@ -26,6 +26,12 @@ final class HelpTest {
   }
 
   @Test
+  void anOptionWithTwoNamesShowsEachOnce() {
+    assertThat(help("member")).anyMatch(line -> line.startsWith("  --site, --zone "));
+    assertThat(help("mkdir")).anyMatch(line -> line.startsWith("  -p, --parents "));
+  }
+
+  @Test
   void aWordOfStatusIsExplained() {
     assertThat(help("Orphan"))
         .anyMatch(line -> Style.strip(line).startsWith("orphan: An orphan is a chunk on a disk"))

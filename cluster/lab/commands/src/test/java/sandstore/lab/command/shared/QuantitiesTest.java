@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import sandstore.lab.reply.ByteSizes;
 import sandstore.lab.syntax.UsageException;
 
 final class QuantitiesTest {
@@ -65,6 +66,6 @@ final class QuantitiesTest {
     "1610612736, 1.5 GiB"
   })
   void bytesForPeople(long bytes, String words) {
-    assertThat(Quantities.bytes(bytes)).isEqualTo(words);
+    assertThat(ByteSizes.of(bytes)).isEqualTo(words);
   }
 }

@@ -35,15 +35,17 @@ import sandstore.wire.NodeId;
     headerHeading = "Network",
     description = "Makes requests to the S3 server fail, to test your own program.",
     footer = {
-      "500, 503        the error InternalError or SlowDown; the store does not see the request",
-      "delay TIME      the request waits first",
-      "bandwidth SIZE  each body moves at most so many bytes a second",
-      "reset           the connection closes; the store does not see the request",
-      "truncate        the connection closes in the middle of the upload or the download",
-      "drop-answer     the store does the work, and then the connection closes",
-      "no-retry-cache  the server treats each retry as a new request",
-      "timeout TIME    a stuck store gives 503 after this time, instead of 20 s",
-      "Without FAULT, it lists the rules and their hits. heal s3 removes them.",
+      "500, 503        the error InternalError or SlowDown; the store does not see the request.",
+      "delay TIME      the server waits this long before it handles the request.",
+      "bandwidth SIZE  each body is transferred at no more than SIZE bytes per second.",
+      "reset           the server closes the connection; the store does not see the request.",
+      "truncate        the server closes the connection in the middle of an upload or download.",
+      "drop-answer     the store executes the request, but the server closes without a reply.",
+      "no-retry-cache  the server treats each retry as a new request.",
+      "timeout TIME    if the store does not answer, 503 is sent after TIME instead of 20 s.",
+      "",
+      "Without FAULT, the command lists the rules, and how many requests each has affected.",
+      "Remove the rules with heal s3.",
       "",
       "  inject 503 --rate 20%",
       "  inject drop-answer --op PutObject --count 1",
@@ -85,10 +87,14 @@ public final class InjectCommand implements LabCommand {
       arity = "0..1",
       paramLabel = "FAULT",
       completionCandidates = Faults.class,
-      description = "see below")
+      description = "the fault; see below")
   private String fault = "";
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "AMOUNT", description = "its time or size")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "AMOUNT",
+      description = "the time or the size, if the fault needs one")
   private String amount = "";
 
   @Option(
@@ -96,36 +102,39 @@ public final class InjectCommand implements LabCommand {
       paramLabel = "NAME",
       split = ",",
       completionCandidates = Operations.class,
-      description = "only these operations, such as PutObject")
+      description = "affect only these operations, such as PutObject")
   private List<String> operations = List.of();
 
   @Option(
       names = "--key",
       paramLabel = "PATTERN",
-      description = "only this BUCKET/KEY; * stands for any text")
+      description = "affect only this BUCKET/KEY; * matches any text")
   private @Nullable String key;
 
   @Option(
       names = "--after",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "let so many pass first")
+      description = "let this many matching requests pass first")
   private int after;
 
   @Option(
       names = "--count",
       paramLabel = "N",
       converter = Quantities.AsCount.class,
-      description = "hit at most so many")
+      description = "affect at most this many requests")
   private int count;
 
-  @Option(names = "--rate", paramLabel = "PERCENT", description = "hit this share, at random")
+  @Option(
+      names = "--rate",
+      paramLabel = "PERCENT",
+      description = "affect this percentage of the requests, at random")
   private @Nullable String rate;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "for --rate (1, or the seed of lab run)")
+      description = "the seed for --rate (default: 1, or the seed of lab run)")
   private @Nullable Long seed;
 
   @Override
