@@ -129,7 +129,7 @@ final class LocalMode implements ClusterMode {
     } catch (StoreException e) {
       LOG.info("no session yet: {}", e.getMessage());
     }
-    var unused = feed.await(LocalMode::isQuiet, QUIET_TIMEOUT);
+    OptionalWait.await(feed, LocalMode::isQuiet, QUIET_TIMEOUT, "the user delivers the rest");
     List<HoldRule> rules =
         RpcKinds.RAFT.stream().map(kind -> HoldRule.newBuilder().setKind(kind).build()).toList();
     faults.changeHolds(none -> rules);

@@ -399,11 +399,8 @@ final class RaftMember {
   /** Waits until JRaft has closed all files. */
   void shutDown() {
     stopped = true;
-    try {
-      reportCommit();
-    } finally {
-      node.shutdown(); // also if the disk has failed
-    }
+    try { reportCommit(); } catch (RuntimeException e) { LOG.debug("a failed raft node has no commit index", e); }
+node.shutdown();
     try {
       node.join();
     } catch (InterruptedException e) {

@@ -40,7 +40,7 @@ public final class EnoughReplicas extends Invariant {
     ClusterView view = context.cluster().view();
     boolean repairing =
         view.repairState().underWay().stream()
-            .anyMatch(work -> work.bytesPerSecond() > 0 && work.what().equals("repair"));
+            .anyMatch(work -> work.bytesPerSecond() > 0 && work.is(RepairState.WorkKind.REPAIR));
     long count = quiet && !repairing ? repairable(view).orElse(0) : 0;
     judge(count, System.nanoTime(), context.within(MINUTE), findings);
   }

@@ -72,14 +72,10 @@ public final class FirstElection {
         // There, the first call between two nodes takes longer than a candidate waits for a vote.
         // And a bare majority would lose its leader at the first late reply.
         round = round.multipliedBy(3);
-        var unused =
-            feed.await(
-                view -> hasLeader(view) || areConnected(candidates(view)),
-                Duration.ofNanos(3 * (System.nanoTime() - createdNanos)));
+        OptionalWait.await(feed, view -> hasLeader(view) || areConnected(candidates(view)), Duration.ofNanos(3 * (System.nanoTime() - createdNanos)), "a majority is enough");
       }
       if (ready && tries == 0) {
-        var unused =
-            feed.await(view -> hasLeader(view) || !isFirstVoterLate(view), spec.electionTimeout());
+        OptionalWait.await(feed, view -> hasLeader(view) || !isFirstVoterLate(view), spec.electionTimeout(), "another node can lead");
       }
       List<NodeView> candidates = candidates(feed.view());
       if (ready && !hasLeader(feed.view()) && !candidates.isEmpty()) {
