@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,12 +29,13 @@ import sandstore.lab.Lab;
 import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
+import sandstore.lab.reply.JsonLines;
 import sandstore.lab.reply.Reply;
 
 /**
  * Every command with arguments that are nothing, or something else than it wants. What it answers
  * names no Java class, and is never a mistake of the lab itself. And what the commands for files do
- * with files of all kinds.
+ * with files of all kinds. Each result must have the fields and types that {@link JsonPage} lists.
  */
 @Tag("slow")
 class EveryCommandTest {
@@ -56,6 +58,8 @@ class EveryCommandTest {
   /** They start clusters of their own, make keys, or wait for as long as they are asked to. */
   private static final Set<String> LONG =
       Set.of("up", "soak", "figures", "compare", "bench", "wait", "certs");
+
+  private static final JsonPage JSON_PAGE = new JsonPage();
 
   @TempDir private static Path scratch;
   private static Path folder;
@@ -157,8 +161,31 @@ class EveryCommandTest {
     assertThat(run("put pipe /again").message()).isEqualTo("stopped by Ctrl-C");
   }
 
+  @Test
+  void theManualListsTheFieldsOfSuccessfulCommands() {
+    ok("mkdir /j; policy /j --versions 2 --compress; quota /j; cd /j; pwd; cd /");
+    ok("sample 1KiB small; put small /j/a; append --text b /j/a; cp /j/a /j/b; shared /j/a /j/b");
+    ok("ls --versions /j; restore /j/a --version 1; stat /j/a; chunks /j/a; chunks; du /j; df");
+    ok("put -r dir /j; get -r /j back; policy /j --convert; rm /j/b; settle; copies");
+    ok("status; log; log node1; logs node1; events; messages; metrics; describe; watch --once");
+    ok("skew node1 1s; hold CommitFile client -> node1; held; heal; unsafe; repair; scrub now");
+    ok(
+        "workload list; nemesis list; incident list; scene; lesson list; puzzle list; exercise list");
+    ok("help; help put; help quorum; jobs; history; repeat 1 expect term >= 0; note text");
+  }
+
   private static CommandResult run(String line) {
-    return lab.run(line, reply -> {});
+    return run(lab, line, Collections.synchronizedList(new ArrayList<>()));
+  }
+
+  private static CommandResult run(Lab lab, String line, List<Reply> replies) {
+    CommandResult ending = lab.run(line, replies::add);
+    Stream<String> json =
+        List.copyOf(replies).stream()
+            .filter(Reply.Result.class::isInstance)
+            .map(result -> JsonLines.line((Reply.Result) result));
+    assertThat(JSON_PAGE.undocumented(JsonFields.of(json))).as("json.md: %s", line).isEmpty();
+    return ending;
   }
 
   private static void ok(String line) {
@@ -168,13 +195,13 @@ class EveryCommandTest {
   /** The fields of what a line answers. */
   private static String answered(String line) {
     List<Reply> replies = Collections.synchronizedList(new ArrayList<>());
-    assertThat(lab.run(line, replies::add)).as(line).isEqualTo(CommandResult.OK);
+    assertThat(run(lab, line, replies)).as(line).isEqualTo(CommandResult.OK);
     return replies.toString();
   }
 
   private static void answersInWords(Lab lab, String line) {
     List<Reply> replies = Collections.synchronizedList(new ArrayList<>());
-    CommandResult ending = lab.run(line, replies::add);
+    CommandResult ending = run(lab, line, replies);
 
     assertThat(ending.status()).as("%s: %s", line, ending).isBetween(0, 3);
     assertThat(ending.message() + ending.hint()).as(line).doesNotContainPattern(CLASS_NAME);
