@@ -1,35 +1,49 @@
 package sandstore;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The page of guarantees names tests that exist. */
+/** Each row of the page of guarantees cites tests, and these tests exist. */
 class GuaranteesTest {
-  private static final Pattern TEST = Pattern.compile("`(\\w+Test)\\.(\\w+)`");
+  private static final Pattern CITATION = Pattern.compile("`(\\w+Test\\.\\w+)`");
+  private static final Pattern METHOD = Pattern.compile("void (\\w+)\\(");
 
   @Test
   void everyGuaranteeHasItsTest() throws IOException {
-    Matcher tests = TEST.matcher(Files.readString(Path.of("../docs/guarantees.md"), UTF_8));
-    int found = 0;
-    while (tests.find()) {
-      assertThat(source(tests.group(1))).contains("void " + tests.group(2) + "(");
-      found++;
+    List<String> rows =
+        Files.readAllLines(Path.of("../docs/guarantees.md")).stream()
+            .filter(line -> line.startsWith("| ") && !line.startsWith("| guarantee |"))
+            .toList();
+    Set<String> tests = testMethods();
+
+    assertThat(rows).hasSizeGreaterThan(20);
+    for (String row : rows) {
+      List<String> cited = CITATION.matcher(row).results().map(test -> test.group(1)).toList();
+      assertThat(cited).as(row).isNotEmpty().allMatch(tests::contains, "exists");
     }
-    assertThat(found).isGreaterThan(20);
   }
 
-  private static String source(String test) throws IOException {
+  /** All methods of test classes below {@code cluster}, as {@code Class.method}. */
+  private static Set<String> testMethods() throws IOException {
+    Set<String> tests = new HashSet<>();
     try (Stream<Path> files = Files.walk(Path.of(".."))) {
-      Path file = files.filter(f -> f.endsWith(test + ".java")).findFirst().orElseThrow();
-      return Files.readString(file, UTF_8);
+      for (Path file : files.filter(f -> f.toString().endsWith("Test.java")).toList()) {
+        String type = file.getFileName().toString().replace(".java", "");
+        METHOD
+            .matcher(Files.readString(file))
+            .results()
+            .forEach(m -> tests.add(type + "." + m.group(1)));
+      }
     }
+    return tests;
   }
 }

@@ -1,0 +1,52 @@
+package sandstore.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The guarantee "rejoin": a node returns with a disk that differs from the metadata. */
+@Tag("slow")
+class RejoinTest {
+  private static final int HEARTBEATS = 6;
+
+  @TempDir private Path folder;
+
+  @Test
+  void aReturningNodeCatchesUpAndThenComparesItsChunks() throws Exception {
+    try (TestLab lab = new TestLab(folder)) {
+      lab.ok("up raft; transfer node1; repair --grace 10m");
+      lab.awaitHeartbeats();
+      lab.ok("put --text kept /kept; put --text removed /removed");
+      lab.ok("wait nodes.all(n, n.files == 2 && n.chunks == 2) within 60s");
+      lab.ok("stop node3; corrupt node3 /kept --how delete; rm /removed");
+
+      // Node3 learns the leader's index in its first Report, but cannot apply that far.
+      lab.ok("hold AppendEntries node1 -> node3; hold Report node3 -> node1; start node3");
+      lab.ok("wait held.exists(h, h.kind == 'Report') within 60s; deliver Report");
+      deliverHeartbeats(lab);
+      lab.ok("expect node('node3').appliedIndex < node('node1').appliedIndex");
+      lab.ok("expect !held.exists(h, h.kind == 'Report')"); // a comparison would send another
+
+      lab.ok("heal");
+
+      await().untilAsserted(() -> assertThat(Copies.of(lab, List.of("/kept")).get(0)).hasSize(3));
+      lab.ok("wait node('node3').files == 1 && node('node3').chunks == 1 within 60s");
+      lab.ok("get /kept copy --from node3");
+      assertThat(lab.path("copy")).hasContent("kept");
+    }
+  }
+
+  /** Gives the node's repair thread several turns. */
+  private static void deliverHeartbeats(TestLab lab) {
+    lab.ok("hold Heartbeat node1 -> node3");
+    for (int i = 0; i < HEARTBEATS; i++) {
+      lab.ok("wait held.exists(h, h.kind == 'Heartbeat') within 60s");
+      lab.ok("deliver Heartbeat");
+    }
+  }
+}
