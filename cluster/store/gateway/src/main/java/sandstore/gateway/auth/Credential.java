@@ -60,7 +60,7 @@ record Credential(
         presigned
             ? S3Error.AUTHORIZATION_QUERY_PARAMETERS_ERROR
             : S3Error.AUTHORIZATION_HEADER_MALFORMED;
-    String time = SigningTime.format(at);
+    String time = SignatureV4.TIME.format(at);
     Matcher credential = FORM.matcher(fields.getOrDefault("X-Amz-Credential", ""));
     malformed.unless(
         credential.matches() && time.startsWith(credential.group(3)),
@@ -121,7 +121,7 @@ record Credential(
 
   private static Instant time(String text) {
     try {
-      return SigningTime.parse(text);
+      return SignatureV4.TIME.parse(text, Instant::from);
     } catch (DateTimeParseException e) {
       return Validators.parseDate(text)
           .orElseThrow(

@@ -12,8 +12,11 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import sandstore.gateway.http.UriText;
@@ -24,6 +27,8 @@ public final class SignatureV4 {
   public static final String UNSIGNED = "UNSIGNED-PAYLOAD";
   public static final String REGION = "us-east-1";
   static final String ALGORITHM = "AWS4-HMAC-SHA256";
+  static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final ThreadLocal<MessageDigest> SHA256 =
       ThreadLocal.withInitial(ChecksumAlgorithm.SHA256::begin);
   private static final CharMatcher BLANK = CharMatcher.anyOf(" \t");
@@ -62,7 +67,7 @@ public final class SignatureV4 {
    */
   public static Map<String, String> signedHeaders(
       AccessKey key, String method, URI address, Map<String, String> given, Instant now) {
-    String time = SigningTime.format(now);
+    String time = TIME.format(now);
     String scope = scope(time);
     Map<String, String> headers = new TreeMap<>(given);
     headers.put("host", address.getRawAuthority());

@@ -28,7 +28,7 @@ final class SignedForm {
   private final byte[] tail = ("\r\n--" + boundary + "--\r\n").getBytes(UTF_8);
 
   SignedForm(AccessKey signer, String bucket, String key, Instant now) {
-    String time = SigningTime.format(now);
+    String time = SignatureV4.TIME.format(now);
     String scope = SignatureV4.scope(time);
     Map<String, String> fields = new TreeMap<>();
     fields.put("bucket", bucket);
