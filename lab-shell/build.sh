@@ -51,53 +51,9 @@ clear_progress() {
   drawn=no
 }
 
-# Sets repository: where Maven keeps what it has downloaded.
-find_repository() {
-  repository=
-  for word in ${LAB_MAVEN_OPTS:-} ${MAVEN_OPTS:-}; do
-    case $word in
-      -Dmaven.repo.local=*) repository=${word#*=} ;;
-    esac
-  done
-  settings=${HOME:-}/.m2/settings.xml
-  if [ -z "$repository" ] && [ -r "$settings" ]; then
-    repository=$(sed -n 's|.*<localRepository>\(.*\)</localRepository>.*|\1|p' "$settings" | head -n 1)
-    case $repository in
-      \$\{user.home\}*) repository=$HOME${repository#*\}} ;;
-    esac
-  fi
-  repository=${repository:-${HOME:-}/.m2/repository}
-}
-
-# Sets have and wanted: how many of the libraries that a first build needs are there.
-count_libraries() {
-  have=0
-  wanted=0
-  for library in $libraries; do
-    wanted=$((wanted + 1))
-    [ ! -f "$repository/$library" ] || have=$((have + 1))
-  done
-}
-
-# Sets step: what Maven is compiling.
-find_step() {
-  step=$(sed -n 's/.*compiler.*:compile (default-compile) @ sandstore-\([a-z-]*\).*/compiling \1/p' "$log" | tail -n 1)
-}
-
+# Maven announces each module with "Building NAME VERSION [3/20]", before it downloads its libraries.
 show_build_progress() {
-  find_step
-  if [ "$complete" = no ]; then
-    count_libraries
-    quarter=$((have * 4 / wanted))
-    if [ $in_place = yes ]; then
-      [ "$have" -eq "$wanted" ] || progress "$why: $have of $wanted libraries${step:+, $step}"
-    elif [ $quarter != "$quarter_shown" ]; then
-      progress "$why: $have of $wanted libraries"
-      quarter_shown=$quarter
-    fi
-    [ "$have" -eq "$wanted" ] || return 0
-    complete=yes
-  fi
+  step=$(sed -n 's|.* Building .*\[\([0-9]*\)/\([0-9]*\)]$|module \1 of \2|p' "$log" | tail -n 1)
   progress "$why${step:+: $step}"
 }
 
@@ -260,11 +216,6 @@ gather() {
 build() {
   command -v mvn >/dev/null || fail "mvn not found. To build the lab, install Maven 3.8.6 or later."
   if [ -e "$home/current" ]; then why='rebuilding the lab'; else why='preparing the lab (once)'; fi
-  find_repository
-  libraries=$(sed '/^#/d' "$root/lab-shell/src/main/launcher/libraries")
-  count_libraries
-  if [ "$have" -eq "$wanted" ]; then complete=yes; else complete=no; fi
-  quarter_shown=
   # A launcher that was killed outright may have left its Maven at work on the same files.
   while is_running "$(cat "$home/maven" 2>/dev/null)"; do
     progress "$why: waiting for the Maven of an earlier start"

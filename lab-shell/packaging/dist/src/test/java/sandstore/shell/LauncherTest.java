@@ -9,7 +9,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,31 +18,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the launcher says when it cannot start the lab, and that it counts the right libraries. */
+/** What the launcher says when it cannot start the lab, and when and how it builds. */
 @Tag("slow")
 class LauncherTest {
-  /** Where the libraries that only tests use are kept; the launcher's build needs none of them. */
-  private static final List<String> ONLY_FOR_TESTS =
-      List.of(
-          "/com/tngtech/archunit/",
-          "/io/opentelemetry/",
-          "/net/bytebuddy/",
-          "/org/apiguardian/",
-          "/org/assertj/",
-          "/org/awaitility/",
-          "/org/hamcrest/",
-          "/org/jetbrains/",
-          "/org/junit/",
-          "/org/opentest4j/",
-          "/org/seleniumhq/");
-
   private static final Instant BUILT = Instant.parse("2025-01-01T00:00:00Z");
 
   @TempDir private Path scratch;
@@ -141,22 +123,22 @@ class LauncherTest {
   }
 
   @Test
-  void countsEveryLibraryThatTheLabRunsOn() throws Exception {
-    Set<String> counted =
-        Files.readAllLines(Path.of("../../src/main/launcher/libraries")).stream()
-            .filter(line -> !line.startsWith("#"))
-            .collect(Collectors.toSet());
+  void aFirstBuildShowsWhichModuleMavenHasReached() throws Exception {
+    pretendToBeJava("17", "exit 0");
+    pretendToBe(
+        "mvn",
+        """
+        echo '[INFO] Building Sandstore proto 1.0.0    [2/20]'
+        echo '[INFO] Building Sandstore log 1.0.0     [4/20]'
+        echo '[INFO] Building jar: sandstore-log.jar'
+        for n in $(seq 300); do grep -q '4 of' ../said && exit 1; sleep 0.1; done""");
+    Path checkout = scratch.resolve("checkout");
+    copyModules(checkout);
+    // The mock of Maven ends when the launcher has reported its progress.
+    Path said = scratch.resolve("said");
+    answer(launcherOf(checkout).redirectOutput(said.toFile()));
 
-    List<String> missed =
-        List.of(System.getProperty("java.class.path").split(File.pathSeparator)).stream()
-            .filter(path -> path.matches("(?!.*/sandstore-[^/]*$).*\\.jar"))
-            .filter(path -> ONLY_FOR_TESTS.stream().noneMatch(path::contains))
-            .filter(path -> counted.stream().noneMatch(library -> path.endsWith("/" + library)))
-            .toList();
-
-    assertThat(missed)
-        .as("libraries that lab-shell/src/main/launcher/list-libraries should add to its list")
-        .isEmpty();
+    assertThat(said).content(UTF_8).contains("preparing the lab (once): module 4 of 20\n");
   }
 
   @Test
@@ -250,11 +232,15 @@ class LauncherTest {
   }
 
   private String launchCopy(Path checkout) throws IOException, InterruptedException {
+    return answer(launcherOf(checkout)).said();
+  }
+
+  private ProcessBuilder launcherOf(Path checkout) {
     ProcessBuilder builder =
         new ProcessBuilder(checkout.resolve("lab-shell/lab").toString(), "status");
     builder.environment().put("JAVA_HOME", scratch.toString());
     builder.environment().merge("PATH", scratch.resolve("bin") + ":", (path, bin) -> bin + path);
-    return answer(builder).said();
+    return builder;
   }
 
   private void pretendToBeJava(String version, String script) throws IOException {
