@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
@@ -24,7 +22,6 @@ import sandstore.shell.line.Prompt;
 import sandstore.shell.line.TerminalAbilities;
 import sandstore.shell.reply.ReplyPrinter;
 import sandstore.shell.warmup.FirstWrite;
-import sandstore.wire.transport.TransportWarmUp;
 
 /** Opens the terminal, and runs the prompt on it. */
 record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arguments) {
@@ -32,9 +29,6 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
       new Invitation(
           "Press Enter to start the first lesson (10 minutes), or type n to skip it:",
           "lesson start first-hour");
-
-  /** The prompt is drawn first. */
-  private static final long WARM_UP_DELAY_MILLIS = 200;
 
   /**
    * Runs until the user leaves.
@@ -61,8 +55,6 @@ record PromptLaunch(LabSession lab, Path home, Path workingFolder, Arguments arg
       unfinishedLesson().filter(line -> !joined).ifPresent(prompt::showReminder);
       if (lab instanceof Lab own) {
         FirstWrite.prepareIn(own);
-        CompletableFuture.delayedExecutor(WARM_UP_DELAY_MILLIS, TimeUnit.MILLISECONDS)
-            .execute(TransportWarmUp::runOnce);
       }
       prompt.run(printer, !arguments.json);
     }

@@ -20,7 +20,6 @@ import sandstore.wire.DefiniteFailure;
 import sandstore.wire.NodeId;
 import sandstore.wire.error.FileErrors;
 import sandstore.wire.transport.DaemonThreads;
-import sandstore.wire.transport.TransportWarmUp;
 
 /**
  * Starts all nodes and waits until they form a cluster: each has reported its state, and a leader
@@ -96,7 +95,6 @@ public final class ClusterStartup {
       electing.start();
     }
     try {
-      TransportWarmUp.runOnce(); // while the nodes start
       awaitAll();
       awaitHeartbeats();
     } finally {
