@@ -13,7 +13,6 @@ final class CallCounts {
   final LongAdder nanos = new LongAdder();
   final LongAdder bytesIn = new LongAdder();
   final LongAdder bytesOut = new LongAdder();
-  final CallLatencies latencies = new CallLatencies();
   final DurationHistogram durations = new DurationHistogram();
 
   CallCounts(String service, String method) {
@@ -24,7 +23,6 @@ final class CallCounts {
   void end(long tookNanos, boolean ok) {
     ended.increment();
     nanos.add(tookNanos);
-    latencies.add(tookNanos);
     durations.add(tookNanos);
     if (!ok) {
       failed.increment();

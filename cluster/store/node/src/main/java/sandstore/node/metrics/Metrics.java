@@ -72,7 +72,7 @@ public record Metrics(NodeId self, CallMeter meter, TimedDisk disk, Supplier<Nod
     metrics.forEach(metric -> metric.addTags(method));
     for (double quantile : QUANTILES) {
       metrics.add(
-          metric("calls.latency", "seconds", counts.latencies.percentile(quantile) / 1e9)
+          metric("calls.latency", "seconds", counts.durations.secondsAt(quantile))
               .addTags(method)
               .addTags(tag("quantile", Double.toString(quantile))));
     }

@@ -1,12 +1,13 @@
 package sandstore.wire.transport;
 
-import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.atomic.LongAdder;
 import sandstore.proto.Histogram;
 
-/** Counts durations in fixed buckets from 0.1 ms to 10 s, for Prometheus. Thread-safe. */
+/**
+ * Records durations in an HdrHistogram, to within 1 %. It reports percentiles, and the fixed
+ * buckets from 0.1 ms to 10 s that Prometheus reads. Thread-safe.
+ */
 public final class DurationHistogram {
+  private static final int SIGNIFICANT_DIGITS = 2;
   private static final double[] BOUNDS = {
     0.0001,
     0.0005,
@@ -23,20 +24,29 @@ public final class DurationHistogram {
     Double.POSITIVE_INFINITY
   };
 
-  private final AtomicLongArray counts = new AtomicLongArray(BOUNDS.length);
-  private final LongAdder sumNanos = new LongAdder();
+  private final org.HdrHistogram.Histogram recorded =
+      new org.HdrHistogram.Histogram(SIGNIFICANT_DIGITS);
+  private long sumNanos;
 
-  public void add(long nanos) {
-    int at = Arrays.binarySearch(BOUNDS, nanos / 1e9);
-    counts.incrementAndGet(at < 0 ? -1 - at : at);
-    sumNanos.add(nanos);
+  /** Records one duration. */
+  public synchronized void add(long nanos) {
+    recorded.recordValue(Math.max(0, nanos));
+    sumNanos += nanos;
+  }
+
+  /** Returns the duration in seconds at a quantile from 0 to 1; 0 if nothing was recorded. */
+  public synchronized double secondsAt(double quantile) {
+    return recorded.getValueAtPercentile(100 * quantile) / 1e9;
   }
 
   /** The counts as of now. */
-  public Histogram.Builder snapshot(String name) {
-    Histogram.Builder histogram = Histogram.newBuilder().setName(name).setSum(sumNanos.sum() / 1e9);
-    for (int i = 0; i < BOUNDS.length; i++) {
-      histogram.addBounds(BOUNDS[i]).addCounts(counts.get(i));
+  public synchronized Histogram.Builder snapshot(String name) {
+    Histogram.Builder histogram = Histogram.newBuilder().setName(name).setSum(sumNanos / 1e9);
+    long shorter = 0;
+    for (double bound : BOUNDS) {
+      long upToBound = recorded.getCountBetweenValues(0, Math.round(bound * 1e9));
+      histogram.addBounds(bound).addCounts(upToBound - shorter);
+      shorter = upToBound;
     }
     return histogram;
   }
