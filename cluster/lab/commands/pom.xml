@@ -21,10 +21,6 @@
       <artifactId>sandstore-lab-core</artifactId>
     </dependency>
 
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-    </dependency>
     <!-- certificates that `certs` makes -->
     <dependency>
       <groupId>org.bouncycastle</groupId>

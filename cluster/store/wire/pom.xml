@@ -21,6 +21,11 @@
   </properties>
 
   <dependencies>
+    <!-- latencies, with their tails -->
+    <dependency>
+      <groupId>org.hdrhistogram</groupId>
+      <artifactId>HdrHistogram</artifactId>
+    </dependency>
     <!-- messages and services -->
     <dependency>
       <groupId>org.sandstore</groupId>

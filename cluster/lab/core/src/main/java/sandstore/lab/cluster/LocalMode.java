@@ -14,6 +14,7 @@ import sandstore.lab.cluster.control.ClusterParts;
 import sandstore.lab.cluster.control.FaultPublisher;
 import sandstore.lab.cluster.control.NodeCalls;
 import sandstore.lab.cluster.control.NodeEndpoints;
+import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.hosts.ClusterStartup;
 import sandstore.lab.cluster.hosts.FirstElection;
 import sandstore.lab.cluster.hosts.NodeHosts;

@@ -260,7 +260,9 @@ public final class LocalJournal implements Journal {
     try {
       writer.join(); // it may still ask for a snapshot
       snapshotter.shutdown();
-      if (!snapshotter.awaitTermination(30, TimeUnit.SECONDS)) { LOG.warn("closing the log while a snapshot is still being saved"); }
+      if (!snapshotter.awaitTermination(30, TimeUnit.SECONDS)) {
+        LOG.warn("closing the log while a snapshot is still being saved");
+      }
       if (log != null) {
         log().close();
       }

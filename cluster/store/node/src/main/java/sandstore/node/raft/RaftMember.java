@@ -399,8 +399,12 @@ final class RaftMember {
   /** Waits until JRaft has closed all files. */
   void shutDown() {
     stopped = true;
-    try { reportCommit(); } catch (RuntimeException e) { LOG.debug("a failed raft node has no commit index", e); }
-node.shutdown();
+    try {
+      reportCommit();
+    } catch (RuntimeException e) {
+      LOG.debug("a failed raft node has no commit index", e);
+    }
+    node.shutdown();
     try {
       node.join();
     } catch (InterruptedException e) {

@@ -9,6 +9,7 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.eventtext.EventSentence;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.RepairState;
 import sandstore.wire.chunk.Redundancy;
 
 /**

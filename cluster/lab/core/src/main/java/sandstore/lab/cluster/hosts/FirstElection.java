@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import sandstore.lab.cluster.control.FaultPublisher;
 import sandstore.lab.cluster.control.NodeCalls;
+import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.event.EventFeed;
@@ -72,10 +73,18 @@ public final class FirstElection {
         // There, the first call between two nodes takes longer than a candidate waits for a vote.
         // And a bare majority would lose its leader at the first late reply.
         round = round.multipliedBy(3);
-        OptionalWait.await(feed, view -> hasLeader(view) || areConnected(candidates(view)), Duration.ofNanos(3 * (System.nanoTime() - createdNanos)), "a majority is enough");
+        OptionalWait.await(
+            feed,
+            view -> hasLeader(view) || areConnected(candidates(view)),
+            Duration.ofNanos(3 * (System.nanoTime() - createdNanos)),
+            "a majority is enough");
       }
       if (ready && tries == 0) {
-        OptionalWait.await(feed, view -> hasLeader(view) || !isFirstVoterLate(view), spec.electionTimeout(), "another node can lead");
+        OptionalWait.await(
+            feed,
+            view -> hasLeader(view) || !isFirstVoterLate(view),
+            spec.electionTimeout(),
+            "another node can lead");
       }
       List<NodeView> candidates = candidates(feed.view());
       if (ready && !hasLeader(feed.view()) && !candidates.isEmpty()) {
