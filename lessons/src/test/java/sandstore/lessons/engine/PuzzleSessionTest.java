@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lessons.engine;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

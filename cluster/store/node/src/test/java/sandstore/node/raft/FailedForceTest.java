@@ -33,13 +33,15 @@ class FailedForceTest {
   @Test
   void aFailedForceOfTheLogHaltsTheNode() throws IOException {
     RaftFiles files = open();
-    try (var unused = files.log()) {
+    try {
       LogEntry entry = new LogEntry(EntryType.ENTRY_TYPE_NO_OP);
       entry.setId(new LogId(1, 1));
       disk.failing = "force log/";
 
       assertThat(files.logStorage().appendEntry(entry)).isFalse();
       assertThat(halted).isTrue();
+    } finally {
+      files.log().close();
     }
   }
 
@@ -54,7 +56,7 @@ class FailedForceTest {
             new LogProgressReporter(SILENT),
             failStop,
             Runnable::run);
-    try (var unused = files.log()) {
+    try {
       SnapshotFile old =
           files.snapshots().write(SnapshotsTest.meta(Namespace.EMPTY), Namespace.EMPTY);
       List<Status> answers = new ArrayList<>();
@@ -64,6 +66,8 @@ class FailedForceTest {
 
       assertThat(answers).singleElement().asString().contains("Input/output error");
       assertThat(halted).isTrue();
+    } finally {
+      files.log().close();
     }
   }
 

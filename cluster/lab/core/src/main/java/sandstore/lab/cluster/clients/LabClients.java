@@ -84,6 +84,8 @@ public final class LabClients implements AutoCloseable {
   }
 
   /**
+   * Opens another client, whose operations are not recorded.
+   *
    * @param config the current fault configuration; {@link #apply} brings later ones
    */
   public UnrecordedClient open(String name, Orders config) {

@@ -44,6 +44,8 @@ public record NodeEndpoints(String host, Optional<Path> certificates) {
   }
 
   /**
+   * Returns where the node listens, with its certificate.
+   *
    * @throws UsageException if the node has no valid certificate
    */
   public ListenAddress listening(NodeId node) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.lab.cluster.joined;
 
-import com.google.common.collect.Iterables;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -172,7 +171,8 @@ record NodeCommand(ClusterFile.Entry node, Path folder) {
     if (status == REFUSED && refusal.isPresent()) {
       return new UsageException(node.id() + ": " + refusal.get().substring("lab: ".length()));
     }
-    String problem = Iterables.getLast(lines, "its command ended with status " + status);
+    String problem =
+        lines.isEmpty() ? "its command ended with status " + status : lines.get(lines.size() - 1);
     return unknown(Failure.Code.UNREACHABLE, verb, problem, null);
   }
 
