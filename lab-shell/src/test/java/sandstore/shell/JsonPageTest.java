@@ -157,7 +157,7 @@ class JsonPageTest {
             }
           }
         }
-        return super.visitMethodInvocation(call, unused);
+        return super.visitMethodInvocation(call, null);
       }
     }.scan(unit, null);
     return keys;
