@@ -37,6 +37,7 @@ import sandstore.wire.settings.TopologyKind;
 /** One story with three real nodes; each verb leaves the view as it says. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
+@OnProcesses
 class ClusterTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -106,7 +107,6 @@ class ClusterTest {
 
   @Test
   @Order(2)
-  @OnProcesses
   void faultsArePendingUntilAPausedNodeResumes() throws InterruptedException {
     NodeId paused = follower();
     cluster.processes().pause(paused);

@@ -24,6 +24,7 @@ import sandstore.gateway.auth.SignedClient;
 
 /** What a program sees under each fault, what the store has, and what the lab says about it. */
 @Tag("slow")
+@OnProcesses
 class EdgeFaultsTest {
   @TempDir private static Path folder;
   private static ServedLab lab;
@@ -93,7 +94,6 @@ class EdgeFaultsTest {
   }
 
   @Test
-  @OnProcesses
   void aStuckStoreIsNotReadyAndGives503() throws IOException {
     assertThat(lab.send("GET", "/ready", Map.of(), "").status()).isEqualTo(200);
     lab.ok("inject timeout 300ms; pause node1");

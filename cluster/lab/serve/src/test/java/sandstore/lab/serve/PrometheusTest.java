@@ -23,6 +23,7 @@ import sandstore.OnProcesses;
 import sandstore.gateway.http.UriText;
 
 @Tag("slow")
+@OnProcesses
 final class PrometheusTest {
   @TempDir static Path folder;
   private static ServedLab lab;
@@ -48,7 +49,6 @@ final class PrometheusTest {
   }
 
   @Test
-  @OnProcesses
   void aPausedNodeIsDownAndTheDashboardStillHasItsMetrics() throws IOException {
     List<String> names =
         Pattern.compile("sandstore_\\w+")
