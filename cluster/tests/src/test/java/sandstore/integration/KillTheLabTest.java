@@ -71,6 +71,7 @@ final class KillTheLabTest {
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-Xmx256m",
+            "-Dtest.nodes=processes",
             "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true",
             "-cp",
             System.getProperty("java.class.path"),

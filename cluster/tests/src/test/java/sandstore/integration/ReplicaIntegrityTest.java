@@ -37,7 +37,7 @@ final class ReplicaIntegrityTest {
   @Test
   void corruptAndMissingReplicasAreRepairedAndOrphansCollected() throws Exception {
     try (TestLab lab = TestLab.withoutElections(folder)) {
-      lab.ok("up raft --chunk-size 64KiB");
+      lab.ok("up raft --chunk-size 64KiB; transfer node1");
       Path file = lab.bigFile("FILE", 300_000);
       lab.ok("put " + file + " /f");
       lab.ok("wait underReplicated == 0 within 60s"); // a node may have come too late for the put

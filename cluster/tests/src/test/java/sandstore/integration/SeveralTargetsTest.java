@@ -77,7 +77,9 @@ final class SeveralTargetsTest {
   private static void heldMessages(TestLab lab) {
     lab.ok("hold Stat client -> node1; stat /d --at node1 &");
     lab.ok("wait held.exists(h, h.kind == 'Stat') within 30s");
-    lab.ok("hold MemberHeartbeat node3 -> node2");
+    // Only one node of a pair sends heartbeats while it hears the other one. The cut makes it
+    // node3.
+    lab.ok("hold MemberHeartbeat node3 -> node2; cut node2 -> node3");
     lab.ok("wait held.exists(h, h.kind == 'MemberHeartbeat') within 30s; pause node3");
     List<Held> held = lab.view().heldMessages().held();
 

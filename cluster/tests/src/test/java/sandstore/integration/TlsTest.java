@@ -54,7 +54,7 @@ final class TlsTest {
 
   @Test
   void certificatesAreRenewedNodeByNode() throws Exception {
-    try (TestLab lab = TestLab.withoutElections(folder)) {
+    try (TestLab lab = new TestLab(folder)) {
       lab.ok("certs keys --nodes 3 --days 5; certs keys --renew lab");
       CertificateAuthority.open(lab.path("keys"))
           .renew(List.of(NodeId.of(3)), Duration.ofMinutes(-1));

@@ -39,7 +39,7 @@ final class OperatorMutantsTest {
         mistake(
             "a removal lowers the number of copies",
             Rule.NUMBER_OF_COPIES,
-            "../lab/core/src/main/java/sandstore/lab/cluster/StoredCluster.java",
+            "../lab/core/src/main/java/sandstore/lab/cluster/state/StoredCluster.java",
             "        members,\n        format,\n        copies);",
             "members, format, Math.min(copies, members.members().size()));"),
         mistake(

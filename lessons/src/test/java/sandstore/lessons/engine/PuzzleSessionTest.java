@@ -11,6 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.OnProcesses;
 import sandstore.TestNodes;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
@@ -20,6 +21,7 @@ import sandstore.lessons.Learner;
 @Tag("slow")
 class PuzzleSessionTest {
   @Test
+  @OnProcesses
   void fromTheTeacherToTheGrade(@TempDir Path home) throws IOException {
     try (Lab lab = new LocalLab(TestNodes.settings(home))) {
       Learner learner = new Learner(lab);
