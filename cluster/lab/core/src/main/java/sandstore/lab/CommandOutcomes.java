@@ -114,9 +114,7 @@ final class CommandOutcomes {
     LOG.error("{} failed unexpectedly", command, thrown);
     return new CommandResult(
         BUG,
-        command
-            + " stumbled over a mistake of the lab itself: "
-            + Style.sanitize(ErrorText.of(thrown)),
+        command + " failed with an internal error: " + Style.sanitize(ErrorText.of(thrown)),
         "the details are in " + lab.settings().home().resolve("lab.log"));
   }
 

@@ -20,7 +20,7 @@ import sandstore.lab.command.shared.Quantities;
     headerHeading = "Scripts",
     description = "Runs the same tasks on this store and on HDFS, and shows the ratios.",
     footer = {
-      "It uses a cluster of its own. Maven downloads and starts HDFS, and then runs this command:",
+      "The comparison starts its own cluster. This line downloads and starts HDFS, and runs compare:",
       "mvn -q -Phdfs -pl lab-shell/benchmarks/hdfs verify",
       "",
       "  compare --hdfs lab-shell/benchmarks/hdfs/target",
@@ -43,7 +43,7 @@ public final class Compare implements LabCommand {
 
   @Option(
       names = "--coded",
-      description = "instead: five nodes each with the code 3+2, also with two of them dead")
+      description = "compare the code 3+2 on five nodes instead, also with two dead nodes")
   private boolean coded;
 
   @Parameters(

@@ -26,8 +26,8 @@ import sandstore.lab.syntax.UsageException;
     headerHeading = "Scripts",
     description = "Measures the lab on this machine: start, memory, failover, rates, views.",
     footer = {
-      "It takes some minutes, on clusters of its own. A cluster that is up would slow it down, so",
-      "use down first.",
+      "The suites start their own clusters, and take several minutes. A running cluster would",
+      "distort the figures, so stop it with down first.",
       "",
       "  lab -c figures",
       "  lab -c 'figures --times 3 --json'",
@@ -38,14 +38,14 @@ public final class Figures implements LabCommand {
   @Option(
       names = "--times",
       paramLabel = "N",
-      description = "how often it repeats each start and transfer (${DEFAULT-VALUE})")
+      description = "how often each start and transfer is repeated (${DEFAULT-VALUE})")
   private int times = 5;
 
   @Option(
       names = "--only",
       paramLabel = "SUITE",
       completionCandidates = SuiteNames.class,
-      description = "only this one of: ${COMPLETION-CANDIDATES}")
+      description = "run only this suite: ${COMPLETION-CANDIDATES}")
   private @Nullable String only;
 
   /** For completion. */

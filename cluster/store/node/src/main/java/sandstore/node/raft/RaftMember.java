@@ -9,7 +9,6 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
-import com.alipay.sofa.jraft.rpc.RpcRequests;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.Utils;
 import java.io.IOException;
@@ -44,7 +43,7 @@ import sandstore.wire.settings.NodeSettings;
 final class RaftMember {
   private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
   private static final long MAX_POLL_MILLIS = 1000;
-  private static final long PREPARE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private static final long SNAPSHOT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final Executor RETRY_EXECUTOR =
       CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS);
@@ -66,8 +65,7 @@ final class RaftMember {
   private volatile boolean skipsPreVote;
   private long snapshotTriedAt = System.nanoTime() - SNAPSHOT_PAUSE_NANOS; // ticks only
   private boolean oddTick; // ticks only
-  private boolean prepared; // ticks only
-  private final long startedAt = System.nanoTime();
+
   private final ElectionTimer electionTimer;
   private final long pollMillis;
   private final boolean hasTimers = !Boolean.getBoolean(NodeSettings.NO_ELECTION_TIMERS);
@@ -143,7 +141,7 @@ final class RaftMember {
         NodeInternals.View view = internals.view();
         roles.compare(view);
         learners = Peers.names(view.configuration().getLearners());
-        preloadDescriptors();
+
         replication.report(replication.of(internals.replications(), view.term()));
         snapshotIfDue(applied);
         internals.restoreReplicators();
@@ -164,17 +162,6 @@ final class RaftMember {
     LogEntry inMemory = internals.entryInMemory(index);
     long onDisk = index > files.snapshots().index() ? files.log().term(index) : 0;
     check.onCommit(index, inMemory == null ? onDisk : inMemory.getId().getTerm());
-  }
-
-  /**
-   * JRaft loads the descriptors of all its messages when it gets its first reply. That takes 40 ms,
-   * and would delay the first election. So this method loads them earlier.
-   */
-  private void preloadDescriptors() {
-    if (!prepared && System.nanoTime() - startedAt > PREPARE_AFTER_NANOS) {
-      prepared = true;
-      var unused = RpcRequests.getDescriptor();
-    }
   }
 
   /** Starts an election whenever the election timer expires. Repeats until the shutdown. */

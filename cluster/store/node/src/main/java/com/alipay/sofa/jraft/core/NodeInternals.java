@@ -1,6 +1,5 @@
 package com.alipay.sofa.jraft.core;
 
-
 import static com.alipay.sofa.jraft.core.PrivateMembers.field;
 import static com.alipay.sofa.jraft.core.PrivateMembers.invoke;
 import static com.alipay.sofa.jraft.core.PrivateMembers.method;
