@@ -24,9 +24,7 @@ import java.util.List;
  * Rules that hold inside a module. Which module may use which stands in the modules' {@code
  * pom.xml}, and the compiler holds it. All modules are on the class path here.
  */
-@AnalyzeClasses(
-    packages = "sandstore",
-    importOptions = {ImportOption.DoNotIncludeTests.class, ArchitectureTest.NoTestJars.class})
+@AnalyzeClasses(packages = "sandstore", importOptions = ArchitectureTest.NoTests.class)
 @ArchTag("lint")
 final class ArchitectureTest {
   private static final String RAFT = "sandstore.node.raft..";
@@ -41,11 +39,11 @@ final class ArchitectureTest {
   private static final String LAB = "sandstore.lab";
   private static final String CLUSTER = "sandstore.lab.cluster";
 
-  /** Leaves out the jars of test classes that modules share. */
-  static final class NoTestJars implements ImportOption {
+  /** Leaves out the test classes, in each profile's folder and in the jars that modules share. */
+  static final class NoTests implements ImportOption {
     @Override
     public boolean includes(Location location) {
-      return !location.contains("-tests.jar");
+      return !location.contains("-tests.jar") && !location.contains("/test-classes/");
     }
   }
 

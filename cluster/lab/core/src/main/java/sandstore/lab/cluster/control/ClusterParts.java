@@ -2,14 +2,13 @@
 package sandstore.lab.cluster.control;
 
 import java.util.concurrent.ScheduledExecutorService;
-import sandstore.lab.cluster.ClusterMode;
 import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.LocalEvents;
 import sandstore.lab.process.Watchdog;
 import sandstore.wire.Channels;
 
-/** The parts of the lab that each {@link ClusterMode} uses. The cluster closes them. */
+/** The parts of the lab that each {@code ClusterMode} uses. The cluster closes them. */
 public record ClusterParts(
     ClusterStateFile stateFile,
     Channels channels,
