@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.interactions.Actions;
+import sandstore.OnProcesses;
 import sandstore.gateway.http.HttpListener;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
@@ -33,6 +34,7 @@ import sandstore.wire.NodeId;
 
 /** A real browser uses the page of a real cluster. */
 @Tag("slow")
+@OnProcesses
 final class BrowserTest {
   private static final String MARKUP = "<img src=x onerror=alert(1)>\"&amp;\\n";
   private static final String RIGHT_TO_LEFT = Character.toString(0x202e);

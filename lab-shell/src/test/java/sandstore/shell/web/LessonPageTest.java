@@ -12,10 +12,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import sandstore.OnProcesses;
 import sandstore.lab.CommandSource;
 
 /** A learner takes the first lesson in a browser, behind a proxy. */
 @Tag("slow")
+@OnProcesses
 final class LessonPageTest {
   @TempDir private Path folder;
 
