@@ -27,7 +27,7 @@ import sandstore.lessons.script.ScreenPart;
 @Execution(ExecutionMode.CONCURRENT) // a wrong path mostly waits
 @Tag("slow")
 class LessonPathsTest {
-  private static final int NODES_AT_ONCE = 18;
+  private static final int NODES_AT_ONCE = 9;
   private static final Pattern NEEDS_A_PROCESS =
       Pattern.compile("(^|; *)(pause|powerloss|logs|loglevel)\\b");
 
