@@ -35,10 +35,12 @@ class LessonPathsTest {
 
   @TestFactory
   Stream<DynamicContainer> solutionsPassAndWrongPathsFail() {
-    return play(
-        new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE),
-        lesson -> !needsProcesses(lesson),
-        true);
+    LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
+    // An election can solve this puzzle by chance, so only -Pprove plays its wrong paths.
+    Predicate<Lesson> byChance = lesson -> lesson.id().equals("kingmaker");
+    return Stream.concat(
+        play(trial, byChance.negate().and(lesson -> !needsProcesses(lesson)), true),
+        play(trial, byChance, false));
   }
 
   /** One short lesson. Its resets also start the S3 server again. */
