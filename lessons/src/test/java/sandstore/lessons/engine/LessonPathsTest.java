@@ -36,7 +36,7 @@ class LessonPathsTest {
   @TestFactory
   Stream<DynamicContainer> solutionsPassAndWrongPathsFail() {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
-    // An election can solve this puzzle by chance, so only -Pprove plays its wrong paths.
+    // Undoing all faults sometimes solves this puzzle, so only -Pprove plays its wrong paths.
     Predicate<Lesson> byChance = lesson -> lesson.id().equals("kingmaker");
     return Stream.concat(
         play(trial, byChance.negate().and(lesson -> !needsProcesses(lesson)), true),
