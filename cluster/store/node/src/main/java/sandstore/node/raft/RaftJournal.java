@@ -222,7 +222,6 @@ public final class RaftJournal implements Journal {
     member = started;
     ticks.wake();
     timer.execute(() -> started.watchLeader(timer));
-    connections.channels().onConnect(peer -> executor.execute(() -> started.onConnect(peer)));
   }
 
   private void checkRejoin(RaftFiles files) throws IOException {

@@ -117,10 +117,6 @@ final class RaftMember {
     return internals.canAppendAtOnce(request.getTerm(), request.getPrevLogIndex());
   }
 
-  void onConnect(NodeId peer) {
-    internals.retryNow(other -> peer.equals(Peers.node(other)));
-  }
-
   LogReader log() {
     return log;
   }

@@ -28,14 +28,10 @@ import java.util.zip.CRC32;
  * Joins the class path into one jar. If two files have the same name, the first one counts, as on
  * the class path. A search for services looks into every jar, and with fifty jars that takes a
  * tenth of a node's start. The jar is not compressed, because it is read far more often than
- * written.
+ * written. The Maven Shade Plugin cannot replace this class, because it does not keep the licence
+ * files of each library apart.
  */
 public final class OneJar {
-  /** Offset of the Java version in a class file; Java Virtual Machine Specification 4.1. */
-  private static final int MAJOR_VERSION = 7;
-
-  private static final byte JAVA_5 = 49;
-  private static final byte JAVA_6 = 50;
 
   private static final String SERVICES = "META-INF/services/";
 
@@ -122,20 +118,7 @@ public final class OneJar {
       lines.write(bytes);
       lines.write('\n');
     } else {
-      if (name.endsWith(".class")) {
-        raiseClassVersion(bytes);
-      }
       write(name, bytes);
-    }
-  }
-
-  /**
-   * Marks classes of Java 5, such as picocli's, as classes of Java 6, because an archive of loaded
-   * classes cannot hold Java 5. Both formats differ only in optional hints for the verifier.
-   */
-  private static void raiseClassVersion(byte[] bytes) {
-    if (bytes[MAJOR_VERSION - 1] == 0 && bytes[MAJOR_VERSION] == JAVA_5) {
-      bytes[MAJOR_VERSION] = JAVA_6;
     }
   }
 

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.Lock;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,21 +116,6 @@ public final class NodeInternals {
     } finally {
       node.readLock.unlock();
     }
-  }
-
-  /**
-   * Makes the replicators of these peers retry now. After a failure they wait for a heartbeat
-   * interval.
-   */
-  public void retryNow(Predicate<PeerId> peers) {
-    ((ReplicatorGroupImpl) get(REPLICATORS))
-        .getReplicatorMap()
-        .forEach(
-            (peer, id) -> {
-              if (peers.test(peer)) {
-                Replicator.unBlockAndSendNow(id);
-              }
-            });
   }
 
   /** The index of the newest entry, durable or not. */
