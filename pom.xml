@@ -91,6 +91,13 @@
     <test.jvm.flags/>
     <!-- As in the launcher: in short runs, C2 costs more than it saves, so it starts late. -->
     <test.compilers>-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=320000</test.compilers>
+    <!-- A full collection stops all embedded nodes for about one election timeout. The JVM runs one
+         whenever the heap or the space for classes must grow, so both start large. -->
+    <test.memory>-XX:+UseSerialGC -Xms1g -Xmx1g -Xmn192m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
+    <!-- As in the launcher, classes are not verified and buffers are not traced. Embedded nodes share
+         the socket threads, and with only one, a large transfer would delay all heartbeats. -->
+    <test.libraries>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.grpc.netty.shaded.io.netty.leakDetection.level=disabled -Dcom.google.protobuf.use_unsafe_pre22_gencode -Dsandstore.socketThreads=4</test.libraries>
+    <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <!-- Test classes at once, each in a JVM of its own. -->
     <test.forks>1</test.forks>
     <!-- By JUnit's tags. The profiles of these names run the others. -->
@@ -669,7 +676,7 @@
           <groups>${test.groups}</groups>
           <excludedGroups>${test.excluded.groups}</excludedGroups>
           <forkCount>${test.forks}</forkCount>
-          <argLine>-XX:+UseSerialGC ${test.compilers} -Xmx1g -Dcom.google.protobuf.use_unsafe_pre22_gencode ${test.jvm.flags}</argLine>
+          <argLine>${test.memory} ${test.compilers} ${test.libraries} ${test.jvm.flags} "-Djava.io.tmpdir=${test.tmpdir}"</argLine>
           <environmentVariables>
             <!-- Tests use file names that are not ASCII. A container often has no locale. -->
             <LC_ALL>C.UTF-8</LC_ALL>
@@ -846,6 +853,8 @@
       <id>slow</id>
       <properties>
         <test.groups>slow</test.groups>
+        <!-- The nodes need the processors, so these tests run without C2. -->
+        <test.compilers>-XX:TieredStopAtLevel=1</test.compilers>
         <test.excluded.groups>prove,faces</test.excluded.groups>
       </properties>
     </profile>

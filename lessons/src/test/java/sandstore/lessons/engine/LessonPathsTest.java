@@ -36,11 +36,7 @@ class LessonPathsTest {
   @TestFactory
   Stream<DynamicContainer> solutionsPassAndWrongPathsFail() {
     LessonTrial trial = new LessonTrial(TestNodes.settings(scratch), NODES_AT_ONCE);
-    // Undoing all faults sometimes solves this puzzle, so only -Pprove plays its wrong paths.
-    Predicate<Lesson> byChance = lesson -> lesson.id().equals("kingmaker");
-    return Stream.concat(
-        play(trial, byChance.negate().and(lesson -> !needsProcesses(lesson)), true),
-        play(trial, byChance, false));
+    return play(trial, lesson -> !needsProcesses(lesson), true);
   }
 
   /** One short lesson. Its resets also start the S3 server again. */

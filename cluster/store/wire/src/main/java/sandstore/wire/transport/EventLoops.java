@@ -13,8 +13,13 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
  * folder at each start, and a kill can leave it there.
  */
 public final class EventLoops {
-  /** With few processors, a second thread only adds thread switches. */
-  private static final int THREADS = Runtime.getRuntime().availableProcessors() > 4 ? 2 : 1;
+  /**
+   * With few processors, a second thread only adds thread switches. Tests set the property, because
+   * they run many nodes in one process.
+   */
+  private static final int THREADS =
+      Integer.getInteger(
+          "sandstore.socketThreads", Runtime.getRuntime().availableProcessors() > 4 ? 2 : 1);
 
   private static final boolean DAEMON = true;
 
