@@ -31,7 +31,7 @@ final class AmnesiaTest {
 
   @Test
   void aFolderPutBackFromYesterdayIsRefused() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1; put --text yesterday /yesterday");
       awaitRegistered(lab, 1);
       lab.ok("stop node3");
@@ -60,8 +60,8 @@ final class AmnesiaTest {
 
   @Test
   void anEmptyFolderIsRefused() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
-      lab.ok("up raft; kill node3");
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      lab.ok("up raft; transfer node1; kill node3");
       deleteAll(lab.lab().home().resolve("node3"));
       CommandResult refused = lab.run("start node3");
       assertThat(refused.status()).as(refused.message()).isEqualTo(2);

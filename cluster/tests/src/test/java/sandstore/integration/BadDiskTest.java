@@ -21,7 +21,7 @@ final class BadDiskTest {
 
   @Test
   void aFullDiskTakesNoChunksAndGoesOnWhenItIsFreed() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; put --text before /before");
 
       lab.ok("disk all full");
@@ -48,7 +48,7 @@ final class BadDiskTest {
 
   @Test
   void aDiskThatFailsEndsItsNodeAndASlowOneDoesNot() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; disk follower slow 50ms; put --text slow /slow; heal");
       String follower = follower(lab);
       lab.ok("disk " + follower + " fail; mkdir /majority");
@@ -63,7 +63,7 @@ final class BadDiskTest {
 
   @Test
   void corruptBytesAreFoundAndNeverServed() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; put --text good /file");
       lab.ok("wait files == 1 && underReplicated == 0 within 60s");
       String follower = follower(lab);

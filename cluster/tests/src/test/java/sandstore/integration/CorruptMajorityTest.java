@@ -16,7 +16,7 @@ class CorruptMajorityTest {
 
   @Test
   void twoEqualForgeriesAreRepairedFromTheOneIntactReplica() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft");
       lab.awaitHeartbeats();
       lab.ok("put --text original /f; wait nodes.all(n, n.chunks == 1) within 60s");

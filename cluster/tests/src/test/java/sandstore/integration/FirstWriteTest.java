@@ -20,7 +20,7 @@ final class FirstWriteTest {
 
   @Test
   void aDryRunStoresNothingAndEndsWhenItIsNotWanted() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft");
       lab.awaitHeartbeats();
       AtomicInteger asked = new AtomicInteger();

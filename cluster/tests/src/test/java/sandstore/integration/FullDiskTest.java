@@ -23,7 +23,7 @@ final class FullDiskTest {
 
   @Test
   void aSnapshotThatDoesNotFitEndsItsNodeAndTheOldOneStays() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; put --text kept /kept");
       lab.ok("wait files == 1 && underReplicated == 0 within 60s; snapshot");
       String follower = lab.leader().equals("node2") ? "node3" : "node2";
@@ -62,7 +62,7 @@ final class FullDiskTest {
 
   @Test
   void repairGoesOnWhenThereIsRoomAgain() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft --nodes 4 --chunk-size 64KiB; repair --grace 1s --rate 128KiB");
       Path file = lab.bigFile("FILE", 1_000_000);
       lab.ok("put " + file + " /f");

@@ -23,7 +23,7 @@ final class LateEffectTest {
 
   @Test
   void aFaultThatIsNotNoticedLastsUntilItIs() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1; workload start registers");
       ScheduleStep alone = step(0.1, 3, "partitions", "isolate node3", "heal all <-> all");
       ScheduleStep full =
@@ -46,7 +46,7 @@ final class LateEffectTest {
 
   @Test
   void aDamagedChunkThatBecomesGarbageIsChosenAgain() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; mkdir /d; put --text first /d/a; put --text second /spare");
       // The first copy replaces the damaged chunk. The second one changes no chunk.
       List<String> begin =
@@ -69,7 +69,7 @@ final class LateEffectTest {
   /** The first attempt kills the node, and then finds no snapshot. */
   @Test
   void aNodeThatHasJustStartedIsDamagedInTheNextAttempt() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1; kill node3; isolate node3; start node3");
       lab.ok("snapshot node3");
       assertThat(lab.result("snapshot").text().get(0)).endsWith("it has applied no entry yet");

@@ -67,7 +67,7 @@ final class MembersTest {
 
   @Test
   void aNodeBehindTheCompactedLogGetsASnapshot() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1; wait leader == 'node1' within 30s");
       lab.ok("stop node3");
       lab.ok("mkdir /a; snapshot node1; mkdir /b; snapshot node1; mkdir /c; snapshot node1");

@@ -25,7 +25,7 @@ final class NodeRecoveryTest {
 
   @Test
   void anInterruptedRejoinIsFinished() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1; stop node3; wipe node3; isolate node3");
       lab.ok("start node3 &");
       lab.ok("wait 'node3' in learners within 30s");
@@ -42,7 +42,7 @@ final class NodeRecoveryTest {
   /** {@code member remove} stops at this point if a put has just placed a replica on the node. */
   @Test
   void aHalfRemovedLearnerGetsTheLogAgain() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft --nodes 6; wait 'node6' in learners within 30s");
       var remove =
           ConfigureRequest.newBuilder()

@@ -65,8 +65,8 @@ final class PromisesTest {
   /** Zone1 has two of the three voters. */
   @Test
   void screensNameTheVotersAndHopelessChunksStarveNoOthers() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
-      lab.ok("up raft --zones 2 --chunk-size 128KiB");
+    try (TestLab lab = TestLab.withoutElections(folder)) {
+      lab.ok("up raft --zones 2 --chunk-size 128KiB; transfer node1");
       lab.awaitHeartbeats();
       assertThat(lab.run("put --text x /x --code 2+2").message()).contains("2+2 needs 4 nodes");
       lab.ok("put --text kept /sound; policy /; chunks /sound");

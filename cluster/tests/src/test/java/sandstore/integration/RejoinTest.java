@@ -18,7 +18,7 @@ class RejoinTest {
 
   @Test
   void aReturningNodeCatchesUpAndThenComparesItsChunks() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1; repair --grace 10m");
       lab.awaitHeartbeats();
       lab.ok("put --text kept /kept; put --text removed /removed");

@@ -23,7 +23,7 @@ final class SkewTest {
 
   @Test
   void entriesCarryTheTimeAndItNeverRunsBack() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       List<LabEvent> events = new CopyOnWriteArrayList<>();
       try (AutoCloseable listening = lab.lab().listen((event, view) -> events.add(event))) {
         lab.ok("up raft; put --text before /before");

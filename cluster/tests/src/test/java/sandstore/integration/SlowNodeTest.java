@@ -28,7 +28,7 @@ final class SlowNodeTest {
 
   @Test
   void aSlowNodeGetsNoChunksAndNoReadsUntilItRecovers() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft");
       String leader = lab.leader();
       NodeId slow =

@@ -26,7 +26,7 @@ final class UnsafeTest {
 
   @Test
   void withoutSafeReadsAnIsolatedNodeReturnsStaleData() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; transfer node1");
       lab.awaitHeartbeats();
       lab.ok("put --text old /f; wait node('node3').chunks == 1 within 30s");
@@ -49,7 +49,7 @@ final class UnsafeTest {
 
   @Test
   void withoutDedupARetryIsAppliedAgain() throws Exception {
-    try (TestLab lab = new TestLab(folder)) {
+    try (TestLab lab = TestLab.withoutElections(folder)) {
       lab.ok("up raft; mkdir /a");
       assertThat(movedWithoutAnswer(lab, "/a", "/b", 1).status()).isZero();
       lab.ok("stat /b");

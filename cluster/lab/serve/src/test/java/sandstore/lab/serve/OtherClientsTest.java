@@ -99,7 +99,7 @@ final class OtherClientsTest {
           default -> "command -v " + client + " && command -v curl";
         });
     writeTree(files, megabytes);
-    try (ServedLab lab = new ServedLab(folder, "up raft")) {
+    try (ServedLab lab = ServedLab.withElections(folder, "up raft")) {
       Files.writeString(folder.resolve("config"), lab.ok("serve s3 --config " + client));
       lab.ok("hold reply CommitFile");
       Process process =

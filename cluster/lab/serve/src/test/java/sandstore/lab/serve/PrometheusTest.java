@@ -30,7 +30,9 @@ final class PrometheusTest {
 
   @BeforeAll
   static void up() {
-    lab = new ServedLab(folder, "up raft; serve s3; s3 mb s3://abc; s3 put s3://abc/k --text a");
+    lab =
+        ServedLab.withElections(
+            folder, "up raft; serve s3; s3 mb s3://abc; s3 put s3://abc/k --text a");
   }
 
   @AfterAll

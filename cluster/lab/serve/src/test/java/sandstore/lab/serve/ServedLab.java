@@ -18,6 +18,7 @@ import sandstore.TestNodes;
 import sandstore.gateway.auth.AccessKey;
 import sandstore.gateway.auth.SignatureV4;
 import sandstore.lab.Lab;
+import sandstore.lab.LabSettings;
 import sandstore.lab.LocalLab;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
@@ -30,9 +31,19 @@ final class ServedLab implements AutoCloseable {
   /** An answer of the server; the head is in lower case. */
   record Answer(int status, String head, String body) {}
 
+  /** Its leader never changes by itself. */
   ServedLab(Path folder, String up) {
+    this(TestNodes.withoutElections(folder), up);
+  }
+
+  /** For a test that loses or restarts the leader. */
+  static ServedLab withElections(Path folder, String up) {
+    return new ServedLab(TestNodes.settings(folder), up);
+  }
+
+  private ServedLab(LabSettings settings, String up) {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
-    lab = new LocalLab(TestNodes.settings(folder));
+    lab = new LocalLab(settings);
     ok(up + "; serve all");
   }
 
