@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sandstore.lab.chaos.operator.OperatorPlan;
@@ -116,7 +117,7 @@ final class OperatorModelTest {
         run.run();
       } catch (OperatorViolationException e) {
         OperatorPlan shortest =
-            OperatorRun.shrink(
+            shrink(
                 plan,
                 other -> violation(other).filter(found -> found.rule() == e.rule()).isPresent());
         throw new AssertionError(
@@ -138,5 +139,24 @@ final class OperatorModelTest {
     } catch (InterruptedException e) {
       throw new AssertionError("nothing waits in memory", e);
     }
+  }
+
+  /**
+   * Leaves out each step that a failure does not need.
+   *
+   * @param fails runs a plan on a new target, and says whether it breaks the same rule
+   */
+  private static OperatorPlan shrink(OperatorPlan failing, Predicate<OperatorPlan> fails) {
+    OperatorPlan shortest = failing;
+    int before;
+    do {
+      before = shortest.steps().size();
+      for (int i = before - 1; i >= 0; i--) {
+        List<OperatorStep> fewer = new ArrayList<>(shortest.steps());
+        fewer.remove(i);
+        shortest = fails.test(shortest.with(fewer)) ? shortest.with(fewer) : shortest;
+      }
+    } while (shortest.steps().size() < before);
+    return shortest;
   }
 }

@@ -176,6 +176,6 @@ final class ObstacleWatch {
   }
 
   private static String line(String command, List<NodeId> nodes) {
-    return command + " " + String.join(" ", NodeText.names(nodes));
+    return command + " " + String.join(" ", NodeId.names(nodes));
   }
 }

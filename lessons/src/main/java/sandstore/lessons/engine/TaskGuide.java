@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.condition.Condition;
 import sandstore.lab.condition.ConditionException;
 import sandstore.lab.condition.ConditionWatch;
@@ -147,6 +146,6 @@ final class TaskGuide {
     List<NodeId> left =
         view.nodeIds(n -> plan.stops(n.id()) && n.process() != NodeView.Process.EXITED);
     boolean all = left.equals(view.nodeIds(n -> plan.stops(n.id())));
-    return all ? line : left.isEmpty() ? "" : "kill " + String.join(" ", NodeText.names(left));
+    return all ? line : left.isEmpty() ? "" : "kill " + String.join(" ", NodeId.names(left));
   }
 }

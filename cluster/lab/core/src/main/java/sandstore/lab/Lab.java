@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
+import sandstore.proto.Failure;
+import sandstore.wire.DefiniteFailure;
+import sandstore.wire.UnknownOutcome;
 
 /**
  * A lab in this process, as commands and lessons use it. They act by {@link #run}, and observe by
@@ -81,4 +84,20 @@ public interface Lab extends LabSession {
 
   /** Sets the action that {@link #close} runs first, to disconnect attached terminals. */
   void beforeClose(Runnable action);
+
+  /**
+   * Runs a line, and discards its replies.
+   *
+   * @throws DefiniteFailure if the line fails; its earlier commands have run
+   * @throws UnknownOutcome if the failed command may have happened
+   */
+  default void runOrThrow(String line) {
+    CommandResult result = run(line, reply -> {});
+    if (result.status() != 0) {
+      String message = line + ": " + result.message();
+      throw result.status() == 3
+          ? new UnknownOutcome(Failure.Code.INTERNAL, message)
+          : new DefiniteFailure(Failure.Code.INTERNAL, message);
+    }
+  }
 }

@@ -1,5 +1,7 @@
 package sandstore.wire;
 
+import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The name of a node ({@code node1}, {@code node2}, ..) or of another end of a link. */
@@ -22,6 +24,11 @@ public record NodeId(String name) implements Comparable<NodeId> {
   /** {@code NodeId.of(3)} is {@code node3}. */
   public static NodeId of(int number) {
     return new NodeId("node" + number);
+  }
+
+  /** Returns the names of these nodes, in their order. */
+  public static List<String> names(Collection<NodeId> nodes) {
+    return nodes.stream().map(NodeId::name).toList();
   }
 
   /** True for names such as {@code node1}; false for {@code client} and {@code lab}. */

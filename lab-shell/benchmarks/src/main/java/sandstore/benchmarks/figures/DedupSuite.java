@@ -50,7 +50,7 @@ public final class DedupSuite implements BenchmarkSuite {
     return bed.onRaftCluster(
         3,
         (lab, cluster) -> {
-          TestBed.run(lab, "policy / --dedup");
+          lab.runOrThrow("policy / --dedup");
           byte[] bytes = new byte[(int) BYTES];
           new SplittableRandom(1).nextBytes(bytes);
           ExecutorService threads = Executors.newFixedThreadPool(clients);
@@ -79,8 +79,7 @@ public final class DedupSuite implements BenchmarkSuite {
           } finally {
             threads.shutdownNow();
           }
-          TestBed.run(
-              lab,
+          lab.runOrThrow(
               "gc now --older 1ms; wait underReplicated == 0 && nodes.all(n, n.chunks == chunks) within 60s");
           return MeasuredFigure.of(
               "disk of 30 : 1, " + how,

@@ -47,16 +47,16 @@ public final class SitesSuite implements BenchmarkSuite {
     List<MeasuredFigure> figures = new ArrayList<>();
     try (Lab lab = new LocalLab(bed.settings())) {
       lab.lifecycle().reset();
-      TestBed.run(lab, "up raft --nodes 5");
+      lab.runOrThrow("up raft --nodes 5");
       double local = new MeasuredFigure("", failovers(bed, lab, "node1"), "s", Double.NaN).median();
-      TestBed.run(lab, "down; reset; up raft --sites 2+2+1; mkdir /async; policy /async --async");
+      lab.runOrThrow("down; reset; up raft --sites 2+2+1; mkdir /async; policy /async --async");
       figures.add(roundTrips(bed, lab, "small put", "/small", 1000, 4));
       figures.add(roundTrips(bed, lab, "small put with --async", "/async/small", 1000, 2));
       figures.add(roundTrips(bed, lab, "put of 64 MiB", "/large", LARGE, 6));
       figures.add(
           MeasuredFigure.of(
               "get of 64 MiB, between sites", "bytes", 0, (double) crossedByGet(lab)));
-      TestBed.run(lab, "rm /large");
+      lab.runOrThrow("rm /large");
       figures.add(
           new MeasuredFigure(
               "next put, dead site : dead local leader",
@@ -73,9 +73,9 @@ public final class SitesSuite implements BenchmarkSuite {
     bed.progress().accept(name);
     List<Double> samples = new ArrayList<>();
     for (int i = 0; i <= bed.times(); i++) {
-      TestBed.run(lab, "sites --rtt 1ms; " + CAUGHT_UP);
+      lab.runOrThrow("sites --rtt 1ms; " + CAUGHT_UP);
       double local = put(lab, path, bytes);
-      TestBed.run(lab, CAUGHT_UP + "; sites --rtt 100ms");
+      lab.runOrThrow(CAUGHT_UP + "; sites --rtt 100ms");
       samples.add((put(lab, path, bytes) - local) / ADDED_SECONDS);
     }
     return new MeasuredFigure(name + ", added", samples.subList(1, samples.size()), "trips", goal);
@@ -91,7 +91,7 @@ public final class SitesSuite implements BenchmarkSuite {
   }
 
   private static long crossedByGet(Lab lab) throws InterruptedException {
-    TestBed.run(lab, CAUGHT_UP);
+    lab.runOrThrow(CAUGHT_UP);
     Cluster cluster = lab.cluster().orElseThrow();
     long before = lab.view().siteState().bytes();
     cluster
@@ -112,8 +112,7 @@ public final class SitesSuite implements BenchmarkSuite {
     List<Double> samples = new ArrayList<>();
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("killing " + victim + ", " + (i + 1) + " of " + bed.times());
-      TestBed.run(
-          lab,
+      lab.runOrThrow(
           CAUGHT_UP
               + "; transfer node1; "
               + (sites ? "sites --client site1; " : "")
@@ -126,7 +125,7 @@ public final class SitesSuite implements BenchmarkSuite {
       }
       var unused = put(lab, "/after", 1000);
       samples.add(TestBed.secondsSince(killed));
-      TestBed.run(lab, "cat /before" + i + "; start " + victim);
+      lab.runOrThrow("cat /before" + i + "; start " + victim);
     }
     return samples;
   }

@@ -12,11 +12,8 @@ import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.figures.ProcessMeter;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
-import sandstore.proto.Failure;
-import sandstore.wire.DefiniteFailure;
 import sandstore.wire.settings.TopologyKind;
 
 /**
@@ -77,14 +74,6 @@ public record TestBed(LabSettings settings, int times, Consumer<String> progress
   static List<Long> pids(Cluster cluster) {
     Stream<Long> nodes = cluster.view().running().stream().map(NodeView::pid);
     return Stream.concat(Stream.of(ProcessHandle.current().pid()), nodes).toList();
-  }
-
-  /** Runs a line, which must succeed. */
-  static void run(Lab lab, String line) {
-    CommandResult result = lab.run(line, reply -> {});
-    if (result.status() != 0) {
-      throw new DefiniteFailure(Failure.Code.INTERNAL, line + ": " + result.message());
-    }
   }
 
   static double secondsSince(long nanos) {

@@ -18,7 +18,6 @@ import sandstore.client.StoreClient;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
 import sandstore.lab.figures.RandomBytes;
-import sandstore.lab.reply.CommandResult;
 
 /** Stores and fetches 256 MiB on three nodes with and without TLS, in turns. */
 @AutoService(BenchmarkSuite.class)
@@ -50,7 +49,7 @@ public final class TlsSuite implements BenchmarkSuite {
     Path folder = Files.createTempDirectory("sandstore-tls");
     String keys = "'" + folder.resolve("keys") + "'";
     try (Lab lab = new LocalLab(bed.settings())) {
-      run(lab, "certs " + keys);
+      lab.runOrThrow("certs " + keys);
       for (int i = 0; i < bed.times(); i++) {
         bed.progress().accept("with and without TLS, " + (i + 1) + " of " + bed.times());
         Seconds plain = transfer(lab, "up raft");
@@ -69,11 +68,11 @@ public final class TlsSuite implements BenchmarkSuite {
   /** The first of two transfers lets the JVMs compile. */
   private static Seconds transfer(Lab lab, String up) throws IOException, InterruptedException {
     lab.lifecycle().reset();
-    run(lab, up);
+    lab.runOrThrow(up);
     StoreClient client = lab.cluster().orElseThrow().client();
     var unused = transfer(client, "/first");
     Seconds seconds = transfer(client, "/second");
-    run(lab, "down; reset");
+    lab.runOrThrow("down; reset");
     return seconds;
   }
 
@@ -84,12 +83,5 @@ public final class TlsSuite implements BenchmarkSuite {
     started = System.nanoTime();
     client.get(path, OutputStream.nullOutputStream(), Optional.empty(), CALL, Progress.NONE);
     return new Seconds(put, TestBed.secondsSince(started));
-  }
-
-  private static void run(Lab lab, String line) throws IOException {
-    CommandResult result = lab.run(line, reply -> {});
-    if (result.status() != 0) {
-      throw new IOException(line + ": " + result.message());
-    }
   }
 }

@@ -14,7 +14,6 @@ import sandstore.benchmarks.figures.MeasuredFigure;
 import sandstore.benchmarks.figures.TestBed;
 import sandstore.lab.Lab;
 import sandstore.lab.LocalLab;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.reply.Reply;
 
 /** Measures how long a learner waits: for the next screen, a tick, a new cluster. */
@@ -100,20 +99,20 @@ public final class LessonSuite implements BenchmarkSuite {
               }
             });
     bed.progress().accept("screens");
-    run(lab, "lesson start " + file + " --present");
+    lab.runOrThrow("lesson start " + file + " --present");
     for (int i = 0; i < SCREENS; i++) {
       long typed = System.nanoTime();
-      run(lab, "next");
+      lab.runOrThrow("next");
       screens.add((System.nanoTime() - typed) / 1e6);
     }
     for (int i = 0; i < bed.times(); i++) {
       bed.progress().accept("a tick and a reset, " + (i + 1) + " of " + bed.times());
       ages.add(tickAge(lab, ticks));
       long typed = System.nanoTime();
-      run(lab, "lesson reset");
+      lab.runOrThrow("lesson reset");
       resets.add((System.nanoTime() - typed) / 1e9);
     }
-    run(lab, "lesson quit");
+    lab.runOrThrow("lesson quit");
     return List.of(
         new MeasuredFigure("next -> the next screen", screens, "ms", 100),
         new MeasuredFigure("event on a node -> its tick is shown", ages, "ms", 300),
@@ -137,7 +136,7 @@ public final class LessonSuite implements BenchmarkSuite {
               }
             },
             () -> {
-              run(lab, "put --text x /x");
+              lab.runOrThrow("put --text x /x");
               return ticks.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             });
     Long event = happened.poll();
@@ -145,12 +144,5 @@ public final class LessonSuite implements BenchmarkSuite {
       throw new IOException("no tick came");
     }
     return (tick - event) / 1e6;
-  }
-
-  private static void run(Lab lab, String line) throws IOException {
-    CommandResult outcome = lab.run(line, reply -> {});
-    if (outcome.status() != 0) {
-      throw new IOException("`" + line + "`: " + outcome.message());
-    }
   }
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package sandstore.shell.view.network;
 
+import static sandstore.wire.NodeId.names;
+
 import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -164,9 +166,5 @@ public final class ClusterSection implements PageSection {
         names(election.voters()),
         "majority",
         election.quorum().orElse(0));
-  }
-
-  private static List<String> names(List<NodeId> nodes) {
-    return nodes.stream().map(NodeId::name).toList();
   }
 }

@@ -331,10 +331,7 @@ public final class ChunksView implements View {
           row.isCoded()
               ? EventSentence.count(row.live(), "fragment")
               : row.live() + (row.live() == 1 ? " complete copy" : " complete copies");
-      String repair =
-          row.remark().isEmpty()
-              ? ""
-              : ", " + row.remark().replace("repair queued", "repair is queued");
+      String repair = row.remark().isEmpty() ? "" : ", " + row.remark();
       lines.add(
           "%s, %s: %s%s on running nodes%s."
               .formatted(

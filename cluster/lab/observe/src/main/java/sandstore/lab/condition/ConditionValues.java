@@ -1,7 +1,8 @@
 package sandstore.lab.condition;
 
+import static sandstore.wire.NodeId.names;
+
 import com.google.common.collect.ImmutableMap;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,6 @@ import sandstore.proto.Health;
 import sandstore.proto.Lag;
 import sandstore.proto.LinkRule;
 import sandstore.proto.NodeRule;
-import sandstore.proto.Role;
 import sandstore.proto.RpcDetail;
 import sandstore.wire.NodeId;
 
@@ -114,7 +114,7 @@ final class ConditionValues {
     values.put("id", n.id().name());
     values.put("pid", gone || n.pid() == 0 ? ABSENT : n.pid());
     values.put("zone", n.zone());
-    values.put("role", known ? role(n.role()) : UNKNOWN);
+    values.put("role", known ? NodeView.roleWord(n.role()) : UNKNOWN);
     values.put("alive", n.alive());
     values.put("process", n.process().name().toLowerCase(Locale.ROOT));
     values.put("term", known ? n.term() : UNKNOWN);
@@ -267,17 +267,7 @@ final class ConditionValues {
     return of;
   }
 
-  private static List<String> names(Collection<NodeId> ids) {
-    return ids.stream().map(NodeId::name).toList();
-  }
-
   private static String name(Optional<NodeId> id) {
     return id.map(NodeId::name).orElse("");
-  }
-
-  static String role(Role role) {
-    return role == Role.ROLE_UNKNOWN || role == Role.UNRECOGNIZED
-        ? ""
-        : role.name().toLowerCase(Locale.ROOT);
   }
 }

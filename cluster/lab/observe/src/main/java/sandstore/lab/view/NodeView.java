@@ -1,6 +1,7 @@
 package sandstore.lab.view;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import sandstore.proto.Health;
@@ -98,5 +99,12 @@ public record NodeView(
 
   public boolean alive() {
     return process == Process.RUNNING;
+  }
+
+  /** {@code leader}, {@code follower}, ..; empty if the role is not known. */
+  public static String roleWord(Role role) {
+    return role == Role.ROLE_UNKNOWN || role == Role.UNRECOGNIZED
+        ? ""
+        : role.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -25,7 +25,7 @@ final class RepairStateCodec {
     if (state.awaited().isPresent()) {
       RepairState.GracePeriod a = state.awaited().get();
       var awaited = picture.getAwaitedBuilder().setBy(a.by().name()).setChunks(a.chunks());
-      awaited.addAllNodes(ViewCodec.names(a.nodes())).setUntilNanos(a.untilNanos());
+      awaited.addAllNodes(NodeId.names(a.nodes())).setUntilNanos(a.untilNanos());
     }
     state
         .health()

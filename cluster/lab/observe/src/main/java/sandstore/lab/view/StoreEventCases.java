@@ -95,11 +95,8 @@ final class StoreEventCases {
     return alive.stream()
         .map(NodeId::new)
         .filter(n -> !n.equals(counter))
-        .allMatch(n -> runs(view.before(), n) && reaches(view.before(), n, counter));
-  }
-
-  private static boolean runs(ClusterView view, NodeId node) {
-    return view.node(node).map(NodeView::alive).orElse(false);
+        .allMatch(
+            n -> view.before().hasNode(n, NodeView::alive) && reaches(view.before(), n, counter));
   }
 
   private static boolean reaches(ClusterView view, NodeId from, NodeId to) {

@@ -1,5 +1,7 @@
 package sandstore.lab.view;
 
+import static sandstore.wire.NodeId.names;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -200,10 +202,6 @@ public final class ViewCodec {
 
   private static String name(Optional<NodeId> id) {
     return id.map(NodeId::name).orElse("");
-  }
-
-  static List<String> names(List<NodeId> ids) {
-    return ids.stream().map(NodeId::name).toList();
   }
 
   /** Keeps the order, because voters are listed in the order of their votes. */

@@ -9,6 +9,7 @@ import sandstore.lab.view.ClusterView.Election;
 import sandstore.proto.LinkRule;
 import sandstore.proto.Role;
 import sandstore.proto.TermRun;
+import sandstore.wire.NodeId;
 
 /** Prints a view for tests and bug reports. */
 final class ViewText {
@@ -100,7 +101,7 @@ final class ViewText {
 
   private static String election(Election e) {
     StringJoiner tally = new StringJoiner("; ").setEmptyValue("no votes seen");
-    e.tally().forEach((c, by) -> tally.add(c + " <- " + String.join(" ", ViewCodec.names(by))));
+    e.tally().forEach((c, by) -> tally.add(c + " <- " + String.join(" ", NodeId.names(by))));
     String outcome = e.leader().map(leader -> "won by " + leader).orElse(e.outcome());
     return "election term " + e.term() + ": " + tally + ", " + outcome;
   }

@@ -40,11 +40,6 @@ public final class BadTextException extends RuntimeException {
     return column;
   }
 
-  /** The message without the file's name and the place. */
-  public String problem() {
-    return problem;
-  }
-
   /** What to do about it. */
   public String hint() {
     return hint;

@@ -16,10 +16,6 @@ final class ChunkSet implements Iterable<ChunkName> {
     return pages.size();
   }
 
-  boolean isEmpty() {
-    return pages.size() == 0;
-  }
-
   boolean contains(ChunkName name) {
     return pages.contains(name);
   }

@@ -21,10 +21,6 @@ record GarbageMarks(
     return young.contains(name) || old.contains(name);
   }
 
-  int size() {
-    return young.size() + old.size();
-  }
-
   GarbageMarks plus(ChunkName name) {
     return contains(name)
         ? this

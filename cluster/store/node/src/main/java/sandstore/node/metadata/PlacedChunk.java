@@ -37,11 +37,6 @@ public record PlacedChunk(
           .skip(1)
           .collect(Collectors.toUnmodifiableMap(NodeId::name, node -> node));
 
-  /** A chunk with the cluster's number of copies. */
-  public PlacedChunk(ChunkName name, int length, int crc32c, List<NodeId> replicas) {
-    this(name, length, crc32c, Redundancy.DEFAULT, replicas);
-  }
-
   /**
    * @throws DefiniteFailure BAD_REQUEST when a part is out of range
    */

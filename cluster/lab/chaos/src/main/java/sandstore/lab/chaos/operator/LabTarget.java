@@ -24,14 +24,12 @@ import sandstore.lab.Lab;
 import sandstore.lab.chaos.operator.OperatorStep.Kind;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.shared.RemoteFiles;
-import sandstore.lab.reply.CommandResult;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.ChunkId;
 import sandstore.proto.ChunkRef;
 import sandstore.proto.ChunkState;
-import sandstore.proto.Failure;
 import sandstore.proto.Result;
 import sandstore.proto.StatChunksRequest;
 import sandstore.proto.StatChunksResponse;
@@ -78,12 +76,7 @@ public final class LabTarget implements OperatorTarget {
     this.plan = plan;
     largeFile =
         Files.write(folder.resolve(OperatorPlan.LARGE_FILE), new byte[OperatorPlan.LARGE_BYTES]);
-    for (String line : plan.setUp()) {
-      CommandResult result = lab.run(line, reply -> {});
-      if (result.status() != 0) {
-        throw new DefiniteFailure(Failure.Code.INTERNAL, line + ": " + result.message());
-      }
-    }
+    plan.setUp().forEach(lab::runOrThrow);
   }
 
   @Override

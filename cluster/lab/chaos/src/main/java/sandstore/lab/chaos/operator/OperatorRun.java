@@ -3,11 +3,8 @@ package sandstore.lab.chaos.operator;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import sandstore.lab.chaos.operator.OperatorStep.Kind;
 
 /** Runs a plan on a target, and lets the oracle judge each step. An instance runs once. */
@@ -77,24 +74,5 @@ public final class OperatorRun {
   /** How many steps the oracle could compare with the state before them. */
   public int judged() {
     return judged;
-  }
-
-  /**
-   * Leaves out each step that a failure does not need.
-   *
-   * @param fails runs a plan on a new target, and says whether it breaks the same rule
-   */
-  public static OperatorPlan shrink(OperatorPlan failing, Predicate<OperatorPlan> fails) {
-    OperatorPlan shortest = failing;
-    int before;
-    do {
-      before = shortest.steps().size();
-      for (int i = before - 1; i >= 0; i--) {
-        List<OperatorStep> fewer = new ArrayList<>(shortest.steps());
-        fewer.remove(i);
-        shortest = fails.test(shortest.with(fewer)) ? shortest.with(fewer) : shortest;
-      }
-    } while (shortest.steps().size() < before);
-    return shortest;
   }
 }

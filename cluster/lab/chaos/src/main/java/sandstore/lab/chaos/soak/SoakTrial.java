@@ -25,9 +25,6 @@ import sandstore.lab.history.History;
 import sandstore.lab.history.HistoryWriter;
 import sandstore.lab.history.Operation;
 import sandstore.lab.record.RecordingWriter;
-import sandstore.lab.reply.CommandResult;
-import sandstore.proto.Failure;
-import sandstore.wire.DefiniteFailure;
 
 /** One trial. It creates its own cluster, and removes it afterwards. An instance runs once. */
 public final class SoakTrial {
@@ -73,7 +70,7 @@ public final class SoakTrial {
     try {
       progress.accept("starting");
       String topology = plan.schedule().topology();
-      runOrThrow(
+      lab.runOrThrow(
           "up "
               + topology
               + " --nodes "
@@ -81,7 +78,7 @@ public final class SoakTrial {
               + " "
               + plan.layout()
               + " --chunk-size 64KiB");
-      runOrThrow("repair --grace 2s");
+      lab.runOrThrow("repair --grace 2s");
       return runOn(lab.cluster().orElseThrow());
     } finally {
       removeCluster(lab);
@@ -97,13 +94,6 @@ public final class SoakTrial {
     lab.lifecycle().reset();
     if (interrupted) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  private void runOrThrow(String line) {
-    CommandResult result = lab.run(line, reply -> {});
-    if (result.status() != 0) {
-      throw new DefiniteFailure(Failure.Code.INTERNAL, line + ": " + result.message());
     }
   }
 

@@ -244,4 +244,13 @@ record ClientActions(
     note.fail();
     return Outcome.NOT;
   }
+
+  /** Reads each path at the end of a workload, and reports those that got no answer. */
+  void readBack(Iterable<String> paths) throws InterruptedException {
+    for (String path : paths) {
+      if (get(path) == null) {
+        observe(new ClientObservation.NotReadBack(path));
+      }
+    }
+  }
 }

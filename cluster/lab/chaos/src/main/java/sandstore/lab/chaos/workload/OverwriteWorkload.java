@@ -32,10 +32,6 @@ public final class OverwriteWorkload extends Workload {
 
   @Override
   void readBack(ClientActions actions) throws InterruptedException {
-    for (String path : used) {
-      if (actions.get(path) == null) {
-        actions.observe(new ClientObservation.NotReadBack(path));
-      }
-    }
+    actions.readBack(used);
   }
 }

@@ -50,10 +50,6 @@ public final class RegisterWorkload extends Workload {
 
   @Override
   void readBack(ClientActions actions) throws InterruptedException {
-    for (String path : used) {
-      if (actions.get(path) == null) {
-        actions.observe(new ClientObservation.NotReadBack(path));
-      }
-    }
+    actions.readBack(used);
   }
 }

@@ -8,7 +8,7 @@ import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.command.shared.JoinedText;
-import sandstore.lab.command.shared.NodeText;
+import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -26,7 +26,7 @@ import sandstore.lab.command.shared.NodeText;
 public final class Down implements LabCommand {
   @Override
   public void run(CommandContext context) throws InterruptedException {
-    List<String> nodes = NodeText.names(context.cluster().nodes());
+    List<String> nodes = NodeId.names(context.cluster().nodes());
     String text =
         context
             .cluster()

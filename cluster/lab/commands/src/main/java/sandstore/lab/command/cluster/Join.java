@@ -16,11 +16,11 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.command.shared.JoinedText;
-import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.NodeView;
+import sandstore.wire.NodeId;
 import sandstore.wire.error.ErrorText;
 import sandstore.wire.standalone.ClusterFile;
 
@@ -89,7 +89,7 @@ public final class Join implements LabCommand {
                         + (n.exitCause().isEmpty() ? "" : ": " + n.exitCause())));
     Map<String, Object> fields = new LinkedHashMap<>(JoinedText.fields(joined));
     fields.put("topology", view.topology());
-    fields.put("nodes", NodeText.names(view.nodes().keySet()));
+    fields.put("nodes", NodeId.names(view.nodes().keySet()));
     fields.put("leader", view.leader().map(l -> l.id().name()).orElse(""));
     context.result(kind, fields, text);
   }

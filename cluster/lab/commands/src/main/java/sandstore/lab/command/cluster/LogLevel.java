@@ -10,7 +10,6 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.NodeText;
 import sandstore.proto.LogLevelRequest;
 import sandstore.wire.NodeId;
 
@@ -69,6 +68,6 @@ public final class LogLevel implements LabCommand {
               .formatted(node, logger, name, before.toLowerCase(Locale.ROOT)));
     }
     context.result(
-        "loglevel", Map.of("nodes", NodeText.names(nodes), "logger", logger, "level", name), text);
+        "loglevel", Map.of("nodes", NodeId.names(nodes), "logger", logger, "level", name), text);
   }
 }

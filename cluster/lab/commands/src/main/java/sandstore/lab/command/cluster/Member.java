@@ -17,7 +17,6 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.members.MembershipChanges;
 import sandstore.lab.command.shared.CopiesText;
-import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.reply.Style;
 import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
@@ -148,7 +147,7 @@ public final class Member implements LabCommand {
     fields.put("done", added ? "added" : "removed");
     fields.put("node", changed.name());
     fields.put("steps", steps);
-    fields.put("voters", NodeText.names(view.voters()));
+    fields.put("voters", NodeId.names(view.voters()));
     String text = Style.NODE.of(changed) + (added ? state : " is no longer a member");
     String quorum = changes.quorumText();
     boolean reported = !steps.isEmpty() && steps.get(steps.size() - 1).endsWith(quorum);

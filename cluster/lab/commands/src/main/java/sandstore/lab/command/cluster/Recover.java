@@ -79,11 +79,11 @@ public final class Recover implements LabCommand {
       Path copy = new ForcedRecovery(context.cluster()).force(plan, context::note);
       context.result(
           "recover",
-          Map.of("voters", NodeText.names(context.view().voters()), "copy", copy.toString()),
+          Map.of("voters", NodeId.names(context.view().voters()), "copy", copy.toString()),
           Style.GOOD.of("recovered: ") + context.cluster().membershipChanges().quorumText(),
           "the old metadata is in the lab's home, in " + recovery.home().root().relativize(copy),
           "start "
-              + String.join(" ", NodeText.names(plan.lost()))
+              + String.join(" ", NodeId.names(plan.lost()))
               + " adds new, empty members"
               + (plan.survivors().size() < context.cluster().spec().minReplicas()
                   ? "; a put needs two nodes"
@@ -157,9 +157,9 @@ public final class Recover implements LabCommand {
         "source",
         plan.source().name(),
         "survivors",
-        NodeText.names(plan.survivors()),
+        NodeId.names(plan.survivors()),
         "lost",
-        NodeText.names(plan.lost()),
+        NodeId.names(plan.lost()),
         "lastIndex",
         plan.log().getLastIndex(),
         "files",

@@ -26,8 +26,6 @@ import sandstore.lab.Rights;
 import sandstore.lab.cluster.control.NodeEndpoints;
 import sandstore.lab.cluster.state.ClusterSpec;
 import sandstore.lab.cluster.state.SiteLayout;
-import sandstore.lab.command.observe.Status;
-import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.SiteReport;
 import sandstore.lab.explain.MissingQuorum;
@@ -221,10 +219,10 @@ public final class Up implements LabCommand {
     }
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("topology", view.topology());
-    fields.put("nodes", NodeText.names(view.nodes().keySet()));
+    fields.put("nodes", NodeId.names(view.nodes().keySet()));
     fields.put("leader", view.leader().map(l -> l.id().name()).orElse(""));
     fields.put("seconds", seconds);
-    fields.put("unheard", NodeText.names(view.unheard()));
+    fields.put("unheard", NodeId.names(view.unheard()));
     context.result("up", fields, text);
   }
 
@@ -248,7 +246,7 @@ public final class Up implements LabCommand {
 
   /** {@code node1 is leader in term 1}. */
   private static String leader(NodeView leader, ClusterView view) {
-    String role = Status.roleWord(leader.role()).replace("single", "the only node");
+    String role = NodeView.roleWord(leader.role()).replace("single", "the only node");
     return Style.NODE.of(leader.id()) + " is " + role + " in term " + view.leaderTerm();
   }
 

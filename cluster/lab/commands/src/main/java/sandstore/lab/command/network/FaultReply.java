@@ -88,7 +88,7 @@ public record FaultReply(CommandContext context, String verb) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("rules", StatusDocument.of(view).get("faults"));
     fields.put("nodeRules", view.nodeFaults().stream().map(NodeFault::describe).toList());
-    fields.put("pending", NodeText.names(pending));
+    fields.put("pending", NodeId.names(pending));
     context.result(verb, fields, lines);
   }
 }

@@ -17,7 +17,6 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.cluster.state.ClusterSpec;
-import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.ReadOptions;
 import sandstore.lab.command.shared.RemoteFiles;
@@ -207,7 +206,7 @@ public final class Chunks implements LabCommand {
         "replicas",
         List.copyOf(chunk.getReplicasList()),
         "stored",
-        NodeText.names(stored(chunk, found)));
+        NodeId.names(stored(chunk, found)));
   }
 
   /** The nodes that have an intact copy, in order. */

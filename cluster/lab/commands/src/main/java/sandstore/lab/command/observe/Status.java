@@ -1,5 +1,7 @@
 package sandstore.lab.command.observe;
 
+import static sandstore.lab.view.NodeView.roleWord;
+
 import com.google.auto.service.AutoService;
 import com.google.common.collect.Maps;
 import io.grpc.StatusRuntimeException;
@@ -251,12 +253,5 @@ public final class Status implements LabCommand {
       line += "  " + Style.WARN.of("not in sync: the primary does not wait for it");
     }
     return n.exitCause().isEmpty() ? line : line + "  " + Style.DIM.of(n.exitCause());
-  }
-
-  /** {@code leader}, {@code follower}, ..; empty if the role is not known. */
-  public static String roleWord(Role role) {
-    return role == Role.ROLE_UNKNOWN || role == Role.UNRECOGNIZED
-        ? ""
-        : role.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.eventtext.VotesPicture;
 import sandstore.lab.view.ClusterView;
 import sandstore.wire.NodeId;
@@ -40,6 +39,6 @@ public final class Votes implements LabCommand {
         "outcome",
         e.outcome(),
         "voters",
-        NodeText.names(e.voters()));
+        NodeId.names(e.voters()));
   }
 }

@@ -68,7 +68,7 @@ public final class Elect implements LabCommand {
     cluster.faults().keepLeader(view.term());
     String leader = view.leader().map(n -> n.id() + " leads in term " + n.term()).orElse("");
     text.add(leader.isEmpty() ? "no winner was seen in term " + view.term() : leader);
-    context.result("elect", Map.of("nodes", NodeText.names(nodes)), text);
+    context.result("elect", Map.of("nodes", NodeId.names(nodes)), text);
   }
 
   /** Returns why the node started no election, or an empty text. */

@@ -110,7 +110,7 @@ public final class NodeTargets {
     }
     context.result(
         verb,
-        Map.of("nodes", NodeText.names(nodes)),
+        Map.of("nodes", NodeId.names(nodes)),
         Style.NODE.of(NodeText.joined(nodes)) + (nodes.size() == 1 ? " is " : " are ") + state);
     SiteReport.afterLoss(context, nodes);
   }

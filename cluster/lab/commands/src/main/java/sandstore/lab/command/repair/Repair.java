@@ -14,7 +14,6 @@ import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
 import sandstore.lab.cluster.Cluster;
 import sandstore.lab.command.observe.Status;
-import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
@@ -22,6 +21,7 @@ import sandstore.lab.syntax.UsageException;
 import sandstore.lab.view.ClusterView;
 import sandstore.lab.view.RepairState;
 import sandstore.proto.RepairSettings;
+import sandstore.wire.NodeId;
 
 @AutoService(LabCommand.class)
 @Rights(remote = Rights.Remote.ACTING_KEY)
@@ -101,7 +101,7 @@ public final class Repair implements LabCommand {
 
   private static Map<String, Object> fields(RepairState.GracePeriod awaited, long nowNanos) {
     return Map.of(
-        "nodes", NodeText.names(awaited.nodes()),
+        "nodes", NodeId.names(awaited.nodes()),
         "chunks", awaited.chunks(),
         "secondsLeft", awaited.secondsLeft(nowNanos));
   }

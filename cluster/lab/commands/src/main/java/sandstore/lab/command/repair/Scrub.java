@@ -12,7 +12,6 @@ import picocli.CommandLine.Parameters;
 import sandstore.lab.CommandContext;
 import sandstore.lab.LabCommand;
 import sandstore.lab.Rights;
-import sandstore.lab.command.shared.NodeText;
 import sandstore.lab.command.shared.Quantities;
 import sandstore.lab.command.shared.RepairText;
 import sandstore.lab.reply.ByteSizes;
@@ -107,7 +106,7 @@ public final class Scrub implements LabCommand {
         "scrub",
         Map.of(
             "nodes",
-            NodeText.names(nodes),
+            NodeId.names(nodes),
             "copies",
             chunks,
             "bytes",

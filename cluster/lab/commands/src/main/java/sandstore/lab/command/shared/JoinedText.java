@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import sandstore.lab.cluster.joined.JoinedCluster;
 import sandstore.lab.reply.Style;
+import sandstore.wire.NodeId;
 
 /** What screens say about a joined cluster. */
 public final class JoinedText {
@@ -54,7 +55,7 @@ public final class JoinedText {
     return ImmutableMap.of(
         "file", cluster.file().file().toString(),
         "format", cluster.format(),
-        "ready", NodeText.names(cluster.ready()),
+        "ready", NodeId.names(cluster.ready()),
         "faultsHeldBy", cluster.faultHolder(),
         "clockOffsetMillis", offsets);
   }

@@ -1,5 +1,7 @@
 package sandstore.lab.command.shared;
 
+import static sandstore.wire.NodeId.names;
+
 import java.util.Collection;
 import java.util.List;
 import sandstore.lab.CommandContext;
@@ -9,11 +11,6 @@ import sandstore.wire.NodeId;
 /** Names of nodes in replies. */
 public final class NodeText {
   private NodeText() {}
-
-  /** For {@code --json}: a list of names. */
-  public static List<String> names(Collection<NodeId> nodes) {
-    return nodes.stream().map(NodeId::name).toList();
-  }
 
   /** For users: {@code node1, node2}. */
   public static String joined(Collection<NodeId> nodes) {

@@ -66,7 +66,7 @@ public final class SiteReport {
             .setPath(path)
             .setConsistency(consistency)
             .addAllAlive(
-                NodeText.names(
+                NodeId.names(
                     view.nodeIds(
                         node -> node.alive() && view.connected(NodeId.CLIENT, node.id()))));
     try {
