@@ -7,11 +7,9 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
@@ -30,9 +28,6 @@ import sandstore.shell.line.TerminalAbilities;
 /** From the prompt into a view, a command in there, and back, on a screen of 80x24. */
 @Tag("slow")
 class WatchTest {
-  static {
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
-  }
 
   private static final String ESCAPE = "\033";
 
@@ -66,10 +61,18 @@ class WatchTest {
     sees("lab >");
   }
 
+  /**
+   * Each test must end at the prompt. On a closed terminal the prompt's thread would throw, and
+   * Awaitility would pass that exception to the next test that waits.
+   */
   @AfterEach
   void stop() throws IOException {
-    lab.close();
-    terminal.close();
+    try {
+      exits();
+    } finally {
+      lab.close();
+      terminal.close();
+    }
   }
 
   private void types(String keys) throws IOException {
@@ -122,7 +125,6 @@ class WatchTest {
     await()
         .untilAsserted(
             () -> assertThat(terminal.getAttributes().toString()).isEqualTo(before.toString()));
-    exits();
   }
 
   @Test
@@ -138,7 +140,6 @@ class WatchTest {
     types("q");
     sees("lab >");
     assertThat(home.resolve("history")).content().contains("help doctor");
-    exits();
   }
 
   @Test
@@ -166,7 +167,6 @@ class WatchTest {
     await().untilAsserted(() -> assertThat(screen()).doesNotContain("Esc closes"));
     types("q");
     sees("sums 2/2 > up raft");
-    exits();
   }
 
   @Test
@@ -183,7 +183,6 @@ class WatchTest {
     sees("No cluster is up.");
     types("q");
     await().untilAsserted(() -> assertThat(screen()).contains("lab >"));
-    exits();
   }
 
   @Test
@@ -236,6 +235,10 @@ class WatchTest {
     sees(": up raft");
     types("kill leader\r");
     sees("refused: no cluster is up");
+    types(ESCAPE);
+    await().untilAsserted(() -> assertThat(screen()).doesNotContain("Esc closes"));
+    types("q");
+    sees("sums 2/2 >");
   }
 
   @Test
@@ -245,5 +248,7 @@ class WatchTest {
     sees("z shows the lesson");
     lab.run("a", reply -> {});
     sees("You said a");
+    types("q");
+    sees("> next");
   }
 }

@@ -78,7 +78,7 @@ final class SitesTest {
     assertThat(lab.view().sites().rttMillis("site1", "site2")).isEqualTo(10);
     assertThat(lab.run("policy / --code 3+2").hint()).contains("--code 2+2");
     assertThat(lab.run("policy / --code 2+2 --async").status()).isEqualTo(2);
-    lab.ok("expect node('node3').chunks == 0");
+    assertThat(lab.awaitQuiet().node(NodeId.of(3)).orElseThrow().chunks()).isZero();
   }
 
   /**

@@ -24,9 +24,6 @@ import sandstore.proto.Health;
 
 /** A lab as a person has it, without the terminal: lines in, replies out, real nodes. */
 final class TestLab implements AutoCloseable {
-  static {
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
-  }
 
   private final Path home;
   private final Lab lab;

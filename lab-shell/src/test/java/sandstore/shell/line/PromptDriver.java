@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.awaitility.Awaitility;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.utils.ScreenTerminal;
@@ -16,9 +15,6 @@ import sandstore.lab.LabSession;
 
 /** Types at a prompt of 80x24, and reads its screen. */
 final class PromptDriver implements AutoCloseable {
-  static {
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
-  }
 
   private final ScreenTerminal.VirtualTerminal virtual;
   private final Terminal terminal;

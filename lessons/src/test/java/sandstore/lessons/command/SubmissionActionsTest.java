@@ -7,14 +7,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,9 +28,6 @@ import sandstore.lessons.Learner;
 /** A learner submits work on a real node, and a teacher grades it. */
 @Tag("slow")
 class SubmissionActionsTest {
-  static {
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
-  }
 
   private static final String LESSON =
       """

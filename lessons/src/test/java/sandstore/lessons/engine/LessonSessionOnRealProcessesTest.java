@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,9 +23,6 @@ import sandstore.lessons.Learner;
 /** A learner and one node: a lesson that replaces its cluster, and leaves nothing behind. */
 @Tag("slow")
 class LessonSessionOnRealProcessesTest {
-  static {
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
-  }
 
   private static final String LESSON =
       """

@@ -8,12 +8,10 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import sandstore.TestNodes;
 import sandstore.gateway.auth.AccessKey;
 import sandstore.gateway.auth.SignatureV4;
@@ -42,7 +40,6 @@ final class ServedLab implements AutoCloseable {
   }
 
   private ServedLab(LabSettings settings, String up) {
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
     lab = new LocalLab(settings);
     ok(up + "; serve all");
   }

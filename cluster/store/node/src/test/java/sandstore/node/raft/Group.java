@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import sandstore.node.disk.SystemDisk;
 import sandstore.node.journal.Journal.Outcome;
@@ -31,6 +30,7 @@ import sandstore.proto.NodeState;
 import sandstore.proto.OpenSession;
 import sandstore.proto.Operation;
 import sandstore.wire.AddressBook;
+import sandstore.wire.AwaitTimeout;
 import sandstore.wire.Channels;
 import sandstore.wire.LinkGate;
 import sandstore.wire.LinkRules;
@@ -45,7 +45,7 @@ import sandstore.wire.settings.NodeSettings;
 /** A whole Raft group in this process, each member with its own server, gate and folder. */
 final class Group implements AutoCloseable {
   static {
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
+    AwaitTimeout.install(); // the mutants use this class without JUnit
   }
 
   static final Duration ELECTION = Duration.ofMillis(1000);

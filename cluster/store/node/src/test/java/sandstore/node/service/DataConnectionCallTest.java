@@ -19,7 +19,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -47,9 +46,6 @@ import sandstore.wire.data.DataConnection;
 /** Chunks whose bytes go beside their calls. */
 @Tag("slow")
 final class DataConnectionCallTest {
-  static {
-    Awaitility.setDefaultTimeout(Duration.ofSeconds(60)); // a cold start on a busy machine
-  }
 
   private static final ChunkKey KEY = new ChunkKey("0123456789abcdef", 7, 0);
   private static final Duration LIMIT = Duration.ofSeconds(20);
