@@ -13,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -204,15 +205,18 @@ class EventFeedTest {
 
   @Test
   void aFoldThatFailsIsLoud() throws InterruptedException {
+    var feedThread = new AtomicReference<Thread>();
     EventFeed broken =
         new EventFeed(
             ClusterView.EMPTY,
             (view, event) -> {
+              feedThread.set(Thread.currentThread());
               throw new IllegalArgumentException("no such case");
             },
             viewListeners);
     broken.submit(Event.getDefaultInstance());
     assertThatThrownBy(() -> broken.await(v -> v.order() > 0, Duration.ofSeconds(10)))
         .hasRootCauseMessage("no such case");
+    feedThread.get().join(); // or Awaitility would pass its exception to the next test
   }
 }
