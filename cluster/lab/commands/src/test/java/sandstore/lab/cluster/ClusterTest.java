@@ -152,6 +152,7 @@ class ClusterTest {
     // It may not have heard of its successor's term yet, and is to stand for a new one all the
     // same.
     long term = cluster.view().term();
+    cluster.elections().awaitCurrentTerm(List.of(killed));
     assertThat(cluster.elections().campaign(killed)).isEmpty();
     assertThat(cluster.view().term()).isGreaterThan(term);
   }
@@ -161,6 +162,7 @@ class ClusterTest {
   void electMakesAFollowerCampaign() throws InterruptedException {
     assertThat(cluster.await(FirstElection::settled, LONG)).isTrue();
     long term = cluster.view().term();
+    cluster.elections().awaitCurrentTerm(List.of(follower()));
     assertThat(cluster.elections().campaign(follower())).isEmpty();
     assertThat(cluster.view().term()).isGreaterThan(term);
     assertThat(cluster.await(FirstElection::settled, LONG)).isTrue();

@@ -45,6 +45,7 @@ public final class Elect implements LabCommand {
       nodes.forEach(cluster.processes()::requireRunning);
       // This note comes before those on the election.
       context.note("the lab asks " + NodeText.joined(nodes) + " to start an election");
+      cluster.elections().awaitCurrentTerm(nodes);
     }
     List<Callable<String>> elections = new ArrayList<>();
     for (NodeId node : nodes) {

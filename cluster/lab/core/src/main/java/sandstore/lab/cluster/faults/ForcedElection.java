@@ -2,6 +2,7 @@ package sandstore.lab.cluster.faults;
 
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.List;
 import sandstore.lab.cluster.control.NodeCalls;
 import sandstore.lab.cluster.control.OptionalWait;
 import sandstore.lab.cluster.hosts.ProcessControl;
@@ -31,6 +32,19 @@ public final class ForcedElection {
   }
 
   /**
+   * Waits up to one election timeout until these nodes know the newest term. A node that has just
+   * started would campaign in an old one. Call it before any of them campaigns: afterwards, a node
+   * would wait for its rival's term, vote for the rival, and campaign one term later.
+   */
+  public void awaitCurrentTerm(List<NodeId> nodes) throws InterruptedException {
+    OptionalWait.await(
+        feed,
+        view -> nodes.stream().allMatch(node -> term(view, node) >= view.term()),
+        spec.electionTimeout(),
+        "a node that is cut off may start an election too");
+  }
+
+  /**
    * Starts the election, and waits about one election timeout for a leader.
    *
    * @return empty, or why the node did not campaign
@@ -42,12 +56,6 @@ public final class ForcedElection {
           "there are no elections in " + spec.topology(), "up raft has elections");
     }
     control.require(node);
-    // A node that has just started may not know the term, and would campaign in an old one.
-    OptionalWait.await(
-        feed,
-        view -> term(view, node) >= view.term(),
-        spec.electionTimeout(),
-        "a node that is cut off may start an election too");
     long own = term(feed.view(), node);
     long before = feed.view().term();
     ElectResponse answer;
