@@ -91,7 +91,7 @@
     <test.jvm.flags/>
     <!-- As in the launcher: in short runs, C2 costs more than it saves, so it starts late. -->
     <test.compilers>-XX:Tier4InvocationThreshold=40000 -XX:Tier4CompileThreshold=120000 -XX:Tier4BackEdgeThreshold=320000</test.compilers>
-    <!-- A full collection stops all embedded nodes for about one election timeout. The JVM runs one
+    <!-- A full collection stops all embedded nodes for about half a second. The JVM runs one
          whenever the heap or the space for classes must grow, so both start large. -->
     <test.memory>-XX:+UseSerialGC -Xms1g -Xmx1g -Xmn192m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
     <!-- As in the launcher, classes are not verified and buffers are not traced. Embedded nodes share

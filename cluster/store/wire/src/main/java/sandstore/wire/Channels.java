@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import sandstore.proto.Address;
 import sandstore.proto.ChunkCrossed;
@@ -64,6 +65,7 @@ public final class Channels implements AutoCloseable {
   private volatile AddressBook book = AddressBook.EMPTY;
   private volatile boolean closed;
   private volatile List<ClientInterceptor> interceptors = List.of();
+  private volatile Consumer<NodeId> connectListener = peer -> {};
 
   /** Creates channels without TLS, for loopback. */
   public Channels(NodeId self, Token token, LinkGate gate, RpcTap tap) {
@@ -104,6 +106,14 @@ public final class Channels implements AutoCloseable {
             connection.close();
           }
         });
+  }
+
+  /**
+   * Sets the callback for each connection that becomes ready. It must not block. The store does not
+   * use this method, but released programs may.
+   */
+  public void onConnect(Consumer<NodeId> listener) {
+    connectListener = listener;
   }
 
   /** Sets the interceptor that sees each later call of {@link #to} before the rules do. */
@@ -275,7 +285,9 @@ public final class Channels implements AutoCloseable {
   /** Follows the state of a connection. */
   private void watch(NodeId peer, ManagedChannel channel) {
     ConnectivityState state = channel.getState(false);
-    if (state == ConnectivityState.TRANSIENT_FAILURE) {
+    if (state == ConnectivityState.READY) {
+      connectListener.accept(peer);
+    } else if (state == ConnectivityState.TRANSIENT_FAILURE) {
       backoffResets.wake();
     }
     if (state != ConnectivityState.SHUTDOWN) {
