@@ -35,7 +35,7 @@ class GuaranteesTest {
   /** All methods of test classes below {@code cluster}, as {@code Class.method}. */
   private static Set<String> testMethods() throws IOException {
     Set<String> tests = new HashSet<>();
-    try (Stream<Path> files = Files.walk(Path.of(".."))) {
+    try (Stream<Path> files = ChangingFiles.walk(Path.of(".."))) {
       for (Path file : files.filter(f -> f.toString().endsWith("Test.java")).toList()) {
         String type = file.getFileName().toString().replace(".java", "");
         METHOD

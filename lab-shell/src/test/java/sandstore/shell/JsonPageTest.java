@@ -27,6 +27,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import sandstore.ChangingFiles;
 import sandstore.lab.CommandCatalog;
 
 /**
@@ -47,7 +48,12 @@ class JsonPageTest {
 
   /** Their fields are those of conditions, of MCP and of the web page. */
   private static final Set<String> OTHER_FORMATS =
-      Set.of("SeenExpression.java", "ClusterData.java", "LessonScreen.java", "LessonSection.java");
+      Set.of(
+          "SeenExpression.java",
+          "ClusterData.java",
+          "LessonScreen.java",
+          "LessonSection.java",
+          "LogSection.java");
 
   private static final JsonPage PAGE = new JsonPage();
   private static final Map<Path, String> SOURCES = new LinkedHashMap<>();
@@ -55,7 +61,7 @@ class JsonPageTest {
   @BeforeAll
   static void readSources() throws IOException {
     for (String root : List.of("../cluster/lab", "../lessons/src", "src", "benchmarks/src")) {
-      try (Stream<Path> files = Files.find(Path.of(root), 99, (file, unused) -> isSource(file))) {
+      try (Stream<Path> files = ChangingFiles.walk(Path.of(root)).filter(JsonPageTest::isSource)) {
         for (Path file : files.toList()) {
           SOURCES.put(file.toRealPath(), Files.readString(file));
         }

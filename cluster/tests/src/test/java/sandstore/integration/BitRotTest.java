@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.ChangingFiles;
 import sandstore.client.Call;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.CommandResult;
@@ -104,7 +105,7 @@ final class BitRotTest {
   /** Files on the node's disk that hold this chunk, in quarantine or not. */
   private static long copies(TestLab lab, int node, ChunkKey chunk) throws IOException {
     Path chunks = lab.lab().home().resolve("node" + node).resolve("chunks");
-    try (Stream<Path> files = Files.walk(chunks)) {
+    try (Stream<Path> files = ChangingFiles.walk(chunks)) {
       return files.filter(f -> f.getFileName().toString().startsWith(chunk.toString())).count();
     }
   }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import sandstore.ChangingFiles;
 import sandstore.OnProcesses;
 import sandstore.lab.event.EventLog;
 import sandstore.lab.event.LabEvent;
@@ -70,7 +71,11 @@ final class IdleClusterTest {
     lab.cluster().settle();
     // The peers' heartbeats report the last entry late, and the node then saves that once.
     Path history = folder.resolve("home").resolve(leader.id().name()).resolve("raft/history");
-    if (!idle.getAsBoolean() || !Objects.equals(files.get(history), filesAfter.get(history))) {
+    Path unfinished = history.resolveSibling("history.tmp");
+    if (!idle.getAsBoolean()
+        || files.containsKey(unfinished)
+        || filesAfter.containsKey(unfinished)
+        || !Objects.equals(files.get(history), filesAfter.get(history))) {
       return false;
     }
     List<Event> seen = events.get();
@@ -99,8 +104,11 @@ final class IdleClusterTest {
     Map<Path, FileTime> times = new HashMap<>();
     for (String part : List.of("raft", "chunks")) {
       try (Stream<Path> files =
-          Files.walk(folder.resolve("home").resolve(node.id().name()).resolve(part))) {
-        files.forEach(file -> times.put(file, FileTime.fromMillis(file.toFile().lastModified())));
+          ChangingFiles.walk(folder.resolve("home").resolve(node.id().name()).resolve(part))) {
+        // The time of a folder can be read before a rename in it, and that of the file afterwards.
+        files
+            .filter(file -> !Files.isDirectory(file))
+            .forEach(file -> times.put(file, FileTime.fromMillis(file.toFile().lastModified())));
       }
     }
     return times;
