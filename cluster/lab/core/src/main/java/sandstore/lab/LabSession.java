@@ -47,6 +47,12 @@ public interface LabSession extends AutoCloseable {
     return listen(listener);
   }
 
+  /**
+   * Makes the events include the files and chunks of the store. A live view calls this for each
+   * frame.
+   */
+  default void followContents() {}
+
   /** Names of all commands, sorted. */
   List<String> commands();
 

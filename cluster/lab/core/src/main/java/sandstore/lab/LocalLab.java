@@ -180,6 +180,11 @@ public final class LocalLab implements Lab {
   }
 
   @Override
+  public void followContents() {
+    cluster().ifPresent(cluster -> cluster.survey().start());
+  }
+
+  @Override
   public List<String> commands() {
     return catalog.names();
   }

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import sandstore.proto.ChunkRef;
+import sandstore.proto.ChunkSent;
 import sandstore.proto.Failure;
 import sandstore.proto.ReplicaOutcome;
 import sandstore.proto.Waited;
@@ -91,6 +92,7 @@ record ChunkUpload(
         continue; // it would only leave orphans. The last attempt tests whether there is room again
       }
       sites = plan.sites(index);
+      reportSending(key, chain, redundancy);
       Sent sent = new Sent();
       List<ReplicaOutcome> outcomes =
           redundancy.isCoded()
@@ -122,6 +124,19 @@ record ChunkUpload(
           .ifPresent(o -> call.trace().retried(o.getNode(), o.getProblem()));
     }
     throw failure(index, redundancy, minReplicas, !sites.isEmpty(), failed);
+  }
+
+  private void reportSending(ChunkKey key, List<NodeId> nodes, Redundancy redundancy) {
+    client
+        .listener()
+        .sending(
+            ChunkSent.newBuilder()
+                .setId(key.toProto())
+                .setPath(plan.path())
+                .addAllNodes(NodeId.names(nodes))
+                .setChunks(meter.chunkCount())
+                .setCoded(redundancy.isCoded())
+                .build());
   }
 
   /** Whether a chain cannot succeed without a node that has reported a full disk. */

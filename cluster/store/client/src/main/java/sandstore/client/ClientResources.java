@@ -17,7 +17,8 @@ record ClientResources(
     ExecutorService workers,
     NodeLatencyReporter latencies,
     Hedging hedging,
-    AtomicBoolean verifyChecksums) {
+    AtomicBoolean verifyChecksums,
+    Listener listener) {
   /** The round trip to a node; 0 within the client's site. */
   int rttMillis(NodeId node) {
     return channels.sites().rttMillis(channels.self(), node);

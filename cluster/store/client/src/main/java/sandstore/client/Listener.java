@@ -2,6 +2,7 @@ package sandstore.client;
 
 import java.time.Duration;
 import java.util.List;
+import sandstore.proto.ChunkSent;
 import sandstore.proto.OperationStep;
 import sandstore.wire.StoreException;
 
@@ -12,6 +13,12 @@ import sandstore.wire.StoreException;
  */
 public interface Listener {
   void invoked(long id, String kind, String path);
+
+  /**
+   * Reports that an upload begins to send a chunk. Unlike the other methods, it runs on a thread of
+   * the client.
+   */
+  default void sending(ChunkSent chunk) {}
 
   /**
    * @param index the log index of a write, or the applied index of the node that served a read

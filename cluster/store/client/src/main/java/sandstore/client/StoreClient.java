@@ -101,7 +101,8 @@ public final class StoreClient implements AutoCloseable {
     var latencies = new NodeLatencyReporter(name, channels, finder::first);
     var sessions = new ClientSessions(name, loop, attemptTimeout);
     var verify = new AtomicBoolean(true);
-    this.resources = new ClientResources(channels, loop, workers, latencies, new Hedging(), verify);
+    this.resources =
+        new ClientResources(channels, loop, workers, latencies, new Hedging(), verify, listener);
     this.reads = new MetadataReads(loop);
     this.updates = new MetadataUpdates(resources, sessions, unknownOperations, attemptTimeout);
     this.recorder = new OperationRecorder(listener);

@@ -27,6 +27,11 @@ final class TransferMeter {
     chunks = number;
   }
 
+  /** The chunks of the file; 0 if that is not known. */
+  int chunkCount() {
+    return chunks;
+  }
+
   /**
    * @param more bytes; negative when they have to be moved again
    * @param index of the chunk, from 0

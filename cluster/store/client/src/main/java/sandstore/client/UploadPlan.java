@@ -42,6 +42,10 @@ final class UploadPlan {
     this.call = call;
   }
 
+  String path() {
+    return path;
+  }
+
   /** Returns how the chunks are stored. It is the same for the whole upload. */
   synchronized StoragePolicy policy(int firstChunk) throws InterruptedException {
     return StoragePolicy.of(windowOf(firstChunk).getPolicy());

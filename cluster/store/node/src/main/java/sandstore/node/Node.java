@@ -229,7 +229,7 @@ public final class Node implements AutoCloseable {
             new MemberEndpoint(access, membership, scheduler),
             new FaultEndpoint(
                 sent -> operator.obey(faults, sent), journal, network.linkGate().holds()),
-            new ObserveEndpoint(publisher, this::state, journal),
+            new ObserveEndpoint(publisher, this::state, journal, chunks.states()),
             new AdminEndpoint(new Metrics(self, meter, nodeDisk.timedDisk(), this::state)));
     return Stream.concat(
             journal.services().stream(), services.stream().map(BindableService::bindService))

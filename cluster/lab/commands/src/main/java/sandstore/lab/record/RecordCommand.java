@@ -52,6 +52,7 @@ public final class RecordCommand implements LabCommand {
       throw new UsageException(path + " exists", "another name, or --force replaces it");
     }
     LocalFiles.requireWritable(path);
+    context.cluster().survey().refresh();
     long events;
     try {
       events = follow ? follow(path, log) : RecordingWriter.save(path, log);

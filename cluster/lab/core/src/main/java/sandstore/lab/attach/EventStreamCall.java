@@ -12,7 +12,10 @@ import sandstore.lab.SidePanel;
 import sandstore.lab.event.LabEvent;
 import sandstore.lab.reply.Reply;
 import sandstore.lab.view.ClusterView;
+import sandstore.lab.view.StoreContents;
 import sandstore.lab.view.ViewCodec;
+import sandstore.proto.Picture;
+import sandstore.proto.SurveyStamp;
 import sandstore.proto.WatchResponse;
 
 /**
@@ -33,6 +36,7 @@ final class EventStreamCall {
   private SidePanel sidePanel = SidePanel.NONE;
   private boolean up;
   private boolean lost;
+  private SurveyStamp sentSurvey = SurveyStamp.getDefaultInstance();
 
   EventStreamCall(Lab lab, ServerCallStreamObserver<WatchResponse> terminal) {
     this.lab = lab;
@@ -63,8 +67,9 @@ final class EventStreamCall {
       WatchResponse.Builder response = response().setEvent(event.event());
       if (lost || !follows) {
         lost = false;
-        response.setPicture(ViewCodec.of(after));
+        response.setPicture(picture(after));
       }
+      sentSurvey = after.contents().stamp();
       send(response);
     }
   }
@@ -81,6 +86,7 @@ final class EventStreamCall {
    * reads again.
    */
   private synchronized void poll() {
+    lab.followContents();
     if (terminal.isReady()) {
       if (lost) {
         sendSnapshot(lab.view());
@@ -102,7 +108,7 @@ final class EventStreamCall {
   private void sendSnapshot(ClusterView view) {
     last = view.order();
     lost = false;
-    send(response().setPicture(ViewCodec.of(view)));
+    send(response().setPicture(picture(view)));
   }
 
   private WatchResponse.Builder response() {
@@ -124,5 +130,17 @@ final class EventStreamCall {
     } catch (Exception e) {
       LOG.warn("failed to close a subscription", e);
     }
+  }
+
+  /**
+   * Omits the contents if the terminal has them. Sending them again would keep a slow terminal
+   * behind.
+   */
+  private Picture picture(ClusterView view) {
+    boolean known = view.contents().stamp().equals(sentSurvey);
+    sentSurvey = view.contents().stamp();
+    return known
+        ? ViewCodec.of(view.with(StoreContents.NONE)).toBuilder().clearContents().build()
+        : ViewCodec.of(view);
   }
 }

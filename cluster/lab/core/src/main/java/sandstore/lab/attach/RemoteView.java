@@ -26,6 +26,9 @@ import sandstore.proto.WatchResponse;
 final class RemoteView implements StreamObserver<WatchResponse> {
   private static final int MAX_EVENTS = 50_000;
 
+  /** A snapshot lists all files of the store. */
+  private static final int MAX_MESSAGE_BYTES = 128 << 20;
+
   /** On a busy machine, loading gRPC alone can take over five seconds. */
   private static final long FIRST_TIMEOUT_SECONDS = 30;
 
@@ -40,7 +43,7 @@ final class RemoteView implements StreamObserver<WatchResponse> {
   private volatile boolean closed;
 
   void start(LabServiceStub lab) {
-    lab.watch(WatchRequest.getDefaultInstance(), this);
+    lab.withMaxInboundMessageSize(MAX_MESSAGE_BYTES).watch(WatchRequest.getDefaultInstance(), this);
   }
 
   /** Waits for the first snapshot; false if none came. */
@@ -83,7 +86,11 @@ final class RemoteView implements StreamObserver<WatchResponse> {
       ReplyCodec.reply(response.getSaid()).ifPresent(r -> replyListeners.forEach(h -> h.accept(r)));
     }
     if (response.hasPicture()) {
-      folded = ViewCodec.view(response.getPicture(), response.getOrder());
+      ClusterView whole = ViewCodec.view(response.getPicture(), response.getOrder());
+      folded = response.getPicture().hasContents() ? whole : whole.with(folded.contents());
+      if (!response.hasEvent()) {
+        events.restartAt(folded);
+      }
     } else if (response.hasEvent()) {
       folded = EventFold.fold(folded, response.getEvent());
     }

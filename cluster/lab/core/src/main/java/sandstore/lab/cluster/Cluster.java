@@ -41,6 +41,7 @@ import sandstore.lab.cluster.state.ClusterStateFile;
 import sandstore.lab.cluster.state.NodeSelector;
 import sandstore.lab.cluster.state.SiteLayout;
 import sandstore.lab.cluster.state.StoredCluster;
+import sandstore.lab.cluster.survey.ContentsSurvey;
 import sandstore.lab.event.ClientEvents;
 import sandstore.lab.event.EventFeed;
 import sandstore.lab.event.EventLog;
@@ -118,6 +119,7 @@ public final class Cluster implements AutoCloseable {
   private final MembershipChanges membershipChanges;
   private final HiddenFaults hiddenFaults;
   private final RecoveryState recovery;
+  private final ContentsSurvey survey;
   private final HistoryRecorder recorder = new HistoryRecorder();
   private final ClusterResources resources = new ClusterResources();
 
@@ -140,6 +142,7 @@ public final class Cluster implements AutoCloseable {
     feed = new EventFeed(ClusterView.EMPTY, this::fold, listeners);
     labEvents = new LocalEvents(NodeId.LAB, feed);
     channels = new Channels(NodeId.LAB, token, new LinkGate(), RpcTap.SILENT, endpoints.tls());
+    survey = new ContentsSurvey(feed, labEvents, new NodeCalls(channels));
     var clientEvents = new ClientEvents(new LocalEvents(NodeId.CLIENT, feed), unknownOutcomes);
     clients =
         new LabClients(
@@ -176,6 +179,7 @@ public final class Cluster implements AutoCloseable {
 
   private ClusterView fold(ClusterView view, Event event) {
     recorder.accept(event);
+    survey.onEvent(event);
     return EventFold.fold(view, event);
   }
 
@@ -363,6 +367,11 @@ public final class Cluster implements AutoCloseable {
         holder -> (holder.equals(NodeId.S3) ? s3().clients : clients).messageHolds());
   }
 
+  /** Reads the files and chunks for the views. */
+  public ContentsSurvey survey() {
+    return survey;
+  }
+
   /** Calls a node directly. */
   public NodeCalls calls() {
     return new NodeCalls(channels);
@@ -490,6 +499,7 @@ public final class Cluster implements AutoCloseable {
    */
   @Override
   public void close() {
+    survey.close();
     resources.close();
     clients.close();
     synchronized (faults) {

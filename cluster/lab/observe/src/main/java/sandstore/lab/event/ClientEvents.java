@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import sandstore.client.Content;
 import sandstore.client.Listener;
+import sandstore.proto.ChunkSent;
 import sandstore.proto.Event;
 import sandstore.proto.HeldFate;
 import sandstore.proto.OperationFailed;
@@ -85,5 +86,10 @@ public record ClientEvents(LocalEvents client, AtomicLong unknown) implements Li
     var dropped = RpcDropped.newBuilder().setId(rpc.id()).setKind(rpc.kind()).setReply(reply);
     dropped.setFrom(rpc.from().name()).setTo(rpc.to().name()).setRule(rule);
     client.report(Event.newBuilder().setRpcDropped(dropped));
+  }
+
+  @Override
+  public void sending(ChunkSent chunk) {
+    client.report(Event.newBuilder().setChunkSent(chunk));
   }
 }

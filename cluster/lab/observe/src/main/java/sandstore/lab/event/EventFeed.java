@@ -28,6 +28,7 @@ public final class EventFeed {
 
   private final EventQueue queue;
   private final PausedStalls pausedStalls = new PausedStalls();
+  private final ChunkPaths chunkPaths = new ChunkPaths();
   private final EventLog log;
   private final Object changed = new Object();
   private final Folding folding;
@@ -111,7 +112,9 @@ public final class EventFeed {
   private void fold(QueuedEvent entry, long nanos) {
     if (!entry.hidden()) {
       lastNanos = Math.max(lastNanos, Math.min(nanos, System.nanoTime()));
-      LabEvent event = new LabEvent(log.last() + 1, lastNanos, pausedStalls.mark(entry.event()));
+      LabEvent event =
+          new LabEvent(
+              log.last() + 1, lastNanos, chunkPaths.mark(pausedStalls.mark(entry.event())));
       ClusterView after = folding.fold(view, event.event());
       log.add(event, after);
       view = after;

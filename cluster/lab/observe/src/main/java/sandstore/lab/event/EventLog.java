@@ -38,6 +38,15 @@ public final class EventLog implements EventTimeline {
     this.newest = start;
   }
 
+  /** Discards all events, and continues after this view. */
+  public synchronized void restartAt(ClusterView view) {
+    last = view.order();
+    begin = last + 1;
+    start = view;
+    newest = view;
+    retained = null;
+  }
+
   /** Adds an event and the view after it. A gap in the order discards all earlier events. */
   public synchronized void add(LabEvent event, ClusterView after) {
     if (event.order() != last + 1) {

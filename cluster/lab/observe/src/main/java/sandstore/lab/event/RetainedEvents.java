@@ -65,7 +65,8 @@ public final class RetainedEvents {
     ArrayDeque<LabEvent> kept = groups.computeIfAbsent(group, unused -> new ArrayDeque<>());
     kept.addLast(old);
     boolean rare = !group.variant().isEmpty() || isCause(event) || event.hasVoteCast();
-    if (kept.size() > (rare ? RARE_LIMIT : ROUTINE_LIMIT)) {
+    // A survey can be large, and the view has its result.
+    if (event.hasContentsSurveyed() || kept.size() > (rare ? RARE_LIMIT : ROUTINE_LIMIT)) {
       droppedUpTo.merge(group.kind(), kept.removeFirst().order(), Math::max);
     }
   }

@@ -113,6 +113,10 @@ public final class EventSentence {
       case RPC_RELEASED -> HeldMessageSentences.released(event);
 
       // Chunks
+      case CHUNK_SENT -> fillTemplate("{self} sends {id} to {nodes_list}");
+      case CONTENTS_SURVEYED ->
+          fillTemplate(
+              "the lab read the list of files from {stamp.node}, and the nodes' lists of chunks");
       case CHUNK_STARTED -> fillTemplate("{self} is receiving {id}");
       case CHUNK_STORED -> fillTemplate("{self} stored {id}, {length:byte}");
       case CHUNK_VERIFIED -> fillTemplate("{self} verified {id}");
@@ -217,7 +221,9 @@ public final class EventSentence {
           fillTemplate("{node} lost power, and with it changes to {files:file} and {names:name}");
       case BYTES_FLIPPED ->
           (event.getBytesFlipped().getGone() ? "the lab removed " : "the lab flipped ")
-              + fillTemplate("{bytes:byte} of {node}/{file} at offset {offset}");
+              + (event.getPath().isEmpty()
+                  ? fillTemplate("{bytes:byte} of {node}/{file} at offset {offset}")
+                  : fillTemplate("{bytes:byte} on {node}, in a chunk of ") + event.getPath());
       case DISK_FAILED -> fillTemplate("the disk of {self} failed at {file}: {problem}");
       case QUARANTINED ->
           fillTemplate("{self} refuses to serve, it cannot trust its {what}: {reason}");

@@ -72,14 +72,13 @@ record EventTemplate(Event event) {
     }
   }
 
-  private static String plain(Object value) {
+  private String plain(Object value) {
     if (value instanceof ChunkId id) {
       String attempt = id.getAttempt() == 0 ? "" : ", attempt " + id.getAttempt();
       return (id.getFragment() == 0 ? "" : "fragment " + id.getFragment() + " of ")
           + "chunk "
           + id.getIndex()
-          + " of upload "
-          + id.getUpload()
+          + (event.getPath().isEmpty() ? " of upload " + id.getUpload() : " of " + event.getPath())
           + attempt;
     }
     return value instanceof List<?> list

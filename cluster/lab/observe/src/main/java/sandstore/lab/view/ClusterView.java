@@ -40,6 +40,7 @@ import sandstore.wire.settings.TopologyKind;
  * @param repairState repair, scrubbing, orphans and draining
  * @param heldMessages messages that wait until the lab releases them
  * @param invariants the invariants that the lab checks, by name ({@code I5})
+ * @param contents the result of the last survey; later events do not change it
  */
 public record ClusterView(
     long order,
@@ -57,7 +58,8 @@ public record ClusterView(
     RepairState repairState,
     HeldMessagesView heldMessages,
     SortedMap<String, InvariantState> invariants,
-    SiteState siteState) {
+    SiteState siteState,
+    StoreContents contents) {
 
   /** Before the first event. */
   public static final ClusterView EMPTY =
@@ -77,7 +79,8 @@ public record ClusterView(
           RepairState.NONE,
           HeldMessagesView.OPEN,
           Collections.emptySortedMap(),
-          SiteState.NONE);
+          SiteState.NONE,
+          StoreContents.NONE);
 
   /**
    * An invariant that the lab checks.
@@ -271,5 +274,27 @@ public record ClusterView(
   /** Whether the nodes have reported this topology. */
   public boolean runs(TopologyKind kind) {
     return topology.equals(kind.toString());
+  }
+
+  /** The same view with other contents. */
+  public ClusterView with(StoreContents other) {
+    return new ClusterView(
+        order,
+        topology,
+        nodes,
+        faults,
+        nodeFaults,
+        faultVersion,
+        elections,
+        operations,
+        files,
+        chunks,
+        underReplicated,
+        namespaceIndex,
+        repairState,
+        heldMessages,
+        invariants,
+        siteState,
+        other);
   }
 }

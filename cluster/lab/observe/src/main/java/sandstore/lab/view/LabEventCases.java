@@ -23,6 +23,7 @@ final class LabEventCases {
       case NODE_RESUMED -> nodeResumed(view, event);
       case NODE_REACHABILITY -> reachability(view, event.getNodeReachability());
       case SITES_SET -> view.sites = view.sites.with(event.getSitesSet());
+      case CONTENTS_SURVEYED -> view.contents = view.contents.plus(event.getContentsSurveyed());
       case FAULT_SET -> faultSet(view, event);
       case FAULT_CLEARED -> faultCleared(view, event);
       case ORDERS_OBEYED -> view.raiseFaultVersion(event.getOrdersObeyed().getVersion());

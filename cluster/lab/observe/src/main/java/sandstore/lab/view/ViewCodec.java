@@ -30,6 +30,7 @@ public final class ViewCodec {
     Picture.Builder picture =
         Picture.newBuilder()
             .setTopology(view.topology())
+            .setContents(view.contents().toProto())
             .setSites(view.sites().proto())
             .setLag(view.siteState().lag())
             .addAllCrossed(view.siteState().crossed())
@@ -83,7 +84,8 @@ public final class ViewCodec {
         new SiteState(
             new SiteMap(picture.getSites()),
             picture.getLag(),
-            List.copyOf(picture.getCrossedList())));
+            List.copyOf(picture.getCrossedList())),
+        StoreContents.NONE.plus(picture.getContents()));
   }
 
   private static InvariantPicture of(String name, ClusterView.InvariantState watched) {

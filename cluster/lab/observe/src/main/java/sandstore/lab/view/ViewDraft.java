@@ -29,6 +29,7 @@ final class ViewDraft {
   long namespaceIndex;
   RepairState repair;
   SiteState sites;
+  StoreContents contents;
   HeldMessagesView held;
   SortedMap<String, ClusterView.InvariantState> invariants;
 
@@ -47,6 +48,7 @@ final class ViewDraft {
     namespaceIndex = before.namespaceIndex();
     repair = before.repairState();
     sites = before.siteState();
+    contents = before.contents();
     held = before.heldMessages();
     invariants = before.invariants();
   }
@@ -136,7 +138,8 @@ final class ViewDraft {
         waiting(repair.without(this::isAbandoned)),
         held,
         invariants,
-        sites);
+        sites,
+        contents);
   }
 
   /** Ends the wait for absent nodes when the node that waited no longer leads. */

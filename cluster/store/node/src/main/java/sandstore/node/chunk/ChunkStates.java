@@ -94,10 +94,28 @@ public final class ChunkStates {
    * The states of all chunks on the disk, sorted by key. Each is read when the stream gets to it.
    */
   public Stream<ChunkState> list() {
+    return keys().stream().map(this::stat);
+  }
+
+  private Set<ChunkKey> keys() {
     Set<ChunkKey> keys = new TreeSet<>(quarantine.keys());
     inventory.all().forEach(chunk -> keys.add(chunk.key()));
     keys.addAll(trashFolder.keys());
     keys.addAll(writing);
-    return keys.stream().map(this::stat);
+    return keys;
+  }
+
+  /** Like {@link #list}, from memory alone. It opens no file, so it detects no damage. */
+  public Stream<ChunkState> listKnown() {
+    return keys().stream()
+        .map(
+            key ->
+                ChunkState.newBuilder()
+                    .setId(key.toProto())
+                    .setCondition(
+                        inventory.find(key) == null
+                            ? conditionWithoutFile(key)
+                            : ChunkState.Condition.STORED)
+                    .build());
   }
 }

@@ -12,7 +12,8 @@ import sandstore.proto.Operation;
 
 /** Decodes log entries for display. */
 public final class LogItemFormat {
-  private static final String UNREADABLE = "unreadable";
+  /** The kind of an entry that is damaged. */
+  public static final String UNREADABLE = "unreadable";
 
   private LogItemFormat() {}
 

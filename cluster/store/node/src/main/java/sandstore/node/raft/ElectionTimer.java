@@ -39,6 +39,13 @@ final class ElectionTimer {
   private long due;
   private long granted;
   private boolean retried;
+  private long term;
+
+  /** Drawn once for each term, so that a view can show it. Heartbeats do not change it. */
+  private long ownTimeout;
+
+  private long previousTimeout;
+  private long drawnMillis;
 
   /**
    * @param random uniform in [0, 1)
@@ -47,6 +54,7 @@ final class ElectionTimer {
     this.timeoutMillis = timeout.toMillis();
     this.random = random;
     this.startupEnd = nowMillis + 2 * STARTUP_FACTOR * timeoutMillis;
+    drawTimeout(Long.MIN_VALUE);
     reset(nowMillis);
   }
 
@@ -84,9 +92,32 @@ final class ElectionTimer {
     return due;
   }
 
+  /** Draws another timeout if the term has changed. It applies from the next contact. */
+  void onTerm(long current, long nowMillis) {
+    if (current != term) {
+      term = current;
+      drawTimeout(nowMillis);
+    }
+  }
+
+  /** How long this node waits for a silent leader, in milliseconds. */
+  long ownTimeoutMillis() {
+    return ownTimeout;
+  }
+
+  private void drawTimeout(long nowMillis) {
+    previousTimeout = ownTimeout;
+    drawnMillis = nowMillis;
+    ownTimeout = (long) (timeoutMillis * (1 + FIRST_SPREAD * random.getAsDouble()));
+  }
+
   private void reset(long millis) {
     lastContact = millis;
-    due = millis + (long) (timeout() * (1 + (starting ? 1 : FIRST_SPREAD) * random.getAsDouble()));
+    due =
+        millis
+            + (starting
+                ? randomized(timeout())
+                : millis > drawnMillis ? ownTimeout : previousTimeout);
     retried = false;
   }
 

@@ -166,7 +166,9 @@ final class RaftMember {
     long next = pollMillis;
     try {
       if (internals.isFollower()) {
+        electionTimer.onTerm(internals.view().term(), Utils.monotonicMs());
         campaignIfDue();
+        roles.setTimeout(electionTimer.ownTimeoutMillis());
         next = Math.max(1, electionTimer.dueMillis() - Utils.monotonicMs());
       }
     } catch (RuntimeException e) {

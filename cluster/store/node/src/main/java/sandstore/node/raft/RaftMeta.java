@@ -135,10 +135,10 @@ final class RaftMeta implements RaftMetaStorage {
       events.termAdvanced(term);
     }
     if (!vote.isEmpty() && !(term == before.term() && vote.equals(before.vote()))) {
-      events.voteCast(term, Peers.name(peer));
       if (peer.equals(self)) {
-        onCandidate.accept(term);
+        onCandidate.accept(term); // the election is the cause of this vote
       }
+      events.voteCast(term, Peers.name(peer));
     }
     return true;
   }

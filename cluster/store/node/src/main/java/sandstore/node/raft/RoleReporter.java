@@ -58,6 +58,7 @@ final class RoleReporter {
   private long lastContact = System.nanoTime();
   private long resetReportedAt = lastContact - RESET_SAMPLE_NANOS;
   private String resetReportedBy = "";
+  private long timeoutMillis;
 
   RoleReporter(PeerId self, EventReporter reporter) {
     this.self = self;
@@ -148,6 +149,14 @@ final class RoleReporter {
     return role == Role.LEARNER ? Role.LEARNER : Role.FOLLOWER;
   }
 
+  /** Sets the timeout of this node. The next contact with a leader reports a change. */
+  synchronized void setTimeout(long millis) {
+    if (millis != timeoutMillis) {
+      timeoutMillis = millis;
+      resetReportedBy = "";
+    }
+  }
+
   /** Reports a reset of the election timer, at most once a second for the same leader. */
   synchronized void onLeaderContact(NodeId from, long itsTerm) {
     lastContact = System.nanoTime();
@@ -156,7 +165,11 @@ final class RoleReporter {
       resetReportedBy = from.name();
       resetReportedAt = lastContact;
       Event.Builder event = Event.newBuilder();
-      event.getElectionTimerResetBuilder().setBy(from.name()).setTerm(itsTerm);
+      event
+          .getElectionTimerResetBuilder()
+          .setBy(from.name())
+          .setTerm(itsTerm)
+          .setTimeoutMillis(timeoutMillis);
       events.report(event);
     }
   }

@@ -2,9 +2,12 @@ package sandstore.node.service;
 
 import io.grpc.stub.StreamObserver;
 import java.util.function.Supplier;
+import sandstore.node.chunk.ChunkStates;
 import sandstore.node.journal.Journal;
 import sandstore.node.observe.EventOutput;
 import sandstore.node.observe.EventPublisher;
+import sandstore.proto.ContentsPage;
+import sandstore.proto.ContentsRequest;
 import sandstore.proto.Event;
 import sandstore.proto.EventBatch;
 import sandstore.proto.LogRequest;
@@ -15,6 +18,7 @@ import sandstore.proto.PositionRequest;
 import sandstore.proto.PositionResponse;
 import sandstore.proto.StateRequest;
 import sandstore.proto.SubscribeRequest;
+import sandstore.wire.transport.DaemonThreads;
 
 /** The gRPC service for the events, the state and the log of this node. */
 public final class ObserveEndpoint extends ObserveServiceGrpc.ObserveServiceImplBase {
@@ -24,8 +28,11 @@ public final class ObserveEndpoint extends ObserveServiceGrpc.ObserveServiceImpl
   private final EventPublisher publisher;
   private final Supplier<NodeState> state;
   private final Journal journal;
+  private final ChunkStates chunks;
 
-  public ObserveEndpoint(EventPublisher publisher, Supplier<NodeState> state, Journal journal) {
+  public ObserveEndpoint(
+      EventPublisher publisher, Supplier<NodeState> state, Journal journal, ChunkStates chunks) {
+    this.chunks = chunks;
     this.publisher = publisher;
     this.state = state;
     this.journal = journal;
@@ -68,5 +75,11 @@ public final class ObserveEndpoint extends ObserveServiceGrpc.ObserveServiceImpl
               .setAppliedIndex(now.getAppliedIndex())
               .build();
         });
+  }
+
+  @Override
+  public void contents(ContentsRequest request, StreamObserver<ContentsPage> to) {
+    ContentsCall call = new ContentsCall(to);
+    new DaemonThreads("contents").newThread(() -> call.run(request, journal, chunks)).start();
   }
 }

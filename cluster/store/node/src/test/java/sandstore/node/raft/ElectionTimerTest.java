@@ -20,6 +20,7 @@ class ElectionTimerTest {
   @Test
   void waitsAtMostFortyPercentLonger() {
     chance = 0.999;
+    clock.onTerm(1, 0);
     clock.hasExpired(100, 100, true);
 
     assertThat(clock.hasExpired(1498, 100, true)).isFalse();
@@ -80,5 +81,21 @@ class ElectionTimerTest {
 
     assertThat(clock.hasExpired(6899, 5900, false)).isFalse();
     assertThat(clock.hasExpired(6900, 5900, false)).isTrue();
+  }
+
+  @Test
+  void keepsItsReportedTimeoutUntilTheTermChanges() {
+    chance = 0.5;
+    clock.onTerm(1, 0);
+    clock.hasExpired(100, 100, true);
+    chance = 0;
+    assertThat(clock.hasExpired(1699, 500, true)).isFalse();
+    assertThat(clock.hasExpired(1700, 500, true)).isTrue();
+    assertThat(clock.ownTimeoutMillis()).isEqualTo(1200);
+    clock.onTerm(2, 2000);
+    assertThat(clock.hasExpired(3099, 1900, true))
+        .as("the last contact came before the draw")
+        .isFalse();
+    assertThat(clock.ownTimeoutMillis()).isEqualTo(1000);
   }
 }

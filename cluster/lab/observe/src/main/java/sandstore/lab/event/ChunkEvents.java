@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.lab.event;
+
+import java.util.Optional;
+import sandstore.proto.ChunkId;
+import sandstore.proto.Event;
+
+/** Recognizes the events about chunks and files. */
+public final class ChunkEvents {
+  private ChunkEvents() {}
+
+  /** The chunk or fragment that the event is about; empty for other events. */
+  public static Optional<ChunkId> id(Event event) {
+    return Optional.ofNullable(
+        switch (event.getKindCase()) {
+          case CHUNK_SENT -> event.getChunkSent().getId();
+          case CHUNK_STARTED -> event.getChunkStarted().getId();
+          case CHUNK_STORED -> event.getChunkStored().getId();
+          case CHUNK_VERIFIED -> event.getChunkVerified().getId();
+          case CHUNK_TRASHED -> event.getChunkTrashed().getId();
+          case CHUNK_DELETED -> event.getChunkDeleted().getId();
+          case CHUNK_LOST -> event.getChunkLost().getId();
+          case REPLICA_CORRUPT -> event.getReplicaCorrupt().getId();
+          case REPLICA_REPAIRED -> event.getReplicaRepaired().getId();
+          case REPLICAS_REPLACED -> event.getReplicasReplaced().getId();
+          case REPAIR_QUEUED -> event.getRepairQueued().getId();
+          case REPAIR_DONE -> event.getRepairDone().getId();
+
+          default -> null;
+        });
+  }
+
+  /** Whether the event changes a file, or the state of a chunk. */
+  public static boolean changesPlacement(Event event) {
+    return event.hasFileCommitted()
+        || event.hasFileRemoved()
+        || event.hasFileRenamed()
+        || (id(event).isPresent() && !event.hasChunkVerified());
+  }
+}

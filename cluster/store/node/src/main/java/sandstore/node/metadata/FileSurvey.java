@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package sandstore.node.metadata;
+
+import java.util.function.Consumer;
+import sandstore.proto.SurveyedFile;
+
+/** Lists all files of a namespace with the ids of their chunks, for the views of the lab. */
+public final class FileSurvey {
+  private FileSurvey() {}
+
+  /** Visits each current file and each older version that has chunks. */
+  public static void forEach(Namespace namespace, Consumer<SurveyedFile> visitor) {
+    FolderTree.forEachPath(
+        CheckedPath.ROOT,
+        namespace.tree.root(),
+        (path, file) -> visit(path.toString(), 0, file, visitor));
+    for (String path : namespace.versions.files().keySet()) {
+      namespace
+          .versions
+          .readable(path)
+          .forEach(older -> visit(path, older.file().version(), older.file(), visitor));
+    }
+  }
+
+  private static void visit(
+      String path, long olderVersion, Inode.FileVersion file, Consumer<SurveyedFile> visitor) {
+    if (!file.chunks().isEmpty()) {
+      var surveyed =
+          SurveyedFile.newBuilder()
+              .setPath(path)
+              .setOlderVersion(olderVersion)
+              .setIndex(file.etag());
+      file.chunks().forEach(chunk -> surveyed.addChunks(chunk.name().toProto()));
+      visitor.accept(surveyed.build());
+    }
+  }
+}
